@@ -2,12 +2,14 @@
  * The page's keys. None of them acts while something that takes text has the focus (the terminal, a filter), and those without a
  * modifier can be turned off in the help.
  */
+
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { retrying } from '../../worker/retrying.ts';
 import { addBookmark } from '../dock/bookmarks.ts';
 import { clearPreview } from '../preview/preview-state.ts';
 import { toggleTool, useTools } from '../stage/hands/tools.ts';
+import { firstPicture } from '../store/first-picture.ts';
 import { usePanels } from '../store/panels.ts';
 import { containerWithId, machineNamed, splitRef, taskWithId } from '../store/rows.ts';
 import { useWorld } from '../store/world.ts';
@@ -94,11 +96,20 @@ export const keyBindings: readonly KeyBinding[] = [
   { keys: ['?'], does: 'This help', press: always(() => usePanels.getState().set({ dialog: 'help' })) },
 ];
 
-/** What can be done to things is fetched after the first picture; who is faster waits for it, and means what is selected now. */
+let performing: typeof import('./perform.ts') | null = null;
+
+/** What can be done to things is fetched after the first picture. */
+async function fetchActions(): Promise<NonNullable<typeof performing>> {
+  performing ??= await retrying(() => import('./perform.ts'));
+  return performing;
+}
+
+/** At once, so that the next key cannot overtake it. Who is faster than `fetchActions` waits for it, and means what is selected now. */
 function actOnSelection(key: string): boolean {
   const { selection } = useWorld.getState();
   if (!selection) return false;
-  void retrying(() => import('./perform.ts')).then(({ performKey }) => performKey(key, selection));
+  if (performing) performing.performKey(key, selection);
+  else void fetchActions().then(({ performKey }) => performKey(key, selection));
   return true;
 }
 
@@ -133,6 +144,7 @@ export function listenToKeys(): () => void {
     const binding = keyBindings.find((row) => row.keys.includes(key));
     if (binding?.press(key, event.shiftKey)) event.preventDefault();
   };
+  void firstPicture.then(fetchActions);
   document.addEventListener('keydown', onKeyDown);
   return () => document.removeEventListener('keydown', onKeyDown);
 }
