@@ -2,7 +2,8 @@
  * Where in a YAML text something stands that a message speaks of: by the line it names, the path it begins with, or the words it quotes.
  * Docker's loader keeps no lines, so they are looked for afterwards.
  */
-import { isMap, isScalar, isSeq, LineCounter, type Node, type ParsedNode, parseAllDocuments } from 'yaml';
+import { isMap, isScalar, isSeq, LineCounter, type Node, type ParsedNode } from 'yaml';
+import { firstDocument } from './read-yaml.ts';
 
 interface Place {
   /** The node itself; null where a key has no value. */
@@ -18,15 +19,7 @@ export class TextPlaces {
 
   constructor(text: string) {
     this.#text = text;
-    const options = {
-      schema: 'failsafe',
-      version: '1.1',
-      uniqueKeys: false,
-      merge: false,
-      logLevel: 'silent',
-    } as const;
-    const documents = parseAllDocuments(text, { ...options, prettyErrors: false, lineCounter: this.#lines });
-    this.#root = (Array.isArray(documents) ? (documents[0]?.contents as ParsedNode | null | undefined) : null) ?? null;
+    this.#root = firstDocument(text, this.#lines)?.contents ?? null;
   }
 
   /** A line that there is: messages may name the one after the last. */

@@ -4,13 +4,15 @@
  */
 import {
   type Alias,
+  Composer,
+  type Document,
   isAlias,
   isMap,
   isScalar,
   isSeq,
   LineCounter,
   type ParsedNode,
-  parseAllDocuments,
+  Parser,
   type Scalar,
   type YAMLMap,
 } from 'yaml';
@@ -28,16 +30,7 @@ export function readYaml(text: string): ParseResult<Value> {
   const control = firstControlCharacter(text);
   if (control !== null) return unparsable(`yaml: ${control}`);
   if (deepestNesting(text) > mostLevels) return unparsable(`yaml: ${tooDeep}`);
-  const documents = parseAllDocuments(text, {
-    schema: 'failsafe',
-    version: '1.1',
-    uniqueKeys: false,
-    merge: false,
-    prettyErrors: false,
-    lineCounter: lines,
-    logLevel: 'silent',
-  });
-  const document = Array.isArray(documents) ? documents[0] : undefined;
+  const document = firstDocument(text, lines);
   if (!document) return parsed(null);
   const end = endOfWhole(document.contents as ParsedNode | null);
   const errors = [
@@ -46,6 +39,19 @@ export function readYaml(text: string): ParseResult<Value> {
   ];
   if (errors.length > 0) return unparsable(`yaml: ${yamlErrorText(text, errors)}`);
   return new Decoder(document.contents as ParsedNode | null, lines).decode();
+}
+
+/** The tree of a text's first document; later ones are not read. `lines` learns where lines begin. */
+export function firstDocument(text: string, lines: LineCounter): Document.Parsed | undefined {
+  const composer = new Composer({
+    schema: 'failsafe',
+    version: '1.1',
+    uniqueKeys: false,
+    merge: false,
+    logLevel: 'silent',
+  });
+  const [document] = composer.compose(new Parser(lines.addNewLine).parse(text));
+  return document;
 }
 
 /** Behind a scalar or a flow collection the document is over, whatever follows; a block goes on to the end of the text. */

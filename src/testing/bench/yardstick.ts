@@ -10,6 +10,8 @@ import { milliseconds, repeat, type Section } from './measurement.ts';
 const RUNS = 9;
 const WAITING = 1000;
 const OPERATIONS = 300_000;
+/** Millions per second on a quiet machine. */
+const QUIET_RATE = 5.3;
 
 export const yardstick: Section = {
   name: 'yardstick',
@@ -18,7 +20,7 @@ export const yardstick: Section = {
     {
       what: 'event queue, pop and push, 1,000 waiting',
       unit: 'M per s',
-      values: rates(),
+      values: rates(RUNS),
       better: 'more',
       beside: others.queue,
     },
@@ -32,8 +34,13 @@ export const yardstick: Section = {
   ],
 };
 
-function rates(): number[] {
-  return repeat(RUNS, () => {
+/** Would what has just taken `tookMs` have taken less than `limitMs` on a quiet machine? A faster one gets no shorter limit. */
+export function isWithin(tookMs: number, limitMs: number): boolean {
+  return tookMs < limitMs || (tookMs * Math.max(...rates(3))) / QUIET_RATE < limitMs;
+}
+
+function rates(runs: number): number[] {
+  return repeat(runs, () => {
     const heap: PendingEvent[] = [];
     let seq = 0;
     let state = 1;

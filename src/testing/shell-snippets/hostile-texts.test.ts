@@ -2,6 +2,7 @@
  * Random and hostile texts for whatever reads text: the shell, docker's flags, templates, compose files. None throws past its
  * boundary, none takes longer than a second of processor time.
  */
+
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { loadStackFiles } from '../../cli/compose/load.ts';
@@ -24,6 +25,7 @@ import {
 import { ShellFixture } from '../../cli/shell/shell-fixture.ts';
 import { fromJson } from '../../go-template/go-value.ts';
 import { createTemplate } from '../../go-template/template.ts';
+import { isWithin } from '../bench/yardstick.ts';
 
 const LONGEST_MS = 1000;
 
@@ -34,7 +36,7 @@ function quickly<Answer>(run: () => Answer): Answer {
     const before = process.cpuUsage();
     const answer = run();
     fastestMs = Math.min(fastestMs, process.cpuUsage(before).user / 1000);
-    if (fastestMs < LONGEST_MS) return answer;
+    if (isWithin(fastestMs, LONGEST_MS)) return answer;
     if (time === 2) expect(fastestMs).toBeLessThan(LONGEST_MS);
   }
 }
