@@ -72,3 +72,18 @@ test('a leader that is lost: nodes are Unknown until they have told the next one
   await user.until('node2', 'docker node ls', /node4 +Ready/);
   await user.until('node2', 'docker node ls', /node1 +Down +Active +Unreachable/);
 });
+
+test('tasks are orphaned a day after their node went down the last time, not the first', async () => {
+  const user = swarmOf(1, 1);
+  const states = () => user.ok('node1', "docker service ps all -f node=node2 --format '{{.CurrentState}}'");
+  await user.ok('node1', 'docker service create -q --name all --mode global nginx');
+  user.powerOff('node2');
+  await user.wait(600);
+  user.powerOn('node2');
+  await user.wait(60);
+  user.powerOff('node2');
+  await user.wait(24 * 3600 - 60);
+  expect(await states()).toMatch(/^Running/);
+  await user.wait(120);
+  expect(await states()).toMatch(/^Orphaned/);
+});

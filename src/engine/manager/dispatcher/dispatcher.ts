@@ -59,6 +59,8 @@ interface Session {
   /** Its last beat, or that it was opened. */
   heardAt: Micros;
   expiresAt: Micros;
+  /** The timer that looks whether it has expired; never later than `expiresAt`. */
+  look: { timer: number; at: Micros } | null;
   /** What the agent has been told, by id: the very objects. */
   tasks: Record<string, Task>;
   secrets: Record<string, Secret>;
@@ -78,6 +80,8 @@ interface DispatcherState {
   startedAt: Micros;
   /** Per node that was there when it began: until when it may register again. */
   awaited: Record<string, Micros>;
+  /** Per node that has gone down: the timer that orphans its tasks. */
+  orphanTimers: Record<string, number>;
   /** Per node: its last registration, and how many attempts there were in a row, each soon after the other. */
   registrations: Record<string, { at: Micros; attempts: number }>;
 }
@@ -102,6 +106,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
       flushing: false,
       startedAt: context.now,
       awaited: {},
+      orphanTimers: {},
       registrations: {},
     };
   }
@@ -109,7 +114,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
   start(): void {
     let unknown = false;
     for (const node of this.context.store.all('node')) {
-      if (node.status.state === 'down') this.context.schedule(this.name, ORPHAN_TIMEOUT, 'orphan', node.id);
+      if (node.status.state === 'down') this.countDownToOrphans(node.id);
       else {
         unknown ||= node.description !== null;
         const grace = this.drawPeriod() * GRACE_PERIODS_UNKNOWN;
@@ -206,6 +211,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
         this.state.flushing = false;
         return this.requestWrite({ type: 'reports' });
       case 'orphan':
+        delete this.state.orphanTimers[nodeId];
         if (this.context.store.get('node', nodeId)?.status.state === 'down')
           this.requestWrite({ type: 'orphan', nodeId });
         return;
@@ -269,17 +275,16 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
       asked: request.asked,
       registered: false,
       heardAt: this.context.now,
-      expiresAt: 0,
+      expiresAt: this.context.now + this.drawPeriod() * GRACE_PERIODS,
+      look: this.state.sessions[nodeId]?.look ?? null,
       tasks: byId(),
       secrets: byId(),
       configs: byId(),
       batching: false,
       causes: byId(),
     };
-    const renewed = this.state.sessions[nodeId] !== undefined;
     this.state.sessions[nodeId] = session;
-    session.expiresAt = this.context.now + this.drawPeriod() * GRACE_PERIODS;
-    if (!renewed) this.context.schedule(this.name, session.expiresAt - this.context.now, 'expire', nodeId);
+    this.watchExpiry(nodeId, session);
     this.requestWrite({ type: 'register', nodeId, session: session.id, request });
   }
 
@@ -306,6 +311,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     const period = this.drawPeriod();
     session.heardAt = this.context.now;
     session.expiresAt = this.context.now + period * GRACE_PERIODS;
+    this.watchExpiry(request.nodeId, session);
     this.context.answer(session.agent, 'dispatcher.heartbeat-reply', { sessionId: session.id, period });
   }
 
@@ -313,14 +319,27 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     this.context.answer(to, 'dispatcher.refusal', { sessionId, message: 'session invalid' });
   }
 
+  /** One timer serves for several beats; it is set anew only where the period has become shorter. */
+  private watchExpiry(nodeId: string, session: Session): void {
+    const { look, expiresAt: at } = session;
+    if (look && look.at <= at) return;
+    if (look) this.context.cancel(look.timer);
+    session.look = { at, timer: this.context.schedule(this.name, at - this.context.now, 'expire', nodeId) };
+  }
+
+  /** The day begins anew each time that the node goes down. `dispatcher.go markNodeNotReady` */
+  private countDownToOrphans(nodeId: string): void {
+    const { orphanTimers } = this.state;
+    this.context.cancel(orphanTimers[nodeId] ?? 0);
+    orphanTimers[nodeId] = this.context.schedule(this.name, ORPHAN_TIMEOUT, 'orphan', nodeId);
+  }
+
   /** The beat was due: if another came meanwhile, wait for the next; else the node is down. */
   private expire(nodeId: string): void {
     const session = this.state.sessions[nodeId];
     if (!session) return;
-    if (session.expiresAt > this.context.now) {
-      this.context.schedule(this.name, session.expiresAt - this.context.now, 'expire', nodeId);
-      return;
-    }
+    session.look = null;
+    if (session.expiresAt > this.context.now) return this.watchExpiry(nodeId, session);
     delete this.state.sessions[nodeId];
     const { context } = this;
     if (!context.store.get('node', nodeId)) return;
@@ -385,8 +404,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     // The streams to the agent stay open until its next heartbeat: it still hears that its tasks are to be shut down.
     if (event.action === 'remove') return;
     const old = event.old as Node | undefined;
-    if (old && old.status.state !== 'down' && node.status.state === 'down')
-      this.context.schedule(this.name, ORPHAN_TIMEOUT, 'orphan', node.id);
+    if (old && old.status.state !== 'down' && node.status.state === 'down') this.countDownToOrphans(node.id);
     const matters =
       old &&
       (old.spec !== node.spec ||
