@@ -144,6 +144,7 @@ export class Machine {
       },
       wrote: (container, stream, text) => this.dockerd.containerWrote(container.id, stream, text),
       output: (token, stream, text) => this.dockerd.commandOutput(token, stream, text),
+      cpus: () => hardware.machine(name).cpus,
       isDiskFull: () => hardware.machine(name).disk.full,
       operationDone: (token, result) => this.operationDone(token, result),
       containerExited: (container) => this.executor.containerExited(container),

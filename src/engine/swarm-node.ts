@@ -11,7 +11,7 @@ import { Agent, type AgentState, forgetAgent, initialAgent } from './agent/agent
 import type { Executor } from './agent/executor.ts';
 import { CERTIFICATES_EXPIRED, SWARM_LOCKED, WORKER_NODE } from './dockerd/errors.ts';
 import type { Outcome, SwarmInit, SwarmJoin } from './dockerd/host.ts';
-import { diskSet } from './hardware/disk.ts';
+import { diskFlush, diskSet } from './hardware/disk.ts';
 import type { Envelope, Hardware } from './hardware/hardware.ts';
 import { swarmId } from './kernel/ids.ts';
 import type { Kernel } from './kernel/kernel.ts';
@@ -222,11 +222,12 @@ export class SwarmNode {
 
   /**
    * The majority is gone for good: this manager goes on alone, with what it has. `moby: daemon/cluster/swarm.go Init`
-   * Simplified: settings given with the command are not merged into the cluster's spec.
+   * Simplified: an address pool given with the command is ignored; a real manager uses it without writing it into the cluster.
    */
   private forceNewCluster(token: string, advertise: string): void {
     const { identity } = this.state;
     if (!identity || !this.manager) return this.host.swarmDone(token, { ok: false, status: 503, message: WORKER_NODE });
+    if (identity.unlockKey !== '') return this.lockOut(token);
     const { nodeId, raftId } = identity;
     this.kernel.begin('swarm.force-new-cluster', this.machine, [`machine:${this.machine}`, `node:${nodeId}`], {
       raftId,
@@ -240,6 +241,19 @@ export class SwarmNode {
     this.state.localState = 'pending';
     this.state.pending = { kind: 'init', token };
     this.schedule(stopTime, 'swarm.start-manager', {});
+  }
+
+  /**
+   * The node is stopped to begin anew, and nobody gives it the key to its own disk.
+   * Simplified: it is locked at once; a real one says that it is in no swarm until its daemon is restarted, and is locked then.
+   */
+  private lockOut(token: string): void {
+    this.agent?.saveNow();
+    diskFlush(this.hardware.machine(this.machine).disk);
+    this.endManager();
+    this.halt();
+    this.resume();
+    this.host.swarmDone(token, { ok: false, status: 503, message: SWARM_LOCKED });
   }
 
   join(token: string, request: SwarmJoin): void {

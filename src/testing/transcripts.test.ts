@@ -92,6 +92,16 @@ const supported: Record<string, Record<number, string>> = {
   '65-images-of-ones-own': {},
   '66-history-as-a-tree': {},
   '67-inside-containers': { 5: 'the recorded machine was busy while it pulled' },
+  '68-forced-with-settings': {
+    9: 'simplified: the address pool of a cluster by force',
+    20: 'simplified: it says that it is locked at once, the recorded one after its restart',
+    21: 'the same',
+  },
+  '69-volumes-with-options': {},
+  '70-tasks-that-cannot-start': {},
+  '71-removed-and-alive': { 47: 'the recorded nginx is a stand-in, which logs nothing' },
+  '72-secrets-in-corners': {},
+  '73-health-and-stops-in-corners': {},
 };
 
 // What `docker stack` loads when it is used: here it is loaded in real time, and virtual time would not wait for it.

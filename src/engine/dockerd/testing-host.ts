@@ -57,6 +57,7 @@ export class TestHost {
     const { kernel, facts } = this;
     this.runtime = new Runtime(kernel, 'node1', initialRuntime(), {
       network: noNetwork,
+      cpus: () => 2,
       output: (token, stream, text) => this.dockerd.commandOutput(token, stream, text),
       operationDone: (token, result) => this.dockerd.runtimeDone(token, result),
       containerExited: () => {},

@@ -212,6 +212,7 @@ export interface LogMessage {
   readonly at: Micros;
   readonly stream: 'stdout' | 'stderr';
   readonly text: string;
+  readonly details?: readonly string[];
 }
 
 /** A manager's daemon asks the leader's log broker, under a name of its own. */

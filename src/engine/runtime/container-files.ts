@@ -3,10 +3,12 @@
  * configs of its task. Sources: `moby: daemon/volumes_unix.go`, `daemon/container_operations_unix.go setupSecretFiles`; error words
  * of busybox.
  *
- * Simplified: files are texts with an owner and a mode that nothing enforces; of what images bring, little more than the folders is there.
+ * Simplified: files are texts with an owner and a mode, which only those of secrets and configs enforce; of what images bring, little more
+ * than the folders is there.
  */
 import type { Micros } from '../../protocol/events.ts';
-import type { Container, ContainerConfig } from './container.ts';
+import { type Container, type ContainerConfig, type ContainerMount, carriedList } from './container.ts';
+import { accountOf, identityOf } from './users.ts';
 
 /** A file, or a folder that was made by hand (`text` null). */
 export interface FileNode {
@@ -57,7 +59,7 @@ const FILE_MODE = 0o644;
 
 /** What is needed of a container. */
 interface FileOwner extends Pick<Container, 'files' | 'createdAt'> {
-  config: Pick<ContainerConfig, 'mounts' | 'workingDir' | 'files' | 'carried'>;
+  config: Pick<ContainerConfig, 'mounts' | 'workingDir' | 'files' | 'carried'> & { user?: string };
 }
 
 /** Where a path leads: a tree and the path in it. */
@@ -110,9 +112,20 @@ export class ContainerFiles {
     return `/${parts.join('/')}`;
   }
 
-  /** A file's text; null if there is no such file. */
+  /** A file's text; null if there is no such file, or it is denied. */
   read(path: string): string | null {
-    return this.stat(path)?.text ?? null;
+    return this.isDenied(path) ? null : (this.stat(path)?.text ?? null);
+  }
+
+  /** Is it a secret or config that the user may not read, by its owner and mode. */
+  isDenied(path: string): boolean {
+    const file = this.givenFile(this.resolve(path));
+    if (!file) return false;
+    const { config } = this.container;
+    const { user, group } = identityOf(config.user ?? '');
+    const groups = [group, ...carriedList(config, 'GroupAdd').map(accountOf)];
+    const bit = file.uid === user.number ? 0o400 : groups.some(({ number }) => number === file.gid) ? 0o040 : 0o004;
+    return user.number !== '0' && (file.mode & bit) === 0;
   }
 
   /** The file or the folder; null if there is neither. */
@@ -220,7 +233,7 @@ export class ContainerFiles {
 
   /** The longest mount above a path decides; else it is in the container's own layer. */
   private place(full: string): Place {
-    let found: ContainerConfig['mounts'][number] | undefined;
+    let found: ContainerMount | undefined;
     for (const mount of this.container.config.mounts) {
       const isAbove = full === mount.target || below(mount.target, full) !== null;
       if (isAbove && (!found || mount.target.length > found.target.length)) found = mount;

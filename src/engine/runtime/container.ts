@@ -3,6 +3,7 @@
  * Source for names: Docker's container states; `moby: daemon/container`.
  */
 
+import type * as api from '../../protocol/engine-api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { FileNode, FileTree, MountedFile } from './container-files.ts';
 
@@ -37,15 +38,8 @@ export interface ContainerConfig {
     startInterval: Micros;
     retries: number;
   } | null;
-  mounts: readonly {
-    type: string;
-    source: string;
-    target: string;
-    readOnly: boolean;
-    /** Of the volume, if it is made. */
-    labels?: Readonly<Record<string, string>>;
-  }[];
-  /** Secrets and configs of its task. */
+  mounts: readonly ContainerMount[];
+  /** Secrets and configs of its task, from its start on. */
   files?: readonly MountedFile[];
   /** Network ids or names, with addresses where swarm gave them. */
   networks: readonly { id: string; name: string; address: string; aliases: readonly string[] }[];
@@ -72,8 +66,54 @@ export interface ContainerConfig {
   restartTries?: number;
   memoryBytes: number;
   nanoCpus: number;
-  /** What else was asked of the host, in Docker's spelling (`HostConfig`): told by inspect, and acted upon by nobody. */
+  /** What else was asked of the host, in Docker's spelling (`HostConfig`): told by inspect; little of it is acted upon. */
   carried?: Readonly<Record<string, unknown>>;
+}
+
+/** A volume, a path of the host, or memory, at a path of a container. */
+export interface ContainerMount {
+  type: string;
+  source: string;
+  target: string;
+  readOnly: boolean;
+  /** Labels and driver options of the volume, if it is made. */
+  labels?: Readonly<Record<string, string>>;
+  options?: Readonly<Record<string, string>>;
+  /** An empty volume does not get what the image has at its place. */
+  noCopy?: boolean;
+  /** A path that the host lacks is made (`-v`), not refused (`--mount`). */
+  makesSource?: boolean;
+}
+
+/** What a mount's `VolumeOptions` ask for. */
+export function volumeOptionsOf(
+  given: api.Mount['VolumeOptions'],
+): Pick<ContainerMount, 'labels' | 'options' | 'noCopy'> {
+  return {
+    ...(given?.Labels && { labels: given.Labels }),
+    ...(given?.DriverConfig?.Options && { options: given.DriverConfig.Options }),
+    ...(given?.NoCopy && { noCopy: true }),
+  };
+}
+
+/** A list of words in `HostConfig`; empty where none was given. */
+export function carriedList({ carried }: Pick<ContainerConfig, 'carried'>, field: string): readonly string[] {
+  const value = carried?.[field];
+  return Array.isArray(value) ? value.map(String) : [];
+}
+
+/** Where the container's output goes. */
+export function logConfigOf({ carried }: ContainerConfig): {
+  driver: string;
+  options: Readonly<Record<string, string>>;
+} {
+  const given = carried?.LogConfig as { Type?: string; Config?: Record<string, string> | null } | null | undefined;
+  return { driver: given?.Type || 'json-file', options: given?.Config ?? {} };
+}
+
+/** Its processes are there, frozen or not: docker's `State.Running`. */
+export function isUp({ state }: Container): boolean {
+  return state === 'running' || state === 'paused';
 }
 
 /** A place on a network of the swarm, held by a task, for a container that a user has started. */
@@ -88,6 +128,8 @@ export interface LogLine {
   at: Micros;
   stream: 'stdout' | 'stderr';
   text: string;
+  /** `KEY=VALUE` of the labels and variables that the log options name, in query encoding. */
+  details?: readonly string[];
 }
 
 /** What came of a health check. */
@@ -158,6 +200,8 @@ export interface ProcessState {
   env: readonly string[];
   /** Its working directory, if it is another one than the container's. */
   folder?: string;
+  /** And its user. */
+  user?: string;
   /** It has a terminal; somebody can write to it. */
   tty: boolean;
   stdin: boolean;

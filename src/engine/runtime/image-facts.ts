@@ -1,4 +1,5 @@
 /** What well-known images on Docker Hub expose, run and keep: facts of their Dockerfiles; sizes are about right. */
+import type { Image } from './container.ts';
 
 export interface ImageFacts {
   exposed: readonly string[];
@@ -210,6 +211,11 @@ const KNOWN: ReadonlyMap<string, ImageFacts> = new Map([
 /** What is known of a repository, as users write it (`grafana/grafana`). */
 export function factsOf(repository: string): ImageFacts | undefined {
   return KNOWN.get(repository);
+}
+
+/** The name of an image without its tag. */
+export function repositoryOf(image: Image): string {
+  return (image.tags[0] ?? '').replace(/:[^/]*$/, '');
 }
 
 /** Repositories that are known by name. */

@@ -3,13 +3,31 @@
  *
  * Simplified: a host has every directory, unless its name says that it does not exist (`/no/such`, `/missing` ...).
  */
-import type { ContainerConfig } from './container.ts';
+import type { ContainerMount } from './container.ts';
 
 const NAME = /^[a-zA-Z0-9][a-zA-Z0-9_.-]+$/;
 const ABSENT = /no[/_-]?such|does[/_-]?not[/_-]?exist|nonexist|missing|not[/_-]?found|nowhere/i;
 
-/** Why a volume cannot have this name, or null. */
-export function volumeNameTrouble(name: string): string | null {
+/** Options of the local driver, and which others each one needs. Simplified: they are kept, and mount nothing. */
+const OPTIONS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['type', ['device']],
+  ['device', ['type']],
+  ['o', ['device', 'type']],
+  ['size', []],
+]);
+
+/** Why there can be no local volume of this name (empty: any) with these options, or null. */
+export function volumeTrouble(name: string, options: Readonly<Record<string, string>> = {}): string | null {
+  const wrongName = name === '' ? null : volumeNameTrouble(name);
+  if (wrongName !== null) return wrongName;
+  const given = Object.keys(options);
+  const unknown = given.find((option) => !OPTIONS.has(option));
+  if (unknown !== undefined) return `create ${name}: invalid option: "${unknown}"`;
+  const missing = given.flatMap((option) => OPTIONS.get(option)!).find((option) => !given.includes(option));
+  return missing === undefined ? null : `create ${name}: missing required option: "${missing}"`;
+}
+
+function volumeNameTrouble(name: string): string | null {
   if (NAME.test(name)) return null;
   if (name.length === 1)
     return `create ${name}: volume name is too short, names should be at least two alphanumeric characters`;
@@ -17,12 +35,30 @@ export function volumeNameTrouble(name: string): string | null {
 }
 
 /** Why one of these mounts cannot be made, or null. */
-export function mountTrouble(mounts: ContainerConfig['mounts']): string | null {
-  for (const { type, source } of mounts) {
-    if (type === 'bind' && ABSENT.test(source))
-      return `invalid mount config for type "bind": bind source path does not exist: ${source}`;
-    const trouble = type === 'volume' && source !== '' ? volumeNameTrouble(source) : null;
+export function mountTrouble(mounts: readonly ContainerMount[]): string | null {
+  const targets = new Set<string>();
+  for (const { type, source, target, options, makesSource } of mounts) {
+    const invalid = (why: string): string => `invalid mount config for type "${type}": ${why}`;
+    if (target === '/') return invalid("invalid specification: destination can't be '/'");
+    if (!target.startsWith('/')) return invalid(`invalid mount path: '${target}' mount path must be absolute`);
+    if (type === 'bind' && !makesSource && ABSENT.test(source))
+      return invalid(`bind source path does not exist: ${source}`);
+    if (targets.has(target)) return `Duplicate mount point: ${target}`;
+    targets.add(target);
+    const trouble = type === 'volume' ? volumeTrouble(source, options) : null;
     if (trouble !== null) return trouble;
+  }
+  return null;
+}
+
+/** What is refused of a task's mounts before the daemon sees them. `moby: daemon/cluster/executor/container/validate.go` */
+export function taskMountTrouble(mounts: readonly ContainerMount[]): string | null {
+  for (const { type, source, target } of mounts) {
+    const isPath = source.startsWith('/');
+    if (!target.startsWith('/')) return `invalid mount target, must be an absolute path: ${target}`;
+    if (type === 'bind' && !isPath) return `invalid bind mount source, must be an absolute path: ${source}`;
+    if (type === 'volume' && isPath) return `invalid volume mount source, must not be an absolute path: ${source}`;
+    if (type === 'tmpfs' && source !== '') return 'invalid tmpfs source, source must be empty';
   }
   return null;
 }

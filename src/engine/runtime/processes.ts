@@ -59,6 +59,7 @@ export class Processes {
       token,
       env: options.env,
       ...(options.workingDir && { folder: options.workingDir }),
+      ...(options.user && { user: options.user }),
       tty: token === null ? container.config.tty : options.tty,
       stdin: token === null ? container.config.openStdin : options.stdin,
       ending: false,
@@ -161,9 +162,9 @@ export class Processes {
     };
     return {
       get config() {
-        const { env, folder } = process;
-        if (env.length === 0 && folder === undefined) return container.config;
-        const own = folder === undefined ? {} : { workingDir: folder };
+        const { env, folder, user } = process;
+        if (env.length === 0 && !folder && !user) return container.config;
+        const own = { ...(folder && { workingDir: folder }), ...(user && { user }) };
         return { ...container.config, ...own, env: [...container.config.env, ...env] };
       },
       containerId: id,

@@ -19,6 +19,8 @@ export interface RuntimeHost {
   readonly network: ProcessNetwork;
   /** Gives containers their interfaces; absent where there is no network. */
   readonly interfaces?: ContainerNetwork;
+  /** How many the machine has. */
+  cpus(): number;
   /** The disk takes nothing more: images and containers cannot be made. */
   isDiskFull?(): boolean;
   /** An operation that was started with `token` has ended; with a value: the exit code of a command. */

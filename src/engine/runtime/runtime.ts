@@ -7,13 +7,26 @@
  * Simplified: containers and images are on the disk at once; only what runs is lost with the power (exit code 255, as a daemon
  * finds it after a crash of the host).
  */
+
+import type { ParseResult } from '../../go-template/parse-result.ts';
 import type { ArchiveEntry } from '../../protocol/archive.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { hexId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
-import type { Container, ContainerConfig, Image, LogLine, Probe, ProcessState, Volume } from './container.ts';
-import { ContainerFiles, type FileTree } from './container-files.ts';
+import { creationTrouble, startTrouble } from './config-trouble.ts';
+import {
+  type Container,
+  type ContainerConfig,
+  type Image,
+  isUp,
+  type LogLine,
+  logConfigOf,
+  type Probe,
+  type ProcessState,
+  type Volume,
+} from './container.ts';
+import { ContainerFiles, type FileTree, type MountedFile } from './container-files.ts';
 import { type ImageState, ImageStore } from './images.ts';
 import { Processes } from './processes.ts';
 import { commandFor, programFor } from './programs/catalogue.ts';
@@ -22,6 +35,7 @@ import type { ProcessMessage } from './programs/program.ts';
 import { deadlyNumber, signalName } from './programs/signals.ts';
 import { initialRegistry } from './registry.ts';
 import { done, failed, type RuntimeHost, type RuntimeResult } from './runtime-host.ts';
+import { userTrouble } from './users.ts';
 import { ANONYMOUS_VOLUME, VolumeStore } from './volumes.ts';
 
 const ANONYMOUS_NAME = /^[0-9a-f]{64}$/;
@@ -60,6 +74,8 @@ export interface ExecOptions {
   readonly env: readonly string[];
   /** Empty: the container's. */
   readonly workingDir: string;
+  /** Empty or absent: the container's. */
+  readonly user?: string;
   readonly tty: boolean;
   readonly stdin: boolean;
 }
@@ -133,6 +149,8 @@ export class Runtime {
   create(config: ContainerConfig, taskId: string | null): RuntimeResult<Container> {
     const image = this.images.find(config.image);
     if (!image) return failed('not-found', `No such image: ${config.image}`);
+    const trouble = creationTrouble(config, this.host.cpus());
+    if (trouble !== null) return failed('invalid', trouble);
     if (this.host.isDiskFull?.()) {
       const layer = hexId(this.kernel.random('container-ids'));
       return failed('no-space', `mkdir /var/lib/docker/overlay2/${layer}-init: no space left on device`);
@@ -185,6 +203,13 @@ export class Runtime {
     return { ok: true, value: container };
   }
 
+  /** Starts a task's container with its secrets and configs; where those cannot be had, the start fails for that reason. */
+  startWith(container: Container, files: ParseResult<MountedFile[]>, token: string): void {
+    if (!files.ok) return this.failToRun(container, files.message, 128, token);
+    container.config = { ...container.config, files: files.value };
+    this.start(container.id, token);
+  }
+
   /** Starts a container that does not run. */
   start(id: string, token: string): void {
     const container = this.state.containers.get(id);
@@ -214,8 +239,10 @@ export class Runtime {
       return this.host.operationDone(token, failed('conflict', STOPPED));
     const image = this.images.find(container.config.image);
     if (!image) return this.host.operationDone(token, failed('not-found', `No such image: ${container.config.image}`));
+    const trouble = startTrouble(container.config, image);
+    if (trouble !== null) return this.failToRun(container, trouble, 128, token);
     const { program, argv, missing } = programFor(image, container.config.entrypoint, container.config.command);
-    if (missing !== null) return this.failToRun(container, missing, token);
+    if (missing !== null) return this.failToRun(container, missing, 127, token);
     container.state = 'running';
     container.pid = this.state.nextPid++;
     container.startedAt = this.kernel.now;
@@ -235,11 +262,11 @@ export class Runtime {
     this.host.operationDone(token, done());
   }
 
-  /** There is no such program: the container stays as it was made. */
-  private failToRun(container: Container, why: string, token: string): void {
+  /** Its program cannot be run: the container stays as it was made. */
+  private failToRun(container: Container, why: string, exitCode: number, token: string): void {
     this.giveUpStart(container);
     container.error = why;
-    container.exitCode = 127;
+    container.exitCode = exitCode;
     this.host.operationDone(token, failed('invalid', why));
   }
 
@@ -247,7 +274,7 @@ export class Runtime {
   stop(id: string, grace: Micros | null, token: string): void {
     const container = this.state.containers.get(id);
     if (!container) return this.host.operationDone(token, failed('not-found', `No such container: ${id}`));
-    if (container.state !== 'running') {
+    if (!isUp(container)) {
       this.giveUpStart(container);
       return this.host.operationDone(token, done());
     }
@@ -265,14 +292,14 @@ export class Runtime {
 
   graceOver(id: string, run: number): void {
     const container = this.state.containers.get(id);
-    if (container?.run === run && container.state === 'running') this.signal(container, 'SIGKILL');
+    if (container?.run === run && isUp(container)) this.signal(container, 'SIGKILL');
   }
 
   /** Sends a signal to the main process. */
   kill(id: string, signalName: string): RuntimeResult {
     const container = this.state.containers.get(id);
     if (!container) return failed('not-found', `No such container: ${id}`);
-    if (container.state !== 'running') return failed('conflict', `container ${id} is not running`);
+    if (!isUp(container)) return failed('conflict', `container ${id} is not running`);
     this.signal(container, signalName);
     return done();
   }
@@ -281,7 +308,7 @@ export class Runtime {
   crash(id: string, exitCode: number): RuntimeResult {
     const container = this.state.containers.get(id);
     if (!container) return failed('not-found', `No such container: ${id}`);
-    if (container.state !== 'running') return failed('conflict', `container ${id} is not running`);
+    if (!isUp(container)) return failed('conflict', `container ${id} is not running`);
     this.ended(container, exitCode);
     return done();
   }
@@ -290,7 +317,7 @@ export class Runtime {
   remove(id: string, force: boolean, token: string, volumes = false): void {
     const container = this.state.containers.get(id);
     if (!container) return this.host.operationDone(token, failed('not-found', `No such container: ${id}`));
-    if (container.state === 'running') {
+    if (isUp(container)) {
       if (!force) {
         return this.host.operationDone(
           token,
@@ -329,7 +356,12 @@ export class Runtime {
    * Runs a command in a running container. What it writes comes by `RuntimeHost.output(token, ...)`, its exit code by
    * `operationDone`.
    */
-  exec(id: string, argv: readonly string[], token: string, { env, workingDir, tty, stdin }: ExecOptions): void {
+  exec(
+    id: string,
+    argv: readonly string[],
+    token: string,
+    { env, workingDir, user = '', tty, stdin }: ExecOptions,
+  ): void {
     const container = this.state.containers.get(id);
     if (!container) return this.host.operationDone(token, failed('not-found', `No such container: ${id}`));
     if (container.state !== 'running')
@@ -338,7 +370,7 @@ export class Runtime {
       container: id,
       run: container.run,
       argv,
-      options: { env: [...env], workingDir, tty, stdin },
+      options: { env: [...env], workingDir, user, tty, stdin },
       early: [],
     };
     this.schedule(this.between('exec', EXEC_TIME), 'runtime.timer', {
@@ -382,6 +414,12 @@ export class Runtime {
     const container = this.state.containers.get(starting.container);
     if (container?.state !== 'running' || container.run !== starting.run)
       return this.host.operationDone(token, failed('conflict', `container ${starting.container} is not running`));
+    const image = this.images.find(container.config.image);
+    const trouble = image && userTrouble(image, starting.options.user ?? '');
+    if (trouble) {
+      this.host.output(token, 'stdout', `${trouble}\r\n`);
+      return this.host.operationDone(token, { ok: true, value: 126 });
+    }
     const { program, argv } = commandFor(starting.argv);
     const process = this.processes.start(container, program, argv, token, starting.options);
     for (const text of starting.early) this.processes.input(container, process, text);
@@ -395,7 +433,7 @@ export class Runtime {
   /** The daemon stops in good order: every container ends; those of tasks are removed, also such as had ended before. */
   stopAll(): void {
     for (const container of [...this.state.containers.values()]) {
-      if (container.state === 'running') this.ended(container, 0);
+      if (isUp(container)) this.ended(container, 0);
       if (container.taskId) this.removed(container.id, 'daemon-stop', true);
     }
   }
@@ -413,7 +451,7 @@ export class Runtime {
   foundAfterPowerLoss(at: Micros): void {
     for (const container of this.state.containers.values()) {
       container.run++;
-      if (container.state !== 'running') continue;
+      if (!isUp(container)) continue;
       container.state = 'exited';
       container.exitCode = 255;
       container.finishedAt = at;
@@ -487,18 +525,19 @@ export class Runtime {
     return hexId(this.kernel.random('volume-names'));
   }
 
-  /**
-   * An empty volume gets what the image has at its place. `moby: daemon/create_unix.go populateVolumes`
-   * Simplified: also one that is asked not to (`volume-nocopy`).
-   */
+  /** An empty volume gets what the image has at its place. `moby: daemon/create_unix.go populateVolumes` */
   private makeVolumes(container: Container): void {
     const { config, files } = container;
     const now = this.kernel.now;
-    for (const { type, source, target, labels } of config.mounts) {
+    for (const { type, source, target, labels, options = {}, noCopy } of config.mounts) {
       if (type !== 'volume') continue;
       const mark: Record<string, string> = ANONYMOUS_NAME.test(source) ? { [ANONYMOUS_VOLUME]: '' } : {};
-      const volume = this.volumes.ensure(source, { labels: { ...labels, ...mark } }, this.objectsOf(container));
-      if (Object.keys(volume.files).length > 0) continue;
+      const volume = this.volumes.ensure(
+        source,
+        { labels: { ...labels, ...mark }, options },
+        this.objectsOf(container),
+      );
+      if (noCopy || Object.keys(volume.files).length > 0) continue;
       const brought = Object.entries(filesOfImage(config, this.images.find(config.image) ?? null));
       for (const [path, text] of brought)
         if (path.startsWith(`${target}/`))
@@ -585,7 +624,9 @@ export class Runtime {
 
   // ---- inside
 
+  /** What is frozen is thawed, so that it can act on it. `moby: daemon/kill.go killWithSignal` */
   private signal(container: Container, name: string): void {
+    if (container.state === 'paused') this.pause(container.id, false);
     const signal = signalName(name);
     if (signal === 'KILL') {
       this.event(container, 'kill', { signal: '9' });
@@ -599,7 +640,7 @@ export class Runtime {
   /** The process has ended. */
   exited(id: string, run: number, code: number): void {
     const container = this.state.containers.get(id);
-    if (container?.run === run && container.state === 'running') this.ended(container, code);
+    if (container?.run === run && isUp(container)) this.ended(container, code);
   }
 
   /** What ends as soon as it has begun is seen to run for a moment all the same. */
@@ -699,7 +740,8 @@ export class Runtime {
 
   private log(container: Container, stream: LogLine['stream'], text: string): void {
     if (!keepsLogs(container)) return;
-    const line: LogLine = { at: this.kernel.now, stream, text };
+    const details = logDetailsOf(container.config);
+    const line: LogLine = { at: this.kernel.now, stream, text, ...(details.length > 0 && { details }) };
     container.logs.push(line);
     this.host.logged(container, line);
     if (container.logs.length > LOG_CAPACITY) container.logs.splice(0, container.logs.length - LOG_CAPACITY);
@@ -725,10 +767,6 @@ export class Runtime {
   }
 }
 
-function isUp({ state }: Container): boolean {
-  return state === 'running' || state === 'paused';
-}
-
 /** Beginnings of timers and tokens that are no process's own. */
 const BEGIN = 'begin/';
 const WIRE = 'wire/';
@@ -741,7 +779,19 @@ const STOPPED = 'container was stopped while it started';
 
 /** Can what the container writes be read again? Not with the log driver `none`. */
 export function keepsLogs({ config }: Container): boolean {
-  return (config.carried?.LogConfig as { Type?: string } | undefined)?.Type !== 'none';
+  return logConfigOf(config).driver !== 'none';
+}
+
+/** What the log options `labels` and `env` add to each line. `moby: daemon/logger/loginfo.go ExtraAttributes` */
+function logDetailsOf(config: ContainerConfig): string[] {
+  const { labels = '', env = '' } = logConfigOf(config).options;
+  if (labels === '' && env === '') return [];
+  const named = (names: string, pairs: string[][]): string[][] =>
+    pairs.filter(([key]) => names.split(',').includes(key!));
+  const variables = config.env.map((entry) => entry.split(/=(.*)/s, 2));
+  return [...named(labels, Object.entries(config.labels)), ...named(env, variables)].map((pair) =>
+    pair.map((text) => text.replace(/[%,=+&\n]/g, encodeURIComponent).replaceAll(' ', '+')).join('='),
+  );
 }
 
 /** As Go writes a duration of whole milliseconds: `1m30s`, `1.5s`, `200ms`. */

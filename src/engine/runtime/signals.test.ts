@@ -6,5 +6,5 @@ test.each(['', 'SIGTERM', 'quit', 'SigUsr1', '15', '64'])('%j stops a container'
 });
 
 test.each(['SIGFOO', '0', '65', 'TERM 1'])('%j is refused as docker refuses it', (text) => {
-  expect(stopSignalTrouble(text)).toBe(`invalid signal: ${text}`);
+  expect(stopSignalTrouble(text)).toBe(`Invalid signal: ${text}`);
 });

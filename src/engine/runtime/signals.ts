@@ -13,5 +13,5 @@ export const isSignal = (text: string): boolean => NAMES.has(signalName(text)) |
 
 /** Why a container cannot be stopped by this signal, or null. Empty: the usual one. */
 export function stopSignalTrouble(text: string): string | null {
-  return text === '' || isSignal(text) ? null : `invalid signal: ${text}`;
+  return text === '' || isSignal(text) ? null : `Invalid signal: ${text}`;
 }

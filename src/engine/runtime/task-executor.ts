@@ -5,7 +5,8 @@
  * has no swarm network.
  */
 
-import { type ParseResult, parsed } from '../../go-template/parse-result.ts';
+import { type ParseResult, parsed, unparsable } from '../../go-template/parse-result.ts';
+import type * as api from '../../protocol/engine-api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Agent } from '../agent/agent.ts';
 import type { Executor, OperationResult, TaskOperation } from '../agent/executor.ts';
@@ -13,13 +14,12 @@ import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
 import { expandContainerSpec, expandPayload } from '../manager/template/expand.ts';
 import type { Mount, Task, TaskStatus } from '../store/objects.ts';
-import type { Container, ContainerConfig } from './container.ts';
+import { type Container, type ContainerConfig, type ContainerMount, isUp, volumeOptionsOf } from './container.ts';
 import type { MountedFile } from './container-files.ts';
 import type { PlaceHolders, TaskNetwork } from './container-network.ts';
-import { mountTrouble } from './mount-trouble.ts';
+import { taskMountTrouble } from './mount-trouble.ts';
 import { DEFAULT_STOP_GRACE, type Runtime } from './runtime.ts';
 import type { RuntimeResult } from './runtime-host.ts';
-import { stopSignalTrouble } from './signals.ts';
 
 /** `controller.go Shutdown`: after the service binding is deactivated. */
 const DRAIN_TIME: Micros = seconds(2);
@@ -32,6 +32,9 @@ const LOOK_TIME: Micros = milliseconds(150);
 const ATTACHMENT_POLL: Micros = milliseconds(100);
 const ATTACHMENT_TIMEOUT: Micros = seconds(30);
 const NO_ATTACHMENT = 'node is missing network attachments, ip addresses may be exhausted';
+
+/** What is told of a container that the daemon has refused to make. */
+const NEVER_MADE: TaskStatus['container'] = { id: '', pid: 0, exitCode: 0 };
 
 /** What is being done for a task, and since when. */
 interface Operation {
@@ -91,7 +94,7 @@ export class TaskExecutor implements Executor {
     if (task.spec.attachment) return this.updatePlace(task);
     const container = this.runtime.ofTask(task.id);
     if (!container) return this.end(task.id, noContainer(task));
-    if (container.state === 'running') return this.startedOrWaiting(task.id, container);
+    if (isUp(container)) return this.startedOrWaiting(task.id, container);
     if (container.startedAt !== null) return this.exitedResult(task.id, container);
     this.startNow(task.id, token);
   }
@@ -105,7 +108,7 @@ export class TaskExecutor implements Executor {
     const container = this.runtime.ofTask(taskId);
     if (!container || current?.token !== token) return;
     if (this.awaitsNetworks(taskId, current, 'executor.start')) return;
-    this.runtime.start(container.id, token);
+    this.runtime.startWith(container, this.filesOf(current.task), token);
   }
 
   /** Whether the task's networks are still missing: the event comes again, or the operation has failed after waiting long. */
@@ -129,7 +132,7 @@ export class TaskExecutor implements Executor {
       });
       return;
     }
-    if (container.state !== 'running' && container.state !== 'created') this.exitedResult(task.id, container);
+    if (!isUp(container) && container.state !== 'created') this.exitedResult(task.id, container);
   }
 
   /** A container that is waited for was removed. */
@@ -141,7 +144,7 @@ export class TaskExecutor implements Executor {
   shutdown(task: Task): void {
     const token = this.begin(task, 'shutdown');
     const container = this.runtime.ofTask(task.id);
-    if (container?.state !== 'running') {
+    if (!container || !isUp(container)) {
       if (container) this.runtime.stop(container.id, null, token);
       else this.end(task.id, this.success(task.id));
       return;
@@ -155,7 +158,7 @@ export class TaskExecutor implements Executor {
     const token = this.begin(task, 'remove');
     const container = this.runtime.ofTask(task.id);
     if (!container) return this.end(task.id, this.success(task.id));
-    if (container.state === 'running') {
+    if (isUp(container)) {
       this.network?.disable(task.id);
       const drain = task.networks.length > 0 ? DRAIN_TIME : 0;
       this.kernel.schedule(drain, 'executor.stop', this.machine, { machine: this.machine, taskId: task.id, token });
@@ -233,10 +236,10 @@ export class TaskExecutor implements Executor {
     if (conflict !== null) return this.end(taskId, failure(conflict, null));
     const config = this.configOf(current.task);
     if (!config.ok) return this.end(taskId, failure(config.message, null));
-    const trouble = mountTrouble(config.value.mounts) ?? stopSignalTrouble(config.value.stopSignal);
+    const trouble = taskMountTrouble(config.value.mounts);
     if (trouble !== null) return this.end(taskId, failure(trouble, null));
     const made = this.runtime.create(config.value, taskId);
-    this.end(taskId, made.ok ? this.success(taskId) : failure(made.error.message, null));
+    this.end(taskId, made.ok ? this.success(taskId) : failure(made.error.message, NEVER_MADE));
   }
 
   /** Called for every container that has ended. */
@@ -310,12 +313,10 @@ export class TaskExecutor implements Executor {
     return container ? { id: container.id, pid: container.pid, exitCode: container.exitCode } : null;
   }
 
-  /** What to run, with templates expanded and the task's secrets and configs as files; or why that cannot be. */
+  /** What to run, with templates expanded; or why that cannot be. */
   private configOf(task: Task): ParseResult<ContainerConfig> {
     const expanded = expandContainerSpec(task, this.agent()?.state.node?.description ?? null);
     if (!expanded.ok) return expanded;
-    const files = this.filesOf(task);
-    if (!files.ok) return files;
     const container = expanded.value;
     const { limits } = task.spec;
     const name = containerName(task);
@@ -324,7 +325,7 @@ export class TaskExecutor implements Executor {
       image: container.image,
       entrypoint: container.command,
       command: container.args,
-      env: container.env,
+      env: [...container.env, ...resourceVariables(task)],
       hostname: container.hostname,
       labels: {
         ...container.labels,
@@ -347,7 +348,6 @@ export class TaskExecutor implements Executor {
           ? container.health
           : null,
       mounts: container.mounts.map(mountOf),
-      files: files.value,
       ...(task.networks[0]?.predefined && { mode: task.networks[0].predefined }),
       networks: task.networks.map(({ networkId, addresses, aliases, predefined }) => ({
         id: predefined === undefined ? networkId : '',
@@ -378,21 +378,32 @@ export class TaskExecutor implements Executor {
     const { secrets = {}, configs = {} } = this.agent()?.state ?? {};
     const dependencies = { secrets: new Map(Object.entries(secrets)), configs: new Map(Object.entries(configs)) };
     const files: MountedFile[] = [];
-    for (const [references, folder] of [
-      [container.secrets, '/run/secrets/'],
-      [container.configs, '/'],
+    for (const [kind, references, known, folder] of [
+      ['secret', container.secrets, secrets, '/run/secrets/'],
+      ['config', container.configs, configs, '/'],
     ] as const) {
       for (const { id, target, mode, uid, gid } of references) {
-        const file = secrets[id] ?? configs[id];
-        if (!file) continue;
-        const text = expandPayload(file, task, dependencies);
-        if (!text.ok) return text;
+        // One for the runtime (a credential spec) is no file.
+        if (target === '') continue;
+        const file = known[id];
+        const text = file ? expandPayload(file, task, dependencies) : unparsable(`${kind} ${id} not found`);
+        if (!text.ok) return unparsable(`unable to get ${kind} from ${kind} store: ${text.message}`);
+        const name = [uid, gid].find((owner) => !/^[+-]?\d+$/.test(owner));
+        if (name !== undefined) return unparsable(`strconv.Atoi: parsing "${name}": invalid syntax`);
         const path = target.startsWith('/') ? target : `${folder}${target}`;
         files.push({ path, text: text.value, mode, uid, gid });
       }
     }
     return parsed(files);
   }
+}
+
+/** Tells the program which generic resources are its own: `DOCKER_RESOURCE_GPU=a,b`. `swarmkit: api/genericresource/string.go` */
+function resourceVariables({ assignedGeneric }: Task): string[] {
+  return [...new Set(assignedGeneric.map(({ kind }) => kind))].map((kind) => {
+    const values = assignedGeneric.filter((one) => one.kind === kind).map(({ value }) => value);
+    return `DOCKER_RESOURCE_${kind.toUpperCase()}=${values.join(',')}`;
+  });
 }
 
 function meshPortsOf({ endpoint }: Task): Pick<ContainerConfig, 'meshPorts'> {
@@ -450,14 +461,13 @@ function hostNetworkConflict({ networks, endpoint }: Task): string | null {
   return 'container cannot be disconnected from host network or connected to host network';
 }
 
-function mountOf({ type, source, target, readOnly, options }: Mount): ContainerConfig['mounts'][number] {
-  const { Labels: labels } = (options.VolumeOptions ?? {}) as { Labels?: Record<string, string> };
-  return { type, source, target, readOnly, ...(labels && { labels }) };
+function mountOf({ options, ...mount }: Mount): ContainerMount {
+  return { ...mount, ...volumeOptionsOf((options as api.Mount).VolumeOptions) };
 }
 
-/** `SERVICE.SLOT.TASKID`, for global services with the node's id as slot. */
+/** `SERVICE.SLOT.TASKID`, with the node's id for slot 0: that of global services, and the first one of a job. */
 export function containerName(task: Task): string {
-  const slot = task.slot > 0 || task.jobIteration !== null ? String(task.slot) : task.nodeId;
+  const slot = task.slot > 0 ? String(task.slot) : task.nodeId;
   return task.annotations.name || `${task.serviceAnnotations.name}.${slot}.${task.id}`;
 }
 

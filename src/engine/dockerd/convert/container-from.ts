@@ -3,7 +3,7 @@ import type { HostFiles } from '../../../protocol/archive.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import { seconds } from '../../kernel/time.ts';
 import { parseImageReference } from '../../manager/controlapi/image-reference.ts';
-import type { ContainerConfig } from '../../runtime/container.ts';
+import { type ContainerConfig, type ContainerMount, volumeOptionsOf } from '../../runtime/container.ts';
 import { type Conversion, converted, unfit } from './conversion.ts';
 import { fromNanos } from './time.ts';
 
@@ -151,18 +151,23 @@ function healthFrom(given: api.HealthConfig | null | undefined): ContainerConfig
   };
 }
 
-/** `source:target[:ro]`: a path is bound, a name is a volume. */
-function bindFrom(text: string): ContainerConfig['mounts'][number] {
+/** `source:target[:ro,nocopy]`: a path is bound, a name is a volume. */
+function bindFrom(text: string): ContainerMount {
   const [source = '', target = '', mode = ''] = text.split(':');
-  return { type: source.startsWith('/') ? 'bind' : 'volume', source, target, readOnly: mode.split(',').includes('ro') };
+  const modes = mode.split(',');
+  const mount = { source, target, readOnly: modes.includes('ro') };
+  return source.startsWith('/')
+    ? { ...mount, type: 'bind', makesSource: true }
+    : { ...mount, type: 'volume', noCopy: modes.includes('nocopy') };
 }
 
-function mountFrom(mount: api.Mount): ContainerConfig['mounts'][number] {
+function mountFrom(mount: api.Mount): ContainerMount {
   return {
     type: mount.Type ?? 'volume',
     source: mount.Source ?? '',
     target: mount.Target ?? '',
     readOnly: mount.ReadOnly ?? false,
+    ...volumeOptionsOf(mount.VolumeOptions),
   };
 }
 

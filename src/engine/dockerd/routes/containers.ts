@@ -4,8 +4,8 @@ import { containerCreateRequest, containerUpdateRequest } from '../../../go-type
 import { isArchive } from '../../../protocol/archive.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
-import type { Container, ContainerConfig } from '../../runtime/container.ts';
-import { isSignal, signalName, stopSignalTrouble } from '../../runtime/signals.ts';
+import { type Container, type ContainerConfig, isUp } from '../../runtime/container.ts';
+import { isSignal, signalName } from '../../runtime/signals.ts';
 import { startContainer as begin } from '../container-start.ts';
 import { containerInspect, containerSummary, sizesOf } from '../convert/container.ts';
 import { containerFilter } from '../convert/container-filters.ts';
@@ -30,9 +30,7 @@ export const listContainers: Route = {
     const limit = Number(query.limit ?? 0);
     const all = isTrue(query.all) || limit > 0 || filter.asksState;
     const newestFirst = [...daemon.host.runtime.state.containers.values()].sort((a, b) => b.createdAt - a.createdAt);
-    const shown = newestFirst
-      .filter((container) => all || container.state === 'running' || container.state === 'paused')
-      .filter(filter.passes);
+    const shown = newestFirst.filter((container) => all || isUp(container)).filter(filter.passes);
     daemon.reply(
       call,
       shown.slice(0, limit > 0 ? limit : undefined).map((container) => ({
@@ -59,8 +57,6 @@ export const createContainer: Route = {
     const name = wanted?.replace(/^\//, '') || randomName(daemon.host.random('names'));
     const config = containerConfigFrom(daemon.body<GivenContainer>(call), name);
     if (!config.ok) return daemon.refuse(call, { status: 400, message: config.message });
-    const signal = stopSignalTrouble(config.value.stopSignal);
-    if (signal !== null) return daemon.refuse(call, { status: 400, message: signal });
     const image = daemon.host.runtime.images.find(config.value.image);
     // No refusal that is told: who hears it pulls the image and asks again.
     if (!image) return daemon.reply(call, { message: `No such image: ${withTag(config.value.image)}` }, 404);
@@ -180,7 +176,7 @@ export const stopContainer: Route = {
     if (!container) return;
     container.stoppedByUser = true;
     if (container.state === 'restarting') container.state = 'exited';
-    if (container.state !== 'running') return daemon.reply(call, null, 304);
+    if (!isUp(container)) return daemon.reply(call, null, 304);
     daemon.host.runtime.stop(container.id, grace(call), daemon.token(call, 'stopped'));
   },
   stages: { stopped: (daemon, call) => daemon.reply(call, null, 204) },
@@ -200,8 +196,7 @@ export const restartContainer: Route = {
     call.partial = container.id;
     // What ends it now is no reason for its policy to start it.
     container.stoppedByUser = true;
-    if (container.state === 'running')
-      daemon.host.runtime.stop(container.id, grace(call), daemon.token(call, 'stopped'));
+    if (isUp(container)) daemon.host.runtime.stop(container.id, grace(call), daemon.token(call, 'stopped'));
     else begin(daemon, container, daemon.token(call, 'started'));
   },
   stages: {
@@ -228,7 +223,7 @@ export const killContainer: Route = {
       return daemon.refuse(call, { status: 400, message: `Invalid signal: ${call.request.query?.signal}` });
     const container = findContainer(daemon, call, `${KILL_PREFIX}${call.params.id}: `);
     if (!container) return;
-    if (container.state !== 'running')
+    if (!isUp(container))
       return daemon.refuse(call, {
         status: 409,
         message: `${KILL_PREFIX}${call.params.id}: Container ${container.id} is not running`,

@@ -12,7 +12,7 @@ export function logText(
   options: { readonly timestamps: boolean; readonly details: boolean },
   epochMs: EpochMs,
 ): string {
-  const details = options.details ? ' ' : '';
+  const details = options.details ? detailsText(line, []) : '';
   return `${stamp(line, options.timestamps, epochMs)}${details}${line.text}\n`;
 }
 
@@ -22,10 +22,18 @@ export function swarmLogText(
   query: Readonly<Record<string, string>>,
   epochMs: EpochMs,
 ): string {
+  const origin = [`node.id=${context.nodeId}`, `service.id=${context.serviceId}`, `task.id=${context.taskId}`];
   const details = isTrue(query.details)
-    ? `com.docker.swarm.node.id=${context.nodeId},com.docker.swarm.service.id=${context.serviceId},com.docker.swarm.task.id=${context.taskId} `
+    ? detailsText(
+        line,
+        origin.map((pair) => `com.docker.swarm.${pair}`),
+      )
     : '';
   return `${stamp(line, isTrue(query.timestamps), epochMs)}${details}${line.text}\n`;
+}
+
+function detailsText({ details = [] }: LogLine, more: readonly string[]): string {
+  return `${[...details, ...more].sort().join(',')} `;
 }
 
 /** Always nine digits of fraction. */

@@ -1,4 +1,5 @@
 /** `/secrets` and `/configs`. `moby: daemon/cluster/secrets.go`, `configs.go` */
+
 import type { GoType } from '../../../go-template/go-value.ts';
 import { configSpec, secretSpec } from '../../../go-types/swarm.ts';
 import type * as api from '../../../protocol/engine-api.ts';
@@ -6,6 +7,7 @@ import type { Config, Secret } from '../../store/objects.ts';
 import { configJson, configSpecFrom, secretJson, secretSpecFrom } from '../convert/secret.ts';
 import type { Dockerd } from '../dockerd.ts';
 import { parseFilters } from '../filters.ts';
+import { pluginStages, seekPlugin } from '../plugin-search.ts';
 import { parseUint } from '../request.ts';
 import type { Route } from '../route.ts';
 
@@ -49,7 +51,13 @@ export function createFile(kind: Kind): Route {
     needsManager: true,
     body: BODY[kind],
     start(daemon, call) {
-      if (kind === 'secret')
+      const driver = kind === 'secret' && daemon.body<api.SecretSpec>(call).Driver?.Name;
+      if (driver)
+        seekPlugin(daemon, call, {
+          status: 500,
+          message: `rpc error: code = Unknown desc = plugin "${driver}" not found`,
+        });
+      else if (kind === 'secret')
         daemon.control(call, 'created', {
           op: 'secret.create',
           spec: secretSpecFrom(daemon.body<api.SecretSpec>(call)),
@@ -60,7 +68,7 @@ export function createFile(kind: Kind): Route {
           spec: configSpecFrom(daemon.body<api.ConfigSpec>(call)),
         });
     },
-    stages: { created: (daemon, call, { id }: { id: string }) => daemon.reply(call, { ID: id }, 201) },
+    stages: { ...pluginStages, created: (daemon, call, { id }: { id: string }) => daemon.reply(call, { ID: id }, 201) },
   };
 }
 

@@ -46,7 +46,24 @@ export const initSwarm: Route = {
     if (!request.ok) return daemon.refuse(call, { status: 400, message: request.message });
     daemon.host.swarmInit(daemon.token(call, 'ready'), request.value);
   },
-  stages: { ready: (daemon, call, nodeId: string) => daemon.reply(call, nodeId) },
+  stages: {
+    ready(daemon, call, nodeId: string) {
+      // A cluster made by force has its object already: what was asked for is laid over it. `swarm.go initClusterSpec`
+      if (daemon.body<api.SwarmInitRequest>(call).ForceNewCluster)
+        daemon.control(call, 'cluster', { op: 'cluster.get' });
+      else daemon.reply(call, nodeId);
+    },
+    cluster: (daemon, call, { meta, spec }: Cluster) =>
+      daemon.control(call, 'updated', {
+        op: 'cluster.update',
+        version: meta.version,
+        spec: mergeSwarmSpec(daemon.body<api.SwarmInitRequest>(call).Spec ?? {}, spec),
+        rotateWorkerToken: false,
+        rotateManagerToken: false,
+        rotateUnlockKey: false,
+      }),
+    updated: (daemon, call) => daemon.reply(call, daemon.host.swarm.nodeId),
+  },
 };
 
 /** What is asked for with all addresses resolved; or what is wrong with it, in the daemon's order of looking. */

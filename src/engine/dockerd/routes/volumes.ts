@@ -4,7 +4,7 @@ import { volumeCreateRequest } from '../../../go-types/requests.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { hasLabels } from '../../manager/controlapi/list-filters.ts';
 import type { Container } from '../../runtime/container.ts';
-import { volumeNameTrouble } from '../../runtime/mount-trouble.ts';
+import { volumeTrouble } from '../../runtime/mount-trouble.ts';
 import { ANONYMOUS_VOLUME } from '../../runtime/volumes.ts';
 import { sortedMap } from '../convert/go-json.ts';
 import { volumeJson } from '../convert/volume.ts';
@@ -53,13 +53,13 @@ export const createVolume: Route = {
       Labels: Record<string, string>;
     }>(call);
     const name = body.Name || hexId(daemon.host.random('ids'));
-    const trouble = volumeNameTrouble(name);
-    if (trouble !== null) return daemon.refuse(call, { status: 400, message: trouble });
     if (body.Driver && body.Driver !== 'local')
       return seekPlugin(daemon, call, {
         status: 404,
         message: `create ${name}: error looking up volume plugin ${body.Driver}: plugin "${body.Driver}" not found`,
       });
+    const trouble = volumeTrouble(name, body.DriverOpts ?? {});
+    if (trouble !== null) return daemon.refuse(call, { status: 400, message: trouble });
     const volume = daemon.host.runtime.volumes.ensure(name, {
       labels: sortedMap({ ...body.Labels, ...(!body.Name && { [ANONYMOUS_VOLUME]: '' }) }),
       options: sortedMap({ ...body.DriverOpts }),

@@ -2,9 +2,11 @@
  * Templates in what a task runs: hostname, environment, mounts; and the data of secrets and configs that are templates.
  * Expanded where the task runs; the control API tries the first kind with made-up values. `swarmkit: template/expand.go`
  */
+
 import { quote } from '../../../go-template/go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from '../../../go-template/parse-result.ts';
 import { decodeBase64Text } from '../../../protocol/base64.ts';
+import type * as api from '../../../protocol/engine-api.ts';
 import type { Config, ContainerSpec, FileReference, Mount, Secret, Task } from '../../store/objects.ts';
 import { expandTemplate, type NodeFacts, templateContext, textFunction } from './template-context.ts';
 
@@ -32,13 +34,34 @@ function expandEnv(entry: string, expand: Expand): ParseResult<string> {
   return parsed(`${entry.slice(0, at)}=${value.value}`);
 }
 
-/** Labels and driver options of volumes are left as they are: nothing acts on them here. */
 function expandMount(mount: Mount, expand: Expand): ParseResult<Mount> {
   const source = expand(mount.source);
   if (!source.ok) return unparsable(`expanding mount source ${quote(mount.source)}: ${source.message}`);
   const target = expand(mount.target);
   if (!target.ok) return unparsable(`expanding mount target ${quote(mount.target)}: ${target.message}`);
-  return parsed({ ...mount, source: source.value, target: target.value });
+  const expanded = { ...mount, source: source.value, target: target.value };
+  const { VolumeOptions: volume } = mount.options as api.Mount;
+  if (!volume) return parsed(expanded);
+  const labels = expandValues(volume.Labels, expand);
+  if (!labels.ok) return unparsable(`expanding volume labels: ${labels.message}`);
+  const options = expandValues(volume.DriverConfig?.Options, expand);
+  if (!options.ok) return unparsable(`expanding volume driver config: ${options.message}`);
+  const VolumeOptions = {
+    ...volume,
+    Labels: labels.value,
+    DriverConfig: { ...volume.DriverConfig, Options: options.value },
+  };
+  return parsed({ ...expanded, options: { ...mount.options, VolumeOptions } });
+}
+
+function expandValues(map: api.Labels | undefined, expand: Expand): ParseResult<api.Labels> {
+  const entries = eachOf(Object.entries(map ?? {}), ([key, text]): ParseResult<[string, string]> => {
+    const value = expand(text);
+    return value.ok
+      ? parsed([key, value.value])
+      : unparsable(`expanding map entry ${quote(key)}=${quote(text)}: ${value.message}`);
+  });
+  return entries.ok ? parsed(Object.fromEntries(entries.value)) : entries;
 }
 
 function eachOf<T>(items: readonly T[], expand: (item: T) => ParseResult<T>): ParseResult<T[]> {

@@ -1,6 +1,6 @@
 /** Which program an image runs when nothing else is asked for, and which one a command line is. */
 import type { Image } from '../container.ts';
-import { factsOf, isPlainServer } from '../image-facts.ts';
+import { factsOf, isPlainServer, repositoryOf } from '../image-facts.ts';
 import { mysql, postgres } from './database.ts';
 import { drupal } from './drupal.ts';
 import { hello } from './hello.ts';
@@ -142,10 +142,6 @@ function isServing(image: Image, [first]: readonly string[]): boolean {
 function mayInterpret(image: Image): boolean {
   const facts = factsOf(repositoryOf(image));
   return facts === undefined || INTERPRETERS.test(facts.command[0] ?? '');
-}
-
-function repositoryOf(image: Image): string {
-  return (image.tags[0] ?? '').replace(/:[^/]*$/, '');
 }
 
 /** The program of a command that is run beside the main one (`docker exec`, a health check). */

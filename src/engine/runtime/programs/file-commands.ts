@@ -2,6 +2,7 @@
  * Commands in containers that read and write files, as busybox has them: `ls`, `cat`, `cp`, `rm` and the like. What they see is what is
  * mounted there: volumes, secrets and configs.
  */
+import { type ContainerConfig, carriedList } from '../container.ts';
 import type { ContainerFiles, FileNode } from '../container-files.ts';
 import { listingDate } from './http-server.ts';
 import type { ProgramContext } from './program.ts';
@@ -35,13 +36,18 @@ export function readFile(context: ProgramContext, name: string): string | null {
   return context.files.read(name) ?? systemFile(context, context.files.resolve(name));
 }
 
+/** Why `readFile` gave nothing; `absent`: the words for a file that is not there. */
+export function whyUnread({ files }: ProgramContext, name: string, absent = 'No such file or directory'): string {
+  return files.isDenied(name) ? 'Permission denied' : absent;
+}
+
 export function cat(context: ProgramContext, args: readonly string[]): Output {
   const result = new Result();
   for (const name of readLine(args).names) {
     const text = readFile(context, name);
     if (text !== null) result.out += text;
     else if (context.files.isFolder(name)) result.fail('cat: read error: Is a directory');
-    else result.fail(`cat: can't open '${name}': No such file or directory`);
+    else result.fail(`cat: can't open '${name}': ${whyUnread(context, name)}`);
   }
   return result;
 }
@@ -154,7 +160,7 @@ function copy(command: 'cp' | 'mv', context: ProgramContext, args: readonly stri
     if (text === null) {
       const why = files.isFolder(name)
         ? `omitting directory '${name}'`
-        : `can't stat '${name}': No such file or directory`;
+        : `can't ${files.isDenied(name) ? 'open' : 'stat'} '${name}': ${whyUnread(context, name)}`;
       result.fail(`${command}: ${command === 'mv' ? why.replace(/^can't stat/, "can't rename") : why}`);
       continue;
     }
@@ -170,6 +176,7 @@ export function testFile(files: ContainerFiles, question: string, name: string):
   if (!/^-[fderswx]$/.test(question)) return undefined;
   const node = files.stat(name);
   if (!node) return false;
+  if (question === '-r') return !files.isDenied(name);
   if (question === '-f') return node.text !== null;
   if (question === '-d') return node.text === null;
   return question !== '-s' || node.text === null || node.text !== '';
@@ -181,12 +188,10 @@ function sayFolder(message: string): string {
 
 // ---- files that docker and the image put there
 
-const listed = (value: unknown): readonly string[] => (Array.isArray(value) ? value.map(String) : []);
-
 /** On networks with docker's resolver that one is asked, whatever servers were given: it asks those. */
-function resolvConf(nameserver: string, carried: Readonly<Record<string, unknown>>): string {
-  const search = listed(carried.DnsSearch);
-  const options = listed(carried.DnsOptions);
+function resolvConf(nameserver: string, config: ContainerConfig): string {
+  const search = carriedList(config, 'DnsSearch');
+  const options = carriedList(config, 'DnsOptions');
   const isOwn = nameserver === '127.0.0.11';
   const all = isOwn && !options.some((option) => option.startsWith('ndots:')) ? [...options, 'ndots:0'] : options;
   return [
@@ -203,7 +208,7 @@ function systemFile(context: ProgramContext, path: string): string | null {
     case '/etc/hostname':
       return `${context.hostname}\n`;
     case '/etc/resolv.conf':
-      return resolvConf(nameserver, context.config.carried ?? {});
+      return resolvConf(nameserver, context.config);
     case '/etc/hosts':
       return [
         '127.0.0.1\tlocalhost',
@@ -213,7 +218,7 @@ function systemFile(context: ProgramContext, path: string): string | null {
         'ff02::1\tip6-allnodes',
         'ff02::2\tip6-allrouters',
         // `NAME:ADDRESS`
-        ...listed(context.config.carried?.ExtraHosts).map((entry) => {
+        ...carriedList(context.config, 'ExtraHosts').map((entry) => {
           const at = entry.indexOf(':');
           return `${entry.slice(at + 1)}\t${entry.slice(0, at)}`;
         }),

@@ -13,7 +13,7 @@ import type { Client, ClientIo } from '../../../clients/client.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
 import { evaluateArithmetic } from './arithmetic.ts';
 import { callRequestOf, callResultOf, lookUpResultOf } from './client-calls.ts';
-import { readFile } from './file-commands.ts';
+import { readFile, whyUnread } from './file-commands.ts';
 import { formatDate, shellDate } from './http-server.ts';
 import { distributionOf } from './image-files.ts';
 import type { Program, ProgramContext } from './program.ts';
@@ -342,7 +342,8 @@ function execute(
   state.status = 0;
   if (stdin === null) {
     state.status = 1;
-    write(context, state, 'stderr', `sh: can't open ${fileName(context, state, instruction.stdin!)}: no such file\n`);
+    const file = fileName(context, state, instruction.stdin!);
+    write(context, state, 'stderr', `sh: can't open ${file}: ${whyUnread(context, file, 'no such file')}\n`);
     return 0;
   }
   const wanted =

@@ -4,7 +4,8 @@
  *
  * Simplified: every image has all of them, also where the real one has no shell at all.
  */
-import { cat, cp, ls, mkdir, mv, readFile, rm, tee, testFile, touch } from './file-commands.ts';
+import { type Account, identityOf } from '../users.ts';
+import { cat, cp, ls, mkdir, mv, readFile, rm, tee, testFile, touch, whyUnread } from './file-commands.ts';
 import type { ProgramContext } from './program.ts';
 
 export interface Output {
@@ -61,17 +62,13 @@ const COMMANDS: Readonly<Record<string, SmallCommand>> = {
     return line === undefined ? bad(1) : good(`${line.slice(name.length + 1)}\n`);
   },
   whoami: ({ config }) => {
-    const { number, name } = userOf(config.user);
+    const { number, name } = identityOf(config.user).user;
     return name === '' ? bad(1, `whoami: unknown uid ${number}\n`) : good(`${name}\n`);
   },
   id: ({ config }) => {
-    const [user = '', group = user] = config.user.split(':');
-    const shown = (who: string): string => {
-      const { number, name } = userOf(who);
-      return name === '' ? number : `${number}(${name})`;
-    };
-    const first = /^\d+$/.test(user) && !config.user.includes(':') ? '0' : group;
-    return good(`uid=${shown(user)} gid=${shown(first)} groups=${shown(first)}\n`);
+    const { user, group } = identityOf(config.user);
+    const shown = ({ number, name }: Account): string => (name === '' ? number : `${number}(${name})`);
+    return good(`uid=${shown(user)} gid=${shown(group)} groups=${shown(group)}\n`);
   },
   pwd: (context) => good(`${context.config.workingDir || '/'}\n`),
   uname: (context, args) =>
@@ -139,22 +136,12 @@ function filter(
     let text = '';
     for (const i of files) {
       const read = readFile(context, args[i]!);
-      if (read === null) return bad(name === 'grep' ? 2 : 1, `${name}: ${args[i]}: No such file or directory\n`);
+      if (read === null) return bad(name === 'grep' ? 2 : 1, `${name}: ${args[i]}: ${whyUnread(context, args[i]!)}\n`);
       text += read;
     }
     const rest = args.filter((_, i) => !files.includes(i));
     return act(rest, text);
   };
-}
-
-/** Users that every image knows. */
-const USERS: Readonly<Record<string, string>> = { root: '0', daemon: '2', nobody: '65534' };
-
-/** A user by name or number; without a name if the image knows none. Others that are named are the image's own. */
-function userOf(text: string): { number: string; name: string } {
-  const who = text.split(':')[0] || 'root';
-  if (!/^\d+$/.test(who)) return { number: USERS[who] ?? '1000', name: who };
-  return { number: who, name: Object.keys(USERS).find((name) => USERS[name] === who) ?? '' };
 }
 
 function environment(context: ProgramContext): string {
@@ -295,7 +282,7 @@ function wc(context: ProgramContext, args: readonly string[], stdin: string): Ou
   for (const name of names) {
     const text = readFile(context, name);
     if (text !== null) result.out += line(text, name);
-    else Object.assign(result, { code: 1, err: `${result.err}wc: ${name}: No such file or directory\n` });
+    else Object.assign(result, { code: 1, err: `${result.err}wc: ${name}: ${whyUnread(context, name)}\n` });
   }
   return result;
 }

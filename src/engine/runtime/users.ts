@@ -1,0 +1,56 @@
+/**
+ * Who a process is: `USER[:GROUP]`, each a name or a number. `moby/sys: user/user.go GetExecUser`
+ *
+ * Simplified: distributions and the images that have a program here know the usual accounts and one of their own name; all other images
+ * know every name.
+ */
+import type { Image } from './container.ts';
+import { factsOf, isPlainServer, repositoryOf } from './image-facts.ts';
+
+const NUMBERS: ReadonlyMap<string, string> = new Map([
+  ['root', '0'],
+  ['daemon', '2'],
+  ['nobody', '65534'],
+]);
+
+/** Users and groups of Debian and Alpine, and those that official images add. */
+const USUAL = new Set(
+  [
+    'root daemon bin sys sync games man lp mail news uucp proxy www-data backup nobody guest ftp sshd mysql app',
+    'adm tty disk dialout cdrom sudo wheel audio video staff users nogroup shadow operator',
+  ].flatMap((names) => names.split(' ')),
+);
+
+const isNumber = (text: string): boolean => /^\d+$/.test(text);
+
+/** A user or group; without a name if the image knows none for its number. */
+export interface Account {
+  readonly number: string;
+  readonly name: string;
+}
+
+/** A user or group by name or number; empty: root. */
+export function accountOf(text: string): Account {
+  const who = text || 'root';
+  if (!isNumber(who)) return { number: NUMBERS.get(who) ?? '1000', name: who };
+  return { number: who, name: [...NUMBERS].find(([, number]) => number === who)?.[0] ?? '' };
+}
+
+/** The user and its first group. Who is given by number alone is in root's. */
+export function identityOf(text: string): { user: Account; group: Account } {
+  const [user = '', group = isNumber(user) ? '0' : user] = text.split(':');
+  return { user: accountOf(user), group: accountOf(group) };
+}
+
+/** Why no process of this image can be `USER[:GROUP]` and in these further groups, or null. */
+export function userTrouble(image: Image, text: string, groups: readonly string[] = []): string | null {
+  const repository = repositoryOf(image);
+  if (image.history || !factsOf(repository) || isPlainServer(repository)) return null;
+  const isUnknown = (name: string): boolean =>
+    name !== '' && !isNumber(name) && !USUAL.has(name) && name !== repository;
+  const [user = '', group = ''] = text.split(':');
+  if (isUnknown(user)) return `unable to find user ${user}: no matching entries in passwd file`;
+  if (isUnknown(group)) return `unable to find group ${group}: no matching entries in group file`;
+  const further = groups.find(isUnknown);
+  return further === undefined ? null : `Unable to find group ${further}: no matching entries in group file`;
+}
