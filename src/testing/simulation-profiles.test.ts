@@ -33,6 +33,14 @@ describe('nodes that are promoted, demoted, taken out and let in', () => {
   });
 });
 
+describe('swarms in which nothing is left at its default', () => {
+  it('12 seeds', { timeout: TIMEOUT }, () => {
+    const { troubles, commands } = runSeeds(1, 12, 'settings');
+    expect(troubles).toEqual([]);
+    expect(commands).toBeGreaterThan(1000);
+  });
+});
+
 describe('storms of elections, where leaders are struck as soon as they are elected', () => {
   it.each([1, 26])('25 seeds from %i', { timeout: TIMEOUT }, (from) => {
     const { troubles, elections } = runSeeds(from, 25, 'elections');

@@ -6,9 +6,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { canBeOpened, momentOf } from './simulation/moment.ts';
-import { runSeeds } from './simulation/run-seeds.ts';
+import { runSeeds, simulate } from './simulation/run-seeds.ts';
 import type { Step } from './simulation/step.ts';
-import { optionsOfSeed, type SimulationOptions, simulate } from './simulation.ts';
+import { optionsOfSeed, type SimulationOptions } from './simulation.ts';
 
 /** Wall time, generous: test machines are shared. */
 const TIMEOUT = 400_000;

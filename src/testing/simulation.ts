@@ -3,6 +3,7 @@
  * mended and must come to rest within a bound, answer as it should, and leave nothing behind when all is removed (liveness). The
  * same seed gives the same run; its steps, played again without the dice, give it too.
  */
+
 import { Cluster } from '../engine/cluster.ts';
 import { Random, seedStream } from '../engine/kernel/random.ts';
 import type { Machine } from '../engine/machine.ts';
@@ -34,6 +35,7 @@ import {
 } from './simulation/draw-command.ts';
 import { CROWDED_DRAWS } from './simulation/draw-crowded.ts';
 import { drawFault, drawPartition, healing } from './simulation/draw-fault.ts';
+import { drawRefit, SETTINGS_DRAWS, unlock } from './simulation/draw-settings.ts';
 import { drawRequest } from './simulation/draw-traffic.ts';
 import { Hand } from './simulation/hand.ts';
 import {
@@ -44,7 +46,14 @@ import {
   startOf,
   timingOf,
 } from './simulation/options.ts';
-import { probeLeaving, probeMesh, probeNames, probeSpread, probeSuccession } from './simulation/probes.ts';
+import {
+  probeLeaving,
+  probeMesh,
+  probeNames,
+  probeRenewal,
+  probeSpread,
+  probeSuccession,
+} from './simulation/probes.ts';
 import { bringAboutRarities } from './simulation/rarities.ts';
 import type { Act, Step } from './simulation/step.ts';
 import { type StormGround, strandedManager } from './storm-ground.ts';
@@ -154,6 +163,7 @@ const TEMPO: Readonly<Record<FaultProfile, { faults: number; commands: number; p
   failures: { faults: 0.15, commands: 0.6, pause: 9 * SECOND },
   crowded: { faults: 0.12, commands: 0.7, pause: 6 * SECOND },
   roles: { faults: 0.15, commands: 0.75, pause: 6 * SECOND },
+  settings: { faults: 0.2, commands: 0.75, pause: 6 * SECOND },
   elections: { faults: 0.6, commands: 0.4, pause: 12 * SECOND },
   members: { faults: 0.6, commands: 0.4, pause: 12 * SECOND },
   races: { faults: 0.6, commands: 0.4, pause: 12 * SECOND },
@@ -167,6 +177,7 @@ const DRAWS: Partial<Readonly<Record<FaultProfile, typeof SERVICE_DRAWS>>> = {
   failures: FAILURE_DRAWS,
   crowded: CROWDED_DRAWS,
   roles: ROLE_DRAWS,
+  settings: SETTINGS_DRAWS,
 };
 
 export class Run {
@@ -180,6 +191,8 @@ export class Run {
   private readonly progress: Float64Array | undefined;
   /** In every fourth seed. */
   private readonly hasWrongClocks: boolean;
+  /** In the smallest swarms of `settings`: it takes most of an hour. */
+  private readonly waitsForRenewal: boolean;
   private readonly end: Micros;
   private readonly dice: Random;
   private readonly invariants: Invariants;
@@ -191,12 +204,13 @@ export class Run {
     this.profile = options.profile ?? 'mixed';
     this.progress = options.progress;
     this.hasWrongClocks = this.profile === 'mixed' && options.seed % 4 === 0;
+    this.waitsForRenewal = this.profile === 'settings' && options.managers + options.workers === 2;
     this.timing = timingOf(options.seed, this.profile);
     this.end = options.minutes * 60 * SECOND - EPILOGUE[this.timing]!;
     this.dice = new Random(seedStream(options.seed, 'simulation'));
     this.cluster = Cluster.create(startOf(options));
     this.invariants = new Invariants(this.cluster, { ...options, raftOnly: isRaftProfile(options.profile) });
-    this.hand = new Hand(this.cluster, this.invariants.api);
+    this.hand = new Hand(this.cluster, this.invariants);
     this.networkRest = new NetworkRest(this.cluster, this.history);
     this.ground = { cluster: this.cluster, history: this.history, dice: this.dice, next: 1 };
     this.cluster.kernel.onEvent((event) => {
@@ -241,6 +255,7 @@ export class Run {
     const { dice, ground, profile } = this;
     const { faults, commands } = TEMPO[profile];
     const fate = dice.float();
+    if (profile === 'settings' && fate < faults / 2) return [drawRefit(ground)];
     if (fate < faults)
       return dice.chance(0.03)
         ? drawPartition(this.cluster, dice)
@@ -325,12 +340,14 @@ export class Run {
     return true;
   }
 
-  /** Machines that are in no swarm, or in one that has removed them, join; nodes that no machine is any more are removed. */
+  /** Locked machines get their keys; those in no swarm, or in one that has removed them, join; nodes that no machine is any more are removed. */
   private tidy(): void {
     if (isRaftProfile(this.profile)) return;
     const managers = this.cluster.machines.filter(({ swarm }) => swarm.manager !== null);
     for (const machine of this.cluster.machines) {
       const { localState, identity } = machine.swarm.state;
+      const unlocking = unlock(machine);
+      if (unlocking) this.hand.command(machine.name, unlocking);
       const isForsaken = identity !== null && !this.history.tables.node.has(identity.nodeId);
       if (isForsaken && machine.swarm.manager && managers.length === 1) this.promoteAnother();
       else if (isForsaken || this.isLost(machine))
@@ -371,6 +388,7 @@ export class Run {
   /** At rest: asks what has known answers, then removes everything. */
   conclude(): void {
     if (isRaftProfile(this.profile)) return;
+    if (this.profile === 'settings') this.restoreDefaults();
     this.addresses.checkNetworks();
     this.addresses.checkWire();
     this.checkBooks();
@@ -382,7 +400,16 @@ export class Run {
     probeSuccession(this);
     probeLeaving(this);
     clear(this);
+    if (this.waitsForRenewal) probeRenewal(this);
     this.invariants.compare();
+  }
+
+  /** Probes restart daemons, and count on their coming back by themselves and in the usual time. */
+  private restoreDefaults(): void {
+    this.onManager({ op: 'swarm set', part: 'EncryptionConfig', fields: { AutoLockManagers: false } });
+    this.advance(this.cluster.now + SECOND);
+    this.onManager({ op: 'swarm set', part: 'Dispatcher', fields: { HeartbeatPeriod: 0 } });
+    this.advance(this.cluster.now + SECOND);
   }
 
   /** The allocator has in its books what it is writing, before anybody has committed it: then another look follows. */

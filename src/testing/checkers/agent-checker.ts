@@ -5,15 +5,15 @@
  * (health checks, stop grace period).
  */
 
-import type { AgentState, TaskRun } from '../../engine/agent/agent.ts';
+import type { TaskRun } from '../../engine/agent/agent.ts';
 import type { Cluster } from '../../engine/cluster.ts';
 import type { Machine } from '../../engine/machine.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
-import type { CommittedHistory } from './committed-history.ts';
+import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
 import { notAsAsked } from './container-rules.ts';
 import type { SlotLedger } from './slot-ledger.ts';
 import { broken } from './task-checker.ts';
-import type { Violation } from './violation.ts';
+import { Violation } from './violation.ts';
 
 const SECOND = 1_000_000;
 const STARTING = 448;
@@ -38,7 +38,7 @@ const NEXT: Readonly<Record<number, readonly number[]>> = {
   /* running */ 512: [576, 704, SHUTDOWN],
 };
 
-export class AgentChecker {
+export class AgentChecker implements HistoryListener {
   private readonly cluster: Cluster;
   /** The last state of each task in the present life of its agent. */
   private readonly last = new Map<string, { life: object; state: number }>();
@@ -46,10 +46,16 @@ export class AgentChecker {
   private readonly ledger: SlotLedger;
   /** When tasks were taken out of the load balancers. */
   private readonly withdrawn = new Map<string, Micros>();
-  /** Since when containers have been unhealthy. */
+  /** When tasks were first found unhealthy. */
+  private readonly fellIll = new Map<string, Micros>();
+  /** Since when containers have been seen unhealthy on a daemon that runs. */
   private unhealthy = new Map<string, Micros>();
   /** Since when agents know of running containers that are to end. */
   private ending = new Map<string, Micros>();
+  /** Of all secrets and configs that there have been. */
+  private readonly fileData = new Map<string, string>();
+  /** Agents whose nodes have begun to leave. */
+  private readonly leaving = new WeakSet<object>();
   private crashed = Number.NEGATIVE_INFINITY;
   /** The daemon that was stopped last. */
   private stoppedDaemon = { machine: '', at: Number.NEGATIVE_INFINITY };
@@ -64,10 +70,23 @@ export class AgentChecker {
       if (event.kind === 'input.fault' && event.data?.kind === 'container-crash') this.crashed = cluster.now;
       if (event.kind === 'daemon.stopped') this.stoppedDaemon = { machine: event.machine ?? '', at: cluster.now };
       if (event.kind === 'endpoint.disabled') this.withdrawn.set(taskOf(event), cluster.now);
+      if (event.kind === 'container.health' && event.data?.status === 'unhealthy' && !this.fellIll.has(taskOf(event)))
+        this.fellIll.set(taskOf(event), cluster.now);
+      // Where nobody else ran either, nothing happened, and no look has seen it held still.
+      if (event.kind === 'daemon.resumed') for (const since of [this.ending, this.unhealthy]) since.clear();
+      const leaver = event.kind === 'swarm.leave' && cluster.machine(event.machine ?? '')?.swarm.state.agent;
+      if (leaver) this.leaving.add(leaver);
       // Told where it happens, thrown once the event is over: the engine must not see it.
       if (event.kind === 'agent.task') this.trouble ??= this.stepped(event);
       if (event.kind === 'container.exited') this.trouble ??= this.exited(event);
+      if (event.kind === 'container.started') this.trouble ??= this.started(event);
+      if (event.kind === 'volume.removed') this.trouble ??= lostVolume(event);
     });
+  }
+
+  after({ changes }: CommittedEntry): void {
+    for (const { object } of changes)
+      if (object.kind === 'secret' || object.kind === 'config') this.fileData.set(object.id, object.spec.data);
   }
 
   /** To be called after every event. */
@@ -77,6 +96,14 @@ export class AgentChecker {
     this.nextLook = this.cluster.now + SECOND;
     this.lookForUnhealthy();
     this.lookForLate();
+  }
+
+  private started(event: TraceEvent): Violation | null {
+    const machine = this.cluster.machine(event.machine ?? '');
+    const task = machine?.swarm.state.agent?.tasks[taskOf(event)]?.task;
+    const container = task && machine.runtime.ofTask(task.id);
+    const what = container && notAsAsked(task, container.config, machine.name, this.fileData);
+    return what ? broken('S14 containers are as asked', task, what) : null;
   }
 
   // ---- stopping
@@ -91,13 +118,17 @@ export class AgentChecker {
     if (!run || now - this.crashed < SECOND || !this.history.hasTrueClocks) return null;
     if (this.stoppedDaemon.machine === event.machine && this.stoppedDaemon.at === now) return null;
     const { task } = run;
-    const stopped = this.ledger.record(task.id)?.stopped;
+    // The time of one that is unhealthy has begun before any manager has heard of it.
+    const stopped = Math.min(
+      this.ledger.record(task.id)?.stopped?.truly ?? Infinity,
+      this.fellIll.get(task.id) ?? Infinity,
+    );
     const grace = task.spec.container.stopGracePeriod ?? DEFAULT_GRACE;
-    if (event.data?.exitCode === 137 && stopped && now - stopped.truly < grace)
+    if (event.data?.exitCode === 137 && stopped <= now && now - stopped < grace)
       return broken(
         'S14 tasks have time to stop',
         task,
-        `is killed ${(now - stopped.truly) / 1e6} s after it was told to stop`,
+        `is killed ${(now - stopped) / 1e6} s after it was told to stop`,
       );
     const withdrawn = this.withdrawn.get(task.id);
     const endsByItself = task.spec.container.command.length > 0;
@@ -160,10 +191,12 @@ export class AgentChecker {
     const id = taskOf({ objects });
     const run = life?.tasks[id];
     if (!machine || !life || !run) return null;
+    if (this.leaving.has(life) && run.status.state <= RUNNING)
+      return broken('S14 who leaves runs nothing', run.task, `is brought on by ${name}, which leaves`);
     const known = this.last.get(`${name}/${id}`);
     this.last.set(`${name}/${id}`, { life, state: run.status.state });
     const before = known?.life === life ? known.state : null;
-    return wrongStep(run, before) ?? wrongContainer(machine, run) ?? wrongMake(machine, run, life);
+    return wrongStep(run, before) ?? wrongContainer(machine, run);
   }
 }
 
@@ -171,21 +204,20 @@ function taskOf({ objects }: Pick<TraceEvent, 'objects'>): string {
   return objects.find((object) => object.startsWith('task:'))?.slice('task:'.length) ?? '';
 }
 
+/** Simulated users remove no volume, and swarm only those without a name. */
+function lostVolume({ machine, data }: TraceEvent): Violation | null {
+  const name = String(data?.volume);
+  return name.length === 64 ? null : new Violation('V1 named volumes stay', `${name} is removed from ${machine}`);
+}
+
 function wrongStep({ task, status: { state } }: TaskRun, before: number | null): Violation | null {
   const wrong = (what: string): Violation => broken('S1 task states', task, what);
   if (before !== null && !NEXT[before]?.includes(state)) return wrong(`goes from state ${before} to ${state}`);
-  if (state >= 448 && state <= RUNNING && task.desiredState < RUNNING)
+  if (state >= STARTING && state <= RUNNING && task.desiredState < RUNNING)
     return wrong(`starts, though no more than state ${task.desiredState} is wanted`);
   if (state === SHUTDOWN && task.desiredState < SHUTDOWN)
     return broken('S9 healthy tasks go on', task, 'is stopped by its agent, which was not told to');
   return null;
-}
-
-/** Looked at when it is about to start: made from what its agent has, and not changed after. */
-function wrongMake({ runtime }: Machine, { task, status: { state } }: TaskRun, agent: AgentState): Violation | null {
-  const container = state === STARTING && !task.spec.attachment ? runtime.ofTask(task.id) : null;
-  const what = container && notAsAsked(task, container.config, agent);
-  return what ? broken('S14 containers are as asked', task, what) : null;
 }
 
 function wrongContainer({ runtime, name }: Machine, { task, status: { state } }: TaskRun): Violation | null {

@@ -13,25 +13,33 @@ import type { CommittedEntry, CommittedHistory, HistoryListener } from './commit
 import { Violation } from './violation.ts';
 
 const SECOND = 1_000_000;
-/** Three periods of 4.5 to 5.5 s; of a leader that has just begun, six. */
-const GRACE = { least: 13.5 * SECOND, most: 16.5 * SECOND };
+/** Each period is the swarm's, give or take so much. */
+const JITTER = SECOND / 2;
 /** Until a decision is written and committed. */
 const TO_DECIDE = 3 * SECOND;
 const LOOK = SECOND;
 
 type Sessions = Readonly<Record<string, { readonly id: string }>>;
 
+/** From when a node's silence is counted, and how long it may last by the period that was set then. */
+interface Grace {
+  readonly from: Micros;
+  readonly least: Micros;
+  readonly most: Micros;
+}
+
 /** What one leader has heard in its term. */
 interface Term {
   readonly machine: string;
   readonly term: number;
-  readonly since: Micros;
+  /** Of nodes that it has not heard yet. */
+  readonly unheard: Grace;
   /** Sessions that it had when it was first looked at: when they were last heard is not known. */
   readonly unknown: ReadonlySet<string>;
   /** By node. */
-  readonly heard: Map<string, Micros>;
+  readonly heard: Map<string, Grace>;
   /** The same without beats of streams that have lost a part: those may be refused, and then do not count. */
-  readonly counted: Map<string, Micros>;
+  readonly counted: Map<string, Grace>;
   /** Since when it runs and had nothing on its hands, at every look. */
   idleSince: Micros;
 }
@@ -43,7 +51,7 @@ export class BeatChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   private readonly terms = new Map<string, Term>();
   /** By node: when it was last given up, and last heard of before that. Until this is committed it may be heard of again. */
-  private readonly gaveUp = new Map<string, { at: Micros; last: Micros | undefined }>();
+  private readonly gaveUp = new Map<string, { at: Micros; last: Grace | undefined }>();
   /** Machines whose agents have missed something that was sent to them since their session began. */
   private readonly torn = new Set<string>();
   private nextLook: Micros = 0;
@@ -85,8 +93,13 @@ export class BeatChecker implements HistoryListener {
     if (isOpened) this.torn.delete(from);
     if (!isBeat && !isOpened) return;
     const term = this.termOf(machine);
-    term?.heard.set(id, this.cluster.now);
-    if (!this.torn.has(from)) term?.counted.set(id, this.cluster.now);
+    if (!term) return;
+    const grace = graceOf(machine, this.cluster.now, 3);
+    const [heard, counted] = [term.heard.get(id), term.counted.get(id)];
+    // Of a beat that may have been refused only what allows more is taken.
+    const isSure = !this.torn.has(from);
+    if (isSure || !heard || grace.from + grace.most > heard.from + heard.most) term.heard.set(id, grace);
+    if (isSure || (counted && grace.from + grace.least < counted.from + counted.least)) term.counted.set(id, grace);
   }
 
   private termOf(machine: Machine): Term | null {
@@ -104,7 +117,7 @@ export class BeatChecker implements HistoryListener {
     const term = {
       machine: machine.name,
       term: leading.term,
-      since: now,
+      unheard: graceOf(machine, now, 6),
       unknown,
       heard: new Map(),
       counted: new Map(),
@@ -137,12 +150,12 @@ export class BeatChecker implements HistoryListener {
     }
   }
 
-  private checkSilence(node: Node, { counted, since, unknown }: Term): void {
+  private checkSilence(node: Node, { counted, unheard, unknown }: Term): void {
     const { at, last } = this.gaveUp.get(node.id) ?? { at: this.cluster.now, last: counted.get(node.id) };
     this.gaveUp.delete(node.id);
     if (last === undefined && unknown.has(node.id)) return;
-    const silent = at - (last ?? since);
-    const least = last === undefined ? 2 * GRACE.least : GRACE.least;
+    const { from, least } = last ?? unheard;
+    const silent = at - from;
     if (silent >= least) return;
     const name = node.description?.hostname;
     throw new Violation('D1 three beats are missed', `${name} is taken for down after ${silent / SECOND} s`);
@@ -163,14 +176,13 @@ export class BeatChecker implements HistoryListener {
     }
   }
 
-  private checkNodes(machine: Machine, { heard, since }: Term): void {
+  private checkNodes(machine: Machine, { heard, unheard }: Term): void {
     const { now } = this.cluster;
     const { tables } = machine.swarm.state.manager!.store;
     for (const { id, status, description } of tables.node.values()) {
       if (status.state === 'down' || description === null) continue;
-      const last = heard.get(id);
-      const most = last === undefined ? 2 * GRACE.most : GRACE.most;
-      const silent = now - (last ?? since);
+      const { from, most } = heard.get(id) ?? unheard;
+      const silent = now - from;
       if (silent > most + TO_DECIDE + SECOND)
         throw new Violation(
           'D2 silent nodes are down',
@@ -183,10 +195,16 @@ export class BeatChecker implements HistoryListener {
       const key = `${machine.name}/${id}`;
       const removedAt = this.removedSince.get(key) ?? now;
       this.removedSince.set(key, removedAt);
-      if (now - removedAt > GRACE.most + TO_DECIDE + SECOND)
+      if (now - removedAt > (heard.get(id) ?? unheard).most + TO_DECIDE + SECOND)
         throw new Violation('N8 sessions', `${machine.name} keeps the session of node ${id}, which was removed`);
     }
   }
+}
+
+function graceOf(leader: Machine, from: Micros, periods: number): Grace {
+  const [swarm] = leader.swarm.state.manager!.store.tables.cluster.values();
+  const period = swarm?.spec.dispatcherHeartbeat || 5 * SECOND;
+  return { from, least: periods * (period - JITTER), most: periods * (period + JITTER) };
 }
 
 function sessionsOf(machine: Machine | undefined): Sessions | undefined {

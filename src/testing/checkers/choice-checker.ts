@@ -8,7 +8,7 @@ import type { Node, Service, Task } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
 import { occupants, whyUnfit } from './placement-rules.ts';
-import { heardOfAt, type SlotLedger } from './slot-ledger.ts';
+import type { SlotLedger } from './slot-ledger.ts';
 import { broken } from './task-checker.ts';
 
 const PENDING = 64;
@@ -52,7 +52,6 @@ export class ChoiceChecker implements HistoryListener {
     if (entry.writer === 'scheduler') this.checkAssignments(entry);
     if (entry.writer === 'replicated') this.checkNewSlots(entry);
     if (entry.writer === 'global' || entry.writer === 'jobs') this.checkNewNodes(entry);
-    if (entry.writer === 'task-reaper' && this.history.hasTrueClocks) this.checkHistory(entry);
   }
 
   // ---- nodes
@@ -221,18 +220,6 @@ export class ChoiceChecker implements HistoryListener {
     const service = this.history.tables.service.get(task.serviceId);
     if (task.desiredState !== READY || !service) return false;
     return [...this.history.tasksOfSlot(service, task)].some(({ specVersion }) => specVersion !== task.specVersion);
-  }
-
-  /** Of a slot's history the oldest reports go first. */
-  private checkHistory({ changes }: CommittedEntry): void {
-    for (const { kind, action, object } of changes) {
-      const task = object as Task;
-      const service = this.history.tables.service.get(task.serviceId);
-      if (kind !== 'task' || action !== 'remove' || task.desiredState === REMOVE || !service) continue;
-      for (const other of this.history.tasksOfSlot(service, task))
-        if (other.status.state > RUNNING && heardOfAt(other) < heardOfAt(task))
-          throw broken('S10 the oldest history goes first', task, `is deleted, and the older ${other.id} is kept`);
-    }
   }
 
   private checkNewSlots({ changes }: CommittedEntry): void {

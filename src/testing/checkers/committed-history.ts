@@ -57,6 +57,8 @@ export class CommittedHistory {
   hasTrueClocks = true;
   /** When some clock was last set, or began to run at another rate. */
   clocksChangedAt: Micros = Number.NEGATIVE_INFINITY;
+  /** When the limit of task histories was last changed, by the leader's clock. */
+  historyLimitSetAt: Micros = Number.NEGATIVE_INFINITY;
   /** When each object was last written, truly. */
   private readonly changed = new Map<string, Micros>();
   /** When tasks were deleted. */
@@ -186,6 +188,12 @@ export class CommittedHistory {
     const old = table.get(object.id);
     table.set(object.id, object);
     this.changed.set(object.id, this.cluster.now);
+    if (
+      object.kind === 'cluster' &&
+      old?.kind === 'cluster' &&
+      old.spec.taskHistoryLimit !== object.spec.taskHistoryLimit
+    )
+      this.historyLimitSetAt = object.meta.updatedAt;
     if (object.kind !== 'task') return;
     if (old && (old as Task).nodeId !== object.nodeId) this.byNode.get((old as Task).nodeId)?.delete(old.id);
     into(this.byService, object.serviceId, object);

@@ -1,17 +1,25 @@
 /**
- * S14: a task's container is what its service asks for: image, command, environment, limits, health check, secrets and configs with what is
- * in them, published ports of the host, addresses on its networks, and the labels by which others find it.
+ * S14: a task's container is what its service asks for: image, command, environment, limits, health check, mounts, secrets and configs with
+ * what is in them, published ports of the host, addresses on its networks, and the labels by which others find it.
  * Source: `docker service create --help`.
  */
 import { Buffer } from 'node:buffer';
-import type { AgentState } from '../../engine/agent/agent.ts';
 import type { ContainerConfig } from '../../engine/runtime/container.ts';
 import type { FileReference, Task } from '../../engine/store/objects.ts';
 
 const DEFAULT_GRACE = 10_000_000;
 
-/** What is not as asked, or null. Of services without templates. */
-export function notAsAsked(task: Task, config: ContainerConfig, agent: AgentState): string | null {
+/** What is in secrets and configs, by id, in base64. */
+export type FileData = ReadonlyMap<string, string>;
+
+/** What is not as asked, or null. To be asked when it starts. */
+export function notAsAsked(task: Task, config: ContainerConfig, machine: string, data: FileData): string | null {
+  // The templates that simulated users write.
+  const filled = (text: string): string =>
+    text
+      .replace('{{.Task.Slot}}', String(task.slot || task.nodeId))
+      .replace('{{.Service.Name}}', task.serviceAnnotations.name)
+      .replace('{{.Node.Hostname}}', machine);
   const { container: spec, limits } = task.spec;
   const { health } = spec;
   const isChecked = health !== null && health.test.length > 0 && health.test[0] !== 'NONE';
@@ -22,7 +30,15 @@ export function notAsAsked(task: Task, config: ContainerConfig, agent: AgentStat
       [config.entrypoint, config.command],
       [spec.command, spec.args],
     ],
-    environment: [config.env, spec.env],
+    environment: [config.env, [...spec.env.map(filled), ...resourcesOf(task)]],
+    'host name': [spec.hostname && config.hostname, filled(spec.hostname)],
+    'stop signal': [config.stopSignal, spec.stopSignal],
+    mounts: [
+      config.mounts
+        .map(({ type, source, target, readOnly }) => [type, source.replace(/^[0-9a-f]{64}$/, ''), target, readOnly])
+        .slice(0, spec.mounts.length),
+      spec.mounts.map(({ type, source, target, readOnly }) => [type, filled(source), target, readOnly]),
+    ],
     user: [
       [config.user, config.workingDir],
       [spec.user, spec.dir],
@@ -34,8 +50,8 @@ export function notAsAsked(task: Task, config: ContainerConfig, agent: AgentStat
     'time to stop': [config.stopGrace, spec.stopGracePeriod ?? DEFAULT_GRACE],
     'health check': [config.health, isChecked ? health : null],
     files: [
-      (config.files ?? []).map(({ path, text, mode }) => [path, text, mode]),
-      [...filesOf(spec.secrets, '/run/secrets/', agent.secrets), ...filesOf(spec.configs, '/', agent.configs)],
+      (config.files ?? []).map(({ path, text, mode, uid, gid }) => [path, text, mode, uid, gid]),
+      [...filesOf(spec.secrets, '/run/secrets/', data), ...filesOf(spec.configs, '/', data)],
     ],
     ports: [
       config.ports.map(({ target, published, protocol }) => [target, published, protocol]),
@@ -60,15 +76,18 @@ export function notAsAsked(task: Task, config: ContainerConfig, agent: AgentStat
   return null;
 }
 
-/** Where they lie, and what is in them; those that were deleted after a rollback asked for them are left out. */
-function filesOf(
-  references: readonly FileReference[],
-  folder: string,
-  known: Readonly<Record<string, { readonly spec: { readonly data: string } }>>,
-): unknown[] {
-  return references.flatMap(({ id, target, mode }) => {
-    const file = known[id];
+/** One variable for each kind of generic resource that it was given. */
+function resourcesOf({ spec, assignedGeneric }: Task): string[] {
+  return spec.reservations.generic.map(
+    ({ kind }) =>
+      `DOCKER_RESOURCE_${kind.toUpperCase()}=${assignedGeneric.flatMap((one) => (one.kind === kind ? one.value : []))}`,
+  );
+}
+
+/** Where they lie, what is in them, and whose they are. */
+function filesOf(references: readonly FileReference[], folder: string, data: FileData): unknown[] {
+  return references.map(({ id, target, mode, uid, gid }) => {
     const path = target.startsWith('/') ? target : `${folder}${target}`;
-    return file ? [[path, Buffer.from(file.spec.data, 'base64').toString(), mode]] : [];
+    return [path, Buffer.from(data.get(id) ?? '', 'base64').toString(), mode, uid, gid];
   });
 }

@@ -1,5 +1,7 @@
 /** All checkers together: what must hold after every event of a simulated world. */
+
 import type { Cluster } from '../../engine/cluster.ts';
+import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { AddressChecker } from './address-checker.ts';
 import { AgentChecker } from './agent-checker.ts';
@@ -11,8 +13,10 @@ import { CommittedHistory } from './committed-history.ts';
 import { DoorChecker } from './door-checker.ts';
 import { DurabilityChecker } from './durability-checker.ts';
 import { GossipChecker } from './gossip-checker.ts';
+import { HistoryChecker } from './history-checker.ts';
 import { IdleChecker } from './idle-checker.ts';
 import { JobChecker } from './job-checker.ts';
+import { KeyChecker } from './key-checker.ts';
 import { PacketChecker } from './packet-checker.ts';
 import { PlacementChecker } from './placement-checker.ts';
 import { RaftChecker } from './raft-checker.ts';
@@ -30,9 +34,9 @@ export class Invariants {
   /** What the swarm has decided so far. */
   readonly history: CommittedHistory;
   readonly addresses: AddressChecker;
-  /** To be told of what users ask and are answered. */
-  readonly api: ApiChecker;
   readonly packets: PacketChecker;
+  private readonly api: ApiChecker;
+  private readonly keys: KeyChecker;
   private readonly roster: Roster;
   private readonly replicas: ReplicaChecker;
   private readonly wire: WireChecker;
@@ -61,6 +65,7 @@ export class Invariants {
     this.wire = new WireChecker(cluster, this.roster, history);
     this.beats = new BeatChecker(cluster, history);
     this.gossip = new GossipChecker(cluster, history);
+    this.keys = new KeyChecker(cluster);
     const ledger = new SlotLedger(history);
     this.idle = new IdleChecker(cluster, history, ledger);
     this.agents = new AgentChecker(cluster, history, ledger);
@@ -83,11 +88,25 @@ export class Invariants {
       new DoorChecker(cluster, history),
       new CertificateChecker(cluster, history),
       new ReuseChecker(history),
+      new HistoryChecker(history),
+      this.keys,
+      this.agents,
       this.beats,
       this.addresses,
       this.api,
     ])
       history.listen(rule);
+  }
+
+  /** To be told of what users ask. */
+  asked(id: number, host: string, request: ApiRequest): void {
+    this.api.asked(id, host, request);
+    this.keys.asked(host, request);
+  }
+
+  /** And of what they are answered; null: nothing. */
+  answered(id: number, response: ApiResponse | null): void {
+    this.api.answered(id, response);
   }
 
   /** To be called after every event. Throws `Violation`. */
@@ -104,6 +123,7 @@ export class Invariants {
     this.wire.observe();
     this.agents.observe();
     this.beats.observe();
+    this.keys.observe();
     this.idle.observe();
     this.gossip.observe();
     this.packets.observe();

@@ -2,7 +2,9 @@
  * Where a task may run, stated a second time: readiness, constraints, platform, plugins, room, host ports, number per node.
  * Source: `docker service create` (placement, reservations), `design/scheduler.md`. Nothing here asks the engine.
  */
+
 import type { Node, Resources, Service, Task } from '../../engine/store/objects.ts';
+import type { Mount } from '../../protocol/engine-api.ts';
 import type { CommittedHistory } from './committed-history.ts';
 
 const PENDING = 64;
@@ -131,6 +133,10 @@ function missingPlugin({ tables }: CommittedHistory, task: Task, { description }
   for (const { networkId } of task.networks) {
     const driver = tables.network.get(networkId)?.spec.driver || 'overlay';
     if (!has('Network', driver)) return `there is no network plugin ${driver}`;
+  }
+  for (const { options } of task.spec.container.mounts) {
+    const driver = (options as Mount).VolumeOptions?.DriverConfig?.Name;
+    if (driver && !has('Volume', driver)) return `there is no volume plugin ${driver}`;
   }
   const log = task.spec.logDriver?.name ?? '';
   return log === '' || log === 'none' || has('Log', log) ? null : `there is no log plugin ${log}`;

@@ -13,6 +13,7 @@ import type { Network, Node, Service, Task } from '../../engine/store/objects.ts
 import type { Micros } from '../../protocol/events.ts';
 import { isFull, placesOf } from './address-checker.ts';
 import type { CommittedHistory } from './committed-history.ts';
+import { historyLimitOf } from './history-checker.ts';
 import { agentsKnow } from './knowledge-checker.ts';
 import { claimants, isIn, isPerNode, unsatisfied, whyUnfit } from './placement-rules.ts';
 import { Violation } from './violation.ts';
@@ -28,8 +29,6 @@ const REMOVE = 800;
 const STUCK = 90_000_000;
 /** Orders and reports are on their way for so long: what tasks that changed just now need or have is not judged. */
 const JUST_NOW = 5_000_000;
-/** A slot's history; attempts that are limited override it. */
-const DEFAULT_HISTORY = 5;
 
 /** The first rule that does not hold, or null. */
 export function unrest(cluster: Cluster, history: CommittedHistory): Violation | null {
@@ -177,7 +176,11 @@ export function isHalfway({ updateStatus, spec, previousSpec }: Service): boolea
 
 /** Is there a reason why no task of the slot runs. */
 function mayBeEmpty(history: CommittedHistory, service: Service, tasks: readonly Task[]): boolean {
-  if (isIll(service) || tasks.some((task) => isIllTask(task) && task.desiredState <= RUNNING)) return true;
+  if (
+    isIll(history, service.spec.task) ||
+    tasks.some((task) => isIll(history, task.spec) && task.desiredState <= RUNNING)
+  )
+    return true;
   const live = tasks.filter(({ desiredState }) => desiredState <= COMPLETE);
   const newest = newestOf(live.length > 0 ? live : tasks);
   if (!newest) return false;
@@ -254,14 +257,10 @@ export function portTaken({ tables }: CommittedHistory, serviceId: string): bool
   return false;
 }
 
-/** What it is to run fails by itself. */
-function isIll(service: Service): boolean {
-  return failsByItself(service.spec.task);
-}
-function isIllTask(task: Task): boolean {
-  return failsByItself(task.spec);
-}
-function failsByItself({ container }: Task['spec']): boolean {
+/** What it is to run fails by itself, or needs a file that was deleted before a rollback asked for it again. */
+function isIll({ tables }: CommittedHistory, { container }: Task['spec']): boolean {
+  if ([...container.secrets, ...container.configs].some(({ id }) => !tables.secret.has(id) && !tables.config.has(id)))
+    return true;
   const fails = container.health?.test.join(' ').includes('exit 1') ?? false;
   return container.image.startsWith('nosuch/') || container.command.length > 0 || fails;
 }
@@ -300,14 +299,12 @@ function isKept(history: CommittedHistory, task: Task): boolean {
 // ---- S10
 
 function historyBounded(history: CommittedHistory): Violation | null {
-  const [cluster] = history.tables.cluster.values();
   for (const service of history.tables.service.values()) {
-    const { maxAttempts } = service.spec.task.restart;
-    const limit = maxAttempts > 0 ? maxAttempts + 1 : (cluster?.spec.taskHistoryLimit ?? DEFAULT_HISTORY);
-    if (service.spec.mode.kind.endsWith('job')) continue;
+    const limit = historyLimitOf(history, service);
     for (const [slot, tasks] of slotsOf(history, service)) {
       // A slot is looked at when a task is made in it: what ends after that stays.
       const looked = Math.max(...tasks.map(({ meta }) => meta.createdAt));
+      if (looked < history.historyLimitSetAt) continue;
       const ended = tasks.filter(
         ({ status, desiredState, meta }) =>
           meta.updatedAt <= looked && (status.state > RUNNING || (desiredState > COMPLETE && status.state < ASSIGNED)),
@@ -447,7 +444,7 @@ function updatesEnd(history: CommittedHistory): Violation | null {
     const isPaused = updateStatus?.state.endsWith('paused') ?? isHalfway(service);
     const tasks = [...history.tasksOfService(service.id)];
     const waits = tasks.some((task) => task.desiredState <= RUNNING && task.status.state <= PENDING);
-    if (isPaused || waits || isIll(service)) continue;
+    if (isPaused || waits || isIll(history, spec.task)) continue;
     for (const task of tasks) {
       if (!isRunning(task)) continue;
       const node = history.tables.node.get(task.nodeId);

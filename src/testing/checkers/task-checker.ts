@@ -3,6 +3,7 @@
  * may make it; an assigned task has a node and keeps it. Source: SwarmKit's TLA+ model (`design/tla`: `TransitionsOK`, `Inv`),
  * `design/task_model.md`.
  */
+import { isDeepStrictEqual } from 'node:util';
 import type { StoreObject, Task } from '../../engine/store/objects.ts';
 import type { Change, CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
 import { Violation } from './violation.ts';
@@ -131,8 +132,7 @@ function checkNews({ writer, changes }: CommittedEntry): void {
 }
 
 function isSame(a: StoreObject, b: StoreObject): boolean {
-  const inWords = (object: StoreObject): string => JSON.stringify({ ...object, meta: null });
-  return inWords(a) === inWords(b);
+  return isDeepStrictEqual({ ...a, meta: null }, { ...b, meta: null });
 }
 
 function isEnforced(writer: string, state: number): boolean {

@@ -2,6 +2,7 @@
  * Plants every known bug in turn and runs seeds until a checker finds it; prints which invariant spoke, after which seed, event, and
  * virtual time; then the true engine runs the same seeds, and must pass.
  */
+
 import { rmSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { HANDLING } from '../checkers/raft/handling-rules.ts';
@@ -11,12 +12,20 @@ import { placeBugs } from './place-bugs.ts';
 import { bundleWith, simulationWith } from './plant-bug.ts';
 import type { PlantedBug } from './planted-bug.ts';
 import { raftBugs } from './raft-bugs.ts';
+import { settingBugs } from './setting-bugs.ts';
 import { slotBugs } from './slot-bugs.ts';
 import { swarmBugs } from './swarm-bugs.ts';
 import { simulateWatched } from './watched.ts';
 
 /** All of them. */
-export const plantedBugs: readonly PlantedBug[] = [...raftBugs, ...swarmBugs, ...slotBugs, ...placeBugs, ...memberBugs];
+export const plantedBugs: readonly PlantedBug[] = [
+  ...raftBugs,
+  ...swarmBugs,
+  ...slotBugs,
+  ...placeBugs,
+  ...memberBugs,
+  ...settingBugs,
+];
 
 /** Seeds tried until a bug shows. */
 export const BUDGET = 60;

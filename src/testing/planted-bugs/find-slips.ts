@@ -58,9 +58,9 @@ parentPort.on('message', async ({ slip, options }) => {
 function profilesFor(file: string): readonly FaultProfile[] {
   if (file.includes('/raft')) return ['elections', 'members', 'races', 'calm'];
   if (/orchestrator\/(restart|taskinit|update)/.test(file)) return ['failures', 'services'];
-  if (/dispatcher|role-manager|ca-server|\/ca\//.test(file)) return ['roles', 'services', 'mixed'];
+  if (/dispatcher|role-manager|ca-server|\/ca\//.test(file)) return ['roles', 'settings', 'services', 'mixed'];
   if (file.includes('/allocator')) return ['crowded', 'network'];
-  return file.includes('/network') ? ['network', 'services'] : ['services', 'mixed'];
+  return file.includes('/network') ? ['network', 'services'] : ['services', 'settings', 'mixed'];
 }
 
 /** Prints the slips that nothing notices. Returns whether all were noticed. */

@@ -371,14 +371,18 @@ export const placeBugs: readonly PlantedBug[] = [
     "if (container && current.operation === 'remove') this.runtime.stop(container.id, null, token);\n    else if (container) this.kernel.schedule(seconds(60), 'executor.stop-unhealthy', this.machine, { machine: this.machine, taskId });",
     ['S14 tasks end in time'],
   ),
-  bug('containers do not get their environment', EXECUTOR, 'env: container.env,', 'env: [],', [
-    'S14 containers are as asked',
-  ]),
+  bug(
+    'containers do not get their environment',
+    EXECUTOR,
+    'env: [...container.env, ...resourceVariables(task)],',
+    'env: [],',
+    ['S14 containers are as asked'],
+  ),
   bug(
     'configs lie where secrets do',
     EXECUTOR,
-    "[container.configs, '/'],",
-    "[container.configs, '/run/secrets/'],",
+    "['config', container.configs, configs, '/'],",
+    "['config', container.configs, configs, '/run/secrets/'],",
     ['S14 containers are as asked'],
     {
       also: [

@@ -170,6 +170,22 @@ const bugs: readonly PlantedBug[] = [
     invariants: ['N4 balancers follow gossip', 'N4 names and balancers', 'N6 gossip tables agree'],
     profile: 'network',
   },
+  {
+    name: 'W24: an agent goes on taking assignments while its node leaves',
+    source: 'SwarmKit 26d89fed5',
+    file: 'src/engine/swarm-node.ts',
+    find: '    this.forget();\n    this.host.removeTaskContainers();',
+    replace: '    this.host.removeTaskContainers();',
+    also: [
+      {
+        file: 'src/engine/swarm-node.ts',
+        find: "      case 'swarm.left':",
+        replace: "      case 'swarm.left':\n        this.forget();",
+      },
+    ],
+    invariants: ['S14 who leaves runs nothing'],
+    profile: 'roles',
+  },
 
   // Not seen anywhere yet.
   {

@@ -38,6 +38,10 @@ export type Command =
     }
   | { op: 'token rotate'; role: 'Worker' | 'Manager' }
   | { op: 'root rotate' }
+  | { op: 'key rotate' }
+  | { op: 'swarm unlock'; machine: string; key: string }
+  /** Fields of one part of the swarm's spec, in Docker's JSON. */
+  | { op: 'swarm set'; part: SwarmPart; fields: Json }
   | { op: 'swarm force'; address: string }
   | { op: 'swarm update'; raft: { SnapshotInterval: number; LogEntriesForSlowFollowers: number } }
   | { op: 'network create'; name: string; options: Record<string, unknown> }
@@ -46,6 +50,8 @@ export type Command =
   | { op: 'file rm'; kind: FileKind; name: string }
   /** Looks, and changes nothing. */
   | { op: 'look'; path: string };
+
+type SwarmPart = 'Raft' | 'Dispatcher' | 'Orchestration' | 'CAConfig' | 'EncryptionConfig';
 
 export type FileKind = 'secrets' | 'configs';
 
@@ -126,12 +132,13 @@ export function* converse(command: Command): Conversation {
       return;
     case 'swarm join':
       return yield* join(command);
-    case 'token rotate': {
-      const swarm = yield* found('/swarm');
-      if (swarm)
-        yield post('/swarm/update', swarm.Spec, { version: swarm.version, [`rotate${command.role}Token`]: 'true' });
+    case 'token rotate':
+      return yield* rotate(`rotate${command.role}Token`);
+    case 'key rotate':
+      return yield* rotate('rotateManagerUnlockKey');
+    case 'swarm unlock':
+      yield post('/swarm/unlock', { UnlockKey: command.key });
       return;
-    }
     case 'root rotate': {
       const swarm = yield* found('/swarm');
       if (!swarm) return;
@@ -148,13 +155,10 @@ export function* converse(command: Command): Conversation {
         Spec: {},
       });
       return;
-    case 'swarm update': {
-      const swarm = yield* found('/swarm');
-      if (!swarm) return;
-      const spec = { ...swarm.Spec, Raft: { ...(swarm.Spec.Raft as object), ...command.raft } };
-      yield post('/swarm/update', spec, { version: swarm.version });
-      return;
-    }
+    case 'swarm update':
+      return yield* changeSwarm('Raft', command.raft);
+    case 'swarm set':
+      return yield* changeSwarm(command.part, command.fields);
     case 'network create':
       yield post('/networks/create', { Name: command.name, Driver: 'overlay', ...command.options });
       return;
@@ -185,6 +189,18 @@ function* found(path: string): Generator<Asked, Found | null, ApiResponse> {
   if (status !== 200) return null;
   const { ID, Version, Spec } = body as { ID: string; Version: { Index: number }; Spec: Json };
   return { ID, version: String(Version.Index), Spec: structuredClone(Spec) };
+}
+
+function* rotate(parameter: string): Conversation {
+  const swarm = yield* found('/swarm');
+  if (swarm) yield post('/swarm/update', swarm.Spec, { version: swarm.version, [parameter]: 'true' });
+}
+
+function* changeSwarm(part: SwarmPart, fields: Json): Conversation {
+  const swarm = yield* found('/swarm');
+  if (!swarm) return;
+  const spec = { ...swarm.Spec, [part]: { ...(swarm.Spec[part] as Json), ...fields } };
+  yield post('/swarm/update', spec, { version: swarm.version });
 }
 
 function* changeService(name: string, change: ServiceChange, hesitates?: Micros): Conversation {
@@ -239,7 +255,7 @@ function* filesNamed(
   configs: readonly string[],
 ): Generator<Asked, { Secrets: Json[]; Configs: Json[] } | null, ApiResponse> {
   const [Secrets, Configs]: Json[][] = [[], []];
-  const File = (name: string): Json => ({ Name: name, UID: '0', GID: '0', Mode: 0o444 });
+  const File = (name: string): Json => ({ Name: name, UID: '33', GID: '44', Mode: 0o440 });
   for (const name of secrets) {
     const secret = yield* found(`/secrets/${name}`);
     if (!secret) return null;

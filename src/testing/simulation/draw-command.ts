@@ -114,7 +114,7 @@ export const NETWORK_DRAWS: readonly (readonly [number, Draw])[] = [
 ];
 
 function hostFor({ cluster, dice }: Ground, command: Command): string {
-  if (command.op === 'swarm leave' || command.op === 'swarm join') return command.machine;
+  if ('machine' in command) return command.machine;
   const managers = cluster.machines.filter(({ swarm }) => swarm.manager !== null);
   return pick(dice, managers.length > 0 && dice.chance(0.9) ? managers : cluster.machines).name;
 }
@@ -363,7 +363,7 @@ export function changeAvailability({ cluster, dice }: Ground): Command {
   return { op: 'node update', node: pick(dice, cluster.machines).name, change: { availability }, ...hesitation(dice) };
 }
 
-function labelNode({ cluster, dice }: Ground): Command {
+export function labelNode({ cluster, dice }: Ground): Command {
   return {
     op: 'node update',
     node: pick(dice, cluster.machines).name,
@@ -372,7 +372,7 @@ function labelNode({ cluster, dice }: Ground): Command {
 }
 
 /** Also the leader, and also machines that are off. */
-function changeRole({ cluster, dice }: Ground): Command {
+export function changeRole({ cluster, dice }: Ground): Command {
   const role = dice.chance(0.6) ? 'manager' : 'worker';
   return { op: 'node update', node: pick(dice, cluster.machines).name, change: { role }, ...hesitation(dice) };
 }
@@ -432,15 +432,15 @@ export function removeNetwork({ history, dice }: Ground): Command | null {
   return own.length === 0 ? null : { op: 'network rm', name: pick(dice, own).spec.annotations.name };
 }
 
-function createFile(ground: Ground): Command | null {
+export function createFile(ground: Ground): Command | null {
   const { history, dice } = ground;
   const kind = pick(dice, ['secrets', 'configs'] as const);
   if (history.tables[kind === 'secrets' ? 'secret' : 'config'].size >= 4) return null;
   const name = freshName(ground, 'f', history.tables[kind === 'secrets' ? 'secret' : 'config'].values());
-  return { op: 'file create', kind, name, data: 'ZGF0YQ==' };
+  return { op: 'file create', kind, name, data: btoa(`data of ${name}`) };
 }
 
-function removeFile({ history, dice }: Ground): Command | null {
+export function removeFile({ history, dice }: Ground): Command | null {
   const kind = pick(dice, ['secrets', 'configs'] as const);
   const files = [...history.tables[kind === 'secrets' ? 'secret' : 'config'].values()];
   return files.length === 0 ? null : { op: 'file rm', kind, name: pick(dice, files).spec.annotations.name };

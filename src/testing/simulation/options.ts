@@ -20,10 +20,18 @@ export interface SimulationOptions {
 /**
  * `mixed`: all commands, all faults, traffic, evenly over time. `services`: services are made, updated, scaled and rolled back
  * while machines fail rarely. `network`: networks, published ports and much traffic, closed ports and bad links. `failures`: programs that end
- * and fail, and are restarted a limited number of times. `crowded`: more want addresses and ports than there are. `roles`: nodes become managers and workers, come and go. The rest are for the
- * raft group, see there: `elections`, `members`, `races`, `calm`.
+ * and fail, and are restarted a limited number of times. `crowded`: more want addresses and ports than there are. `roles`: nodes become managers and workers, come and go.
+ * `settings`: nothing is left at its default, managers are locked, machines differ. The rest are for the raft group, see there: `elections`, `members`, `races`, `calm`.
  */
-export type FaultProfile = 'mixed' | 'services' | 'network' | 'failures' | 'crowded' | 'roles' | RaftProfile;
+export type FaultProfile =
+  | 'mixed'
+  | 'services'
+  | 'network'
+  | 'failures'
+  | 'crowded'
+  | 'roles'
+  | 'settings'
+  | RaftProfile;
 export type RaftProfile = 'elections' | 'members' | 'races' | 'calm';
 export const PROFILES: readonly FaultProfile[] = [
   'mixed',
@@ -32,6 +40,7 @@ export const PROFILES: readonly FaultProfile[] = [
   'failures',
   'crowded',
   'roles',
+  'settings',
   'elections',
   'members',
   'races',
@@ -60,6 +69,8 @@ export function optionsOfSeed(seed: number, profile: FaultProfile = 'mixed'): Si
   if (profile === 'crowded')
     return { seed, minutes: 6, managers: seed % 3 === 0 ? 3 : 1, workers: 1 + (seed % 2), profile };
   if (profile === 'roles') return { seed, minutes: 6, managers: 1 + (seed % 3), workers: 2, profile };
+  if (profile === 'settings')
+    return { seed, minutes: 8, managers: seed % 2 === 0 ? 3 : 1, workers: 1 + (seed % 3), profile };
   if (profile === 'services')
     return { seed, minutes: 8, managers: seed % 3 === 0 ? 3 : 1, workers: 1 + (seed % 4), profile };
   return { seed, minutes: 10, managers: seed % 2 === 0 ? 5 : 3, workers: seed % 6, profile };

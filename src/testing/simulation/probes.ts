@@ -237,6 +237,22 @@ export function probeSuccession(run: Run): void {
   expectToRun(run, 'waits-for-address', 2);
 }
 
+/** N8: all nodes get certificates for an hour; each renews its own between half and four fifths of that, by itself. */
+export function probeRenewal(run: Run): void {
+  const { tables } = run.history;
+  const hour = 3600 * SECOND;
+  run.onManager({ op: 'swarm set', part: 'CAConfig', fields: { NodeCertExpiry: hour * 1000, ForceRotate: 1000 } });
+  run.advance(run.cluster.now + 60 * SECOND);
+  const nodes = [...tables.node.values()].filter(({ status }) => status.state === 'ready');
+  run.advance(run.cluster.now + 0.8 * hour);
+  for (const { id, description, certificate } of nodes) {
+    const after = tables.node.get(id)!.certificate.issuedAt - certificate.issuedAt;
+    if (after >= 0.5 * hour && after <= 0.8 * hour) continue;
+    const when = after === 0 ? 'not in time' : `after ${after / SECOND} s`;
+    throw new Violation('N8 renewal', `${description?.hostname} renews a certificate for an hour ${when}`);
+  }
+}
+
 /** A network with five places: one is its node's, three are taken, and the last task of two has to wait. */
 function fillNetwork(run: Run, node: string): void {
   const IPAM = { Config: [{ Subnet: '10.78.0.0/29' }] };
