@@ -186,6 +186,7 @@ export class SwarmNode {
 
   init(token: string, request: SwarmInit): void {
     if (this.state.identity) return this.forceNewCluster(token, request.advertiseAddress);
+    if (this.isDiskFull) return this.host.swarmDone(token, { ok: false, status: 500, message: this.noSpaceText() });
     const nodeId = swarmId(this.kernel.random('ids'));
     const raftId = swarmId(this.kernel.random('raft-ids'));
     const address = request.advertiseAddress;
@@ -268,6 +269,7 @@ export class SwarmNode {
     };
     this.schedule(JOIN_TIMEOUT, 'swarm.join-timeout', { token });
     this.kernel.begin('swarm.join', this.machine, [`machine:${this.machine}`], { remotes: request.remoteAddresses });
+    if (this.isDiskFull) return this.failJoin(this.noSpaceText());
     this.askCertificate();
   }
 
@@ -424,6 +426,7 @@ export class SwarmNode {
       else this.schedule(RETRY, 'swarm.certificate', {});
       return;
     }
+    if (this.isDiskFull) return this.failJoin(this.noSpaceText());
     this.state.joining = null;
     const identity: Identity = {
       nodeId: reply.nodeId,
@@ -458,7 +461,7 @@ export class SwarmNode {
     const { identity } = this.state;
     if (identity?.role !== 'manager' || (this.manager && !this.isForgotten())) return;
     // A node that cannot even write its manager's certificate does not get so far as to ask.
-    if (this.hardware.machine(this.machine).disk.full) return this.schedule(RETRY, 'swarm.join-raft', {});
+    if (this.isDiskFull) return this.schedule(RETRY, 'swarm.join-raft', {});
     const known = this.state.agent?.managers.length ? this.state.agent.managers : identity.managers;
     const others = known.filter((manager) => manager.nodeId !== identity.nodeId);
     const to = this.at(this.pick(others.map(({ address }) => address)));
@@ -829,6 +832,16 @@ export class SwarmNode {
 
   private pick(addresses: readonly string[]): string | null {
     return addresses.length === 0 ? null : addresses[this.kernel.random('joins').int(addresses.length)]!;
+  }
+
+  private get isDiskFull(): boolean {
+    return this.hardware.machine(this.machine).disk.full;
+  }
+
+  /** The first thing that a new node writes is the root certificate. As recorded. */
+  private noSpaceText(): string {
+    const file = `.tmp-swarm-root-ca.crt${this.kernel.random('temporary-files').int(1e9)}`;
+    return `write /var/lib/docker/swarm/certificates/${file}: no space left on device`;
   }
 
   private saveIdentity(identity: Identity | null): void {

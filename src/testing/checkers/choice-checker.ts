@@ -82,6 +82,8 @@ export class ChoiceChecker implements HistoryListener {
 
   /** The first tasks of a service, placed together: no node has two more than one that could take another, and the emptier ones have more. */
   private checkEven(placed: readonly Task[]): void {
+    // One that is not to run any more is given a node all the same, and does not count there.
+    if (placed.some(({ desiredState }) => desiredState > COMPLETE)) return;
     const [first] = placed;
     const all = [...this.history.tasksOfService(first!.serviceId)];
     if (all.some(({ nodeId, id }) => nodeId !== '' && !placed.some((task) => task.id === id))) return;

@@ -137,8 +137,10 @@ export class IdleChecker {
     if (!node || isLost(node)) return 'is wanted on a node that is lost or drained';
     // The tasks of a node that is paused are left alone.
     if (!isOpen(node)) return null;
-    // Replicas are moved by the update that has brought the constraints, which may take its time, or be paused.
-    if (unsatisfied(service.spec.task.placement.constraints, node) && (kind === 'global' || !isHalfway(service)))
+    // Replicas are moved by the update that has brought the constraints, which may take its time, or be paused; where the new
+    // task starts first, the old one stays if that fails.
+    const isMoved = kind === 'global' || !(isHalfway(service) || this.ledger.mayOverlap(service.id));
+    if (unsatisfied(service.spec.task.placement.constraints, node) && isMoved)
       return 'is wanted on a node that its service does not go to';
     return null;
   }

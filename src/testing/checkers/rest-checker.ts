@@ -242,9 +242,15 @@ export function subnetTaken({ tables }: Pick<CommittedHistory, 'tables'>, { id, 
   );
 }
 
-/** A rollback may ask for a port that another service has been given meanwhile. */
+/**
+ * A rollback may ask for a port that another service has been given meanwhile. And a service's own automatic port may take one that it asks
+ * for by number: with `-p 80 -p 30000:81` its tasks stay New, on a real swarm too.
+ */
 export function portTaken({ tables }: CommittedHistory, serviceId: string): boolean {
   const wanted = tables.service.get(serviceId)?.spec.endpoint?.ports ?? [];
+  const mesh = wanted.filter(({ publishMode }) => publishMode === 'ingress');
+  const automatic = mesh.filter(({ publishedPort }) => publishedPort === 0).map(({ protocol }) => protocol);
+  if (mesh.some(({ publishedPort, protocol }) => publishedPort >= 30_000 && automatic.includes(protocol))) return true;
   for (const other of tables.service.values()) {
     if (other.id === serviceId) continue;
     const taken = other.endpoint?.ports.some(

@@ -6,7 +6,7 @@
 import type { Node, Service, ServiceSpec, Task, UpdateConfig } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
-import { isOtherThan } from './rest-checker.ts';
+import { isHalfway, isOtherThan } from './rest-checker.ts';
 import type { SlotLedger } from './slot-ledger.ts';
 import { broken } from './task-checker.ts';
 import { Violation } from './violation.ts';
@@ -246,7 +246,10 @@ export class UpdateChecker implements HistoryListener {
       if (kind === 'task' && (object as Task).serviceId === task.serviceId) begun.add((object as Task).slot);
     for (const { id, specVersion } of this.history.tasksOfService(task.serviceId))
       if (specVersion === task.specVersion && this.ledger.record(id)?.created.index !== index) return;
-    const { parallelism } = configOf(this.history.tables.service.get(task.serviceId)!);
+    const service = this.history.tables.service.get(task.serviceId)!;
+    // The same was asked for once more: the update goes on under another version.
+    if (!service.updateStatus && isHalfway(service)) return;
+    const { parallelism } = configOf(service);
     const most = parallelism === 0 ? outdated : Math.min(parallelism, outdated);
     if (begun.size < most)
       throw broken(

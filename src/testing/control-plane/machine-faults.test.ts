@@ -102,6 +102,17 @@ test('a full disk: the manager stops, images and containers cannot be made, what
   await user.until('node1', 'docker service ls', /cache +replicated +1\/1/);
 });
 
+test('with a full disk a machine neither joins a swarm nor begins one', async () => {
+  const user = swarmOf(1, 0, 1);
+  user.fault({ kind: 'disk-full', machine: 'node2' });
+  const join = `docker swarm join --token ${await user.ok('node1', 'docker swarm join-token -q worker')} 192.168.99.101`;
+  for (const command of [join, 'docker swarm init --advertise-addr 192.168.99.102'])
+    expect(await user.refused('node2', command)).toMatch(/swarm-root-ca\.crt\d+: no space left on device$/);
+  expect(await user.ok('node1', 'docker node ls -q | wc -l')).toBe('1');
+  user.fault({ kind: 'disk-mend', machine: 'node2' });
+  await user.ok('node2', join);
+});
+
 test('a slow disk: every write waits for the majority that is fast, or for the leader that is not', async () => {
   const user = swarmOf(3, 0);
   const writing = async (): Promise<number> => {

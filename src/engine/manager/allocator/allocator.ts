@@ -305,6 +305,8 @@ export class Allocator implements Subsystem<AllocatorState> {
     const endpoint = this.endpointFor(transaction, service);
     if (typeof endpoint === 'string') return endpoint;
     transaction.update({ ...service, endpoint });
+    // What it has given up is out of the books already: the commit will show nothing to strike.
+    if (service.endpoint) this.state.freed = true;
     const facts = {
       name: service.spec.annotations.name,
       ports: endpoint.ports.map((port) => `${port.publishedPort}:${port.targetPort}/${port.protocol}`),
