@@ -117,6 +117,19 @@ test.describe('on a phone of 390 x 844', () => {
     expect(await layoutFaults(swarm), 'help').toEqual([]);
   });
 
+  test('nothing is left of the line around a former leader', async ({ swarm }) => {
+    await swarm.open();
+    const above = async (name: string): Promise<string> => {
+      const { box } = await swarm.placeOf(`machine:${name}`);
+      return swarm.pixels({ x: box.x + 30, y: box.y - 6, w: 20, h: 4 });
+    };
+    const nothing = await above('node2');
+    expect(await above('node1')).not.toBe(nothing);
+    await swarm.page.evaluate(() => window.swarmscope.fault('daemon-stop', 'node1'));
+    await swarm.advance(1);
+    expect(await above('node1')).toBe(nothing);
+  });
+
   test('the main job can be done by thumb', async ({ swarm }) => {
     const { page } = swarm;
     await swarm.open();

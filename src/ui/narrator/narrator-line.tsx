@@ -45,7 +45,7 @@ export function NarratorLine({ className, phone }: { className: string; phone: b
   const isTight = useMedia('(max-width: 1240px)');
   const size = phone
     ? length > 80
-      ? 'text-body'
+      ? 'text-body leading-[17px]'
       : 'text-[18px] leading-6'
     : length > (isTight ? 40 : 66)
       ? 'text-[16px] leading-5'

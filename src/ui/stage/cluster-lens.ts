@@ -45,11 +45,12 @@ export function paintCluster(brush: Brush, scene: Scene, frame: Frame, before: S
   return painted;
 }
 
-/** The tray hangs between machines: when it changes, or there is one, all is painted. */
+/** The tray hangs between machines, and a leader's second line may lie there: with a tray, or another leader, all is painted. */
 function canPaintParts(scene: Scene, before: Scene): boolean {
   return (
     scene.places === before.places &&
     scene.machines.length === before.machines.length &&
+    scene.machines.every(({ facts }, index) => facts.leads === before.machines[index]!.facts.leads) &&
     scene.tray === null &&
     before.tray === null &&
     scene.legend.box.y === before.legend.box.y
