@@ -183,7 +183,11 @@ export class SlotChecker implements HistoryListener {
   /** An update has found the task waiting, and kept it in place of another one: then it starts when that one has stopped. */
   private wasKept(service: Service, task: Task, record: TaskRecord): boolean {
     for (const other of this.history.tasksOfSlot(service, task))
-      if ((this.ledger.record(other.id)?.stopped?.index ?? 0) > record.created.index) return true;
+      if (
+        other.id !== record.replaces?.id &&
+        (this.ledger.record(other.id)?.stopped?.index ?? 0) >= record.created.index
+      )
+        return true;
     return false;
   }
 

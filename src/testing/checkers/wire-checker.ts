@@ -34,11 +34,18 @@ export class WireChecker {
   private swarm: Swarm | undefined;
   /** Tokens by which machines have asked to join, until they have. */
   private readonly asked = new Map<string, Set<string>>();
+  /** Tasks that daemons found on their disks when they started: files are not kept there, and come after the first report. */
+  private readonly resumed = new Set<string>();
 
   constructor(cluster: Cluster, roster: Roster, history: CommittedHistory) {
     this.cluster = cluster;
     this.roster = roster;
     this.history = history;
+    cluster.kernel.onEvent(({ kind, machine }) => {
+      if (kind !== 'daemon.started') return;
+      const saved = cluster.hardware.machine(machine!).disk.durable['agent.tasks'] as { task: Task }[] | undefined;
+      for (const { task } of saved ?? []) this.resumed.add(task.id);
+    });
   }
 
   /** To be called after every event. */
@@ -159,7 +166,7 @@ export class WireChecker {
       const missing =
         secrets.find(({ id }) => tables.secret.has(id) && !agent.secrets[id])?.name ??
         configs.find(({ id }) => tables.config.has(id) && !agent.configs[id])?.name;
-      if (missing !== undefined)
+      if (missing !== undefined && !this.resumed.has(taskId))
         throw broken('N7 files before tasks', task, `is prepared on ${from}, where ${missing} is not`);
       if (status.state === RUNNING && agent.tasks[taskId]!.status.state === RUNNING)
         this.checkInterfaces(machine, task);

@@ -68,7 +68,7 @@ const bugs: readonly PlantedBug[] = [
   },
   {
     name: 'W9: start-first stops the old task although the new one never ran',
-    seed: 9,
+    seed: 12,
     source: 'SwarmKit 6728c5205',
     file: UPDATER,
     find: "if (task?.status.state === TaskState.running && update.config.order === 'start-first') {",
@@ -143,7 +143,7 @@ const bugs: readonly PlantedBug[] = [
   },
   {
     name: 'W21: a secret is looked up by the beginning of its ID',
-    seed: 5,
+    seed: 11,
     source: 'SwarmKit c0e44235c',
     file: DISPATCHER,
     find: "const secret = store.get('secret', id);",
@@ -162,7 +162,7 @@ const bugs: readonly PlantedBug[] = [
   },
   {
     name: 'W22: the rows of a network that a node has left are kept',
-    seed: 2,
+    seed: 3,
     source: 'moby #38575, #37535',
     file: 'src/engine/network/gossip/network-db.ts',
     find: '      withdrawEntry(table, entry, this.kernel.now);\n      this.reapLater();\n      if (isThere(member)) this.host.rowChanged(network, entry, false, entry);',
@@ -172,6 +172,7 @@ const bugs: readonly PlantedBug[] = [
   },
   {
     name: 'W24: an agent goes on taking assignments while its node leaves',
+    seed: 4,
     source: 'SwarmKit 26d89fed5',
     file: 'src/engine/swarm-node.ts',
     find: '    this.forget();\n    this.host.removeTaskContainers();',
