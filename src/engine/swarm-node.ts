@@ -547,7 +547,8 @@ export class SwarmNode {
   private renewed(reply: CertificateReply): void {
     const { identity } = this.state;
     if (!identity) return;
-    if (!reply.ok) {
+    // One that cannot be written is not used. `swarmkit: ca/certificates.go RequestAndSaveNewCertificates`
+    if (!reply.ok || this.isDiskFull) {
       const dice = this.kernel.random(`renewals.${this.machine}`);
       const attempt = (this.state.failedRenewal = this.state.certificateAttempt);
       const wait = backoff(RENEWAL_BACKOFF, ++this.state.renewalFailures, dice);

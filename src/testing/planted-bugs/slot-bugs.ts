@@ -261,7 +261,7 @@ export const slotBugs: readonly PlantedBug[] = [
     TASK,
     '(task.endpoint !== null && !same(service.spec.endpoint ?? DEFAULT_ENDPOINT, task.endpoint.spec))',
     'task.serviceId !== service.id',
-    ['S11 updates end', 'N5 the mesh answers everywhere'],
+    ['S11 updates end', 'N5 the mesh answers everywhere', ...FORGOTTEN],
   ),
   bug(
     'a change of constraints leaves tasks on nodes that do not fit',
