@@ -99,7 +99,9 @@ export class AddressChecker implements HistoryListener {
     for (const kept of old?.endpoint?.ports ?? []) {
       const asks = ports.filter((port) => isLike(port, kept) && port.publishedPort === 0);
       const isSame = ports.length === old!.endpoint!.ports.length && kept.publishMode === 'ingress';
-      const before = old!.endpoint!.spec.ports.some((port) => isLike(port, kept) && port.publishedPort === 0);
+      // Of several that were alike any one may be kept.
+      const alike = old!.endpoint!.spec.ports.filter((port) => isLike(port, kept));
+      const before = alike.length === 1 && alike[0]!.publishedPort === 0;
       if (!isSame || !before || asks.length !== 1 || ports.filter((port) => isLike(port, kept)).length !== 1) continue;
       if (!service.endpoint!.ports.some((port) => isLike(port, kept) && port.publishedPort === kept.publishedPort))
         throw new Violation(

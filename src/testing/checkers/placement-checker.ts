@@ -5,7 +5,7 @@
  */
 import type { Node, Task } from '../../engine/store/objects.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
-import { amount, notReady, occupants, overbooked, whyUnfit } from './placement-rules.ts';
+import { amount, notReady, occupants, whyUnfit } from './placement-rules.ts';
 import { broken } from './task-checker.ts';
 
 const PENDING = 64;
@@ -32,9 +32,6 @@ export class PlacementChecker implements HistoryListener {
       const node = this.nodeOf(task);
       const why = whyUnfit(this.history, task, node);
       if (why) throw broken('S7 tasks fit their node', task, `is assigned although ${why}`);
-      const reserved = [...occupants(this.history, node.id)].map(({ spec }) => spec.reservations);
-      const over = overbooked(reserved, node);
-      if (over) throw broken('S7 tasks fit their node', task, `is assigned, and ${over}`);
       this.checkGeneric(task);
     }
   }

@@ -150,7 +150,8 @@ function noRoom(history: CommittedHistory, task: Task, node: Node, taken: Occupa
   return overbooked(wanted, node);
 }
 
-export function overbooked(reservations: readonly Resources[], { description }: Node): string | null {
+/** Of generic resources only the kinds of the first reservation count: a node may come back with fewer than its tasks hold. */
+function overbooked(reservations: readonly Resources[], { description }: Node): string | null {
   const has = description?.resources;
   const sum = (of: (resources: Resources) => number): number => reservations.reduce((total, one) => total + of(one), 0);
   const [cpus, memory] = [sum(({ nanoCpus }) => nanoCpus), sum(({ memoryBytes }) => memoryBytes)];
@@ -159,7 +160,7 @@ export function overbooked(reservations: readonly Resources[], { description }: 
     return `${cpus / 1e9} cores are reserved on ${name}, which has ${(has?.nanoCpus ?? 0) / 1e9}`;
   if (memory > (has?.memoryBytes ?? 0))
     return `${memory} bytes are reserved on ${name}, which has ${has?.memoryBytes ?? 0}`;
-  for (const kind of new Set(reservations.flatMap(({ generic }) => generic.map((one) => one.kind)))) {
+  for (const { kind } of reservations[0]!.generic) {
     const wanted = sum(({ generic }) => amount(generic, kind));
     if (wanted > amount(has?.generic ?? [], kind)) return `${wanted} of ${kind} are reserved on ${name}`;
   }

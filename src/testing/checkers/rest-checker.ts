@@ -15,7 +15,7 @@ import { isFull, placesOf } from './address-checker.ts';
 import type { CommittedHistory } from './committed-history.ts';
 import { historyLimitOf } from './history-checker.ts';
 import { agentsKnow } from './knowledge-checker.ts';
-import { claimants, isIn, isPerNode, unsatisfied, whyUnfit } from './placement-rules.ts';
+import { claimants, hostPortsOf, isIn, isPerNode, unsatisfied, whyUnfit } from './placement-rules.ts';
 import { Violation } from './violation.ts';
 import { filesNeeded } from './wire-checker.ts';
 
@@ -184,7 +184,7 @@ function mayBeEmpty(history: CommittedHistory, service: Service, tasks: readonly
   const live = tasks.filter(({ desiredState }) => desiredState <= COMPLETE);
   const newest = newestOf(live.length > 0 ? live : tasks);
   if (!newest) return false;
-  if (isOnSmallNetwork(history, newest)) return true;
+  if (isOnSmallNetwork(history, newest) || isHeldByMesh(history, newest)) return true;
   if (newest.desiredState <= COMPLETE && newest.status.state <= PENDING) return waitsForRoom(history, newest);
   // Tasks of a node that has no room for them are rejected again and again.
   const node = isPerNode(service) ? history.tables.node.get(newest.nodeId) : undefined;
@@ -218,6 +218,18 @@ function isOnSmallNetwork({ tables }: CommittedHistory, { spec }: Task): boolean
     const network = tables.network.get(target);
     return network !== undefined && isSmall(network);
   });
+}
+
+/** Tasks that a paused update has left keep the mesh listening on their port, on every node: nobody can have it as a port of the host. */
+function isHeldByMesh({ tables }: CommittedHistory, task: Task): boolean {
+  const wanted = hostPortsOf(task);
+  return [...tables.task.values()]
+    .filter(isRunning)
+    .some(({ endpoint }) =>
+      endpoint?.ports.some(
+        (port) => port.publishMode === 'ingress' && wanted.includes(`${port.protocol}/${port.publishedPort}`),
+      ),
+    );
 }
 
 function isSmall(network: Network): boolean {
