@@ -51,6 +51,7 @@ import {
   probeMesh,
   probeNames,
   probeRenewal,
+  probeRoleChanges,
   probeSpread,
   probeSuccession,
 } from './simulation/probes.ts';
@@ -400,6 +401,7 @@ export class Run {
     probeSuccession(this);
     probeLeaving(this);
     clear(this);
+    if (this.profile === 'roles') probeRoleChanges(this);
     if (this.waitsForRenewal) probeRenewal(this);
     this.invariants.compare();
   }

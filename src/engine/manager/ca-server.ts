@@ -32,6 +32,8 @@ const LOST: CertificateReply = {
 
 /** A turn of its own: a step of a root rotation. */
 const ROTATE = 'rotate';
+/** Another: what the leader before was asked for and has not signed. `swarmkit: ca/server.go reconcileNodeCertificates` */
+const LEFT_OVER = 'left over';
 
 /** A turn of its own: what was asked for in the turn before is signed. `swarmkit: ca/server.go signNodeCert` */
 interface Signing {
@@ -50,6 +52,7 @@ export class CaServer implements Subsystem<CaState> {
   }
 
   start(): void {
+    if ([...this.context.store.all('node')].some(isPending)) this.context.requestWrite(this.name, LEFT_OVER);
     this.rotate();
   }
 
@@ -63,6 +66,7 @@ export class CaServer implements Subsystem<CaState> {
 
   write(transaction: Transaction, data: unknown): void {
     if (data === ROTATE) return this.takeRotationStep(transaction);
+    if (data === LEFT_OVER) return this.signLeftOver(transaction);
     if (isSigning(data)) {
       this.state.answers[data.request.origin] = this.sign(transaction, data);
       return;
@@ -74,7 +78,7 @@ export class CaServer implements Subsystem<CaState> {
   }
 
   written(data: unknown, ok: boolean): void {
-    if (data === ROTATE) return;
+    if (data === ROTATE || data === LEFT_OVER) return;
     const request = isSigning(data) ? data.request : (data as CertificateRequest);
     const outcome = (ok && this.state.answers[request.origin]) || LOST;
     delete this.state.answers[request.origin];
@@ -152,6 +156,12 @@ export class CaServer implements Subsystem<CaState> {
     return this.granted(signed, cluster);
   }
 
+  /** Nobody waits for these: who wants one still asks again. */
+  private signLeftOver(transaction: Transaction): void {
+    for (const node of [...transaction.all('node')].filter(isPending))
+      transaction.update({ ...node, certificate: this.certificate(node.role, this.cluster(transaction)) });
+  }
+
   private certificate(role: NodeRole, cluster: Cluster): NodeCertificate {
     const { wallClock: now } = this.context;
     return { role, issuedAt: now, expiresAt: now + cluster.spec.certExpiry, state: 'issued' };
@@ -174,6 +184,10 @@ export class CaServer implements Subsystem<CaState> {
     for (const cluster of reader.all('cluster')) return cluster;
     throw new Error('ca: no cluster object');
   }
+}
+
+function isPending({ certificate }: Node): boolean {
+  return certificate.state === 'pending';
 }
 
 function isSigning(data: unknown): data is Signing {

@@ -7,7 +7,7 @@ import type { Cluster } from '../../engine/cluster.ts';
 import type { StoreEntry } from '../../engine/manager/manager.ts';
 import type { RaftLog } from '../../engine/raft/log.ts';
 import type { Entry } from '../../engine/raft/types.ts';
-import type { ObjectKind, Service, StoreObject, StoreObjects, Task } from '../../engine/store/objects.ts';
+import type { Node, ObjectKind, Service, StoreObject, StoreObjects, Task } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Roster } from './roster.ts';
 import { Violation } from './violation.ts';
@@ -63,6 +63,8 @@ export class CommittedHistory {
   private readonly changed = new Map<string, Micros>();
   /** When tasks were deleted. */
   private readonly deleted = new Map<string, Micros>();
+  /** `SERVICE/NODE` of tasks that were deleted while no history was kept. */
+  private readonly reapedBare = new Set<string>();
   private readonly byService = new Map<string, Map<string, Task>>();
   private readonly byNode = new Map<string, Map<string, Task>>();
   private readonly listeners: HistoryListener[] = [];
@@ -105,6 +107,14 @@ export class CommittedHistory {
   /** When a task was deleted; undefined if it never was. */
   deletedAt(taskId: string): Micros | undefined {
     return this.deleted.get(taskId);
+  }
+
+  /**
+   * With a history limit of 0 a task that has failed may be deleted before it is restarted. The global orchestrator does not hear of
+   * deletions (`swarmkit: global/global.go Run`): the node has none until it, or the service, changes.
+   */
+  wasReapedBare(service: Service, node: Node): boolean {
+    return this.reapedBare.has(`${service.id}/${node.id}`);
   }
 
   /** When an object was last written, by no machine's clock. */
@@ -204,6 +214,8 @@ export class CommittedHistory {
     (this.tables[object.kind] as Map<string, StoreObject>).delete(object.id);
     this.changed.delete(object.id);
     if (object.kind !== 'task') return;
+    const [swarm] = this.tables.cluster.values();
+    if (swarm?.spec.taskHistoryLimit === 0) this.reapedBare.add(`${object.serviceId}/${object.nodeId}`);
     this.deleted.set(object.id, this.cluster.now);
     this.byService.get(object.serviceId)?.delete(object.id);
     this.byNode.get(object.nodeId)?.delete(object.id);

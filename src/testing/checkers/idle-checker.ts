@@ -214,7 +214,12 @@ export class IdleChecker {
     }
     if (mode.kind === 'global')
       for (const node of this.history.tables.node.values())
-        if (isOpen(node) && !slots.has(node.id) && unsatisfied(task.placement.constraints, node) === null)
+        if (
+          isOpen(node) &&
+          !slots.has(node.id) &&
+          !this.history.wasReapedBare(service, node) &&
+          unsatisfied(task.placement.constraints, node) === null
+        )
           return `has no task on ${node.description?.hostname}`;
     if (mode.kind === 'replicated-job' && goesOn(service, [...this.history.tasksOfService(service.id)]))
       return `has completions left of ${mode.totalCompletions}, and room for another task`;

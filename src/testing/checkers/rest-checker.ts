@@ -11,7 +11,7 @@ import type { Cluster } from '../../engine/cluster.ts';
 import type { Machine } from '../../engine/machine.ts';
 import type { Network, Node, Service, Task } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
-import { isFull, placesOf } from './address-checker.ts';
+import { hasEndpoint, isFull, placesOf } from './address-checker.ts';
 import type { CommittedHistory } from './committed-history.ts';
 import { historyLimitOf } from './history-checker.ts';
 import { agentsKnow } from './knowledge-checker.ts';
@@ -150,7 +150,11 @@ function globalRuns(history: CommittedHistory, service: Service): Violation | nu
     const takesPart = node.status.state === 'ready' && node.spec.availability === 'active' && fits;
     if (running > mostInSlot(service))
       return new Violation('S5 global services', `${running} tasks of ${name} run on ${host}`);
-    if (running === 0 && takesPart && !(tasks.length > 0 && mayBeEmpty(history, service, tasks)))
+    if (
+      running === 0 &&
+      takesPart &&
+      !(tasks.length > 0 ? mayBeEmpty(history, service, tasks) : history.wasReapedBare(service, node))
+    )
       return new Violation('S5 global services', `${name} does not run on ${host}: ${describe(tasks)}`);
     const mayStay = node.spec.availability === 'pause' && fits && node.status.state === 'ready';
     if (running > 0 && !takesPart && !mayStay && node.status.state === 'ready')
@@ -197,8 +201,14 @@ function mayBeEmpty(history: CommittedHistory, service: Service, tasks: readonly
 
 /** No node can have the task: each for a reason that the rules of placement give; or there is no address left for it. */
 export function waitsForRoom(history: CommittedHistory, task: Task): boolean {
+  const service = history.tables.service.get(task.serviceId);
+  // Whether the service has a reason to wait is asked of the service.
   if (task.status.state === NEW)
-    return portTaken(history, task.serviceId) || addressesRunOut(history, task) || networkGone(history, task);
+    return (
+      (service !== undefined && !hasEndpoint(history, service)) ||
+      addressesRunOut(history, task) ||
+      networkGone(history, task)
+    );
   const own = history.tables.node.get(task.nodeId);
   if (own) return whyUnfit(history, task, own) !== null;
   return [...history.tables.node.values()].every((node) => whyUnfit(history, task, node, claimants) !== null);

@@ -217,7 +217,7 @@ export const memberBugs: readonly PlantedBug[] = [
     `${MANAGER}/ca-server.ts`,
     "return token === joinTokens.worker ? 'worker' : null;",
     "return token === joinTokens.worker ? 'manager' : null;",
-    ['N8 roles'],
+    ['N8 roles', 'N8 tokens'],
     { profile: 'roles' },
   ),
 

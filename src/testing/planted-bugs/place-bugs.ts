@@ -223,7 +223,13 @@ export const placeBugs: readonly PlantedBug[] = [
     ALLOCATOR,
     'for (const { networkId, addresses } of task.networks) if (addresses.length > 0) wanted.add(networkId);',
     '',
-    ['S4 as many as asked for', 'S5 global services', 'S13 nothing is stuck', 'N4 addresses as asked for'],
+    [
+      'S4 as many as asked for',
+      'S5 global services',
+      'S13 nothing is stuck',
+      'S13 nothing is forgotten',
+      'N4 addresses as asked for',
+    ],
     { profile: 'network' },
   ),
 
@@ -413,7 +419,7 @@ export const placeBugs: readonly PlantedBug[] = [
     PORTS,
     '(isAutomatic(wanted) ? port.publishedPort !== 0 : port.publishedPort === wanted.publishedPort),',
     'port.publishedPort !== 0,',
-    ['N2 ports', 'N4 addresses as asked for', 'S13 nothing is forgotten'],
+    ['N2 ports', 'N4 addresses as asked for', 'S13 nothing is forgotten', 'S13 writes change something'],
     { profile: 'crowded' },
   ),
   bug(

@@ -237,6 +237,28 @@ export function probeSuccession(run: Run): void {
   expectToRun(run, 'waits-for-address', 2);
 }
 
+/**
+ * N8 in the moments between the wish for another role and its end: a manager renews its certificate just as it is demoted, and is removed
+ * just as it becomes a member again. What must come of it the checkers know.
+ */
+export function probeRoleChanges(run: Run): void {
+  const { manager, state } = run.leader()?.swarm ?? {};
+  const node = [...run.history.tables.node.keys()].find((id) => id !== state?.identity?.nodeId);
+  if (!manager || node === undefined) return;
+  const make = (role: 'manager' | 'worker', stop?: () => boolean): void => {
+    run.onManager({ op: 'node update', node, change: { role } });
+    run.advance(run.cluster.now + 10 * SECOND, stop);
+  };
+  make('manager');
+  run.onManager({ op: 'root rotate' });
+  run.advance(run.cluster.now + 0.4 * SECOND);
+  make('worker');
+  const { log } = manager.raftNode.raft.state;
+  make('manager', () => log.entries.at(-1)?.type === 'conf');
+  run.onManager({ op: 'node rm', node, force: true });
+  run.settle();
+}
+
 /** N8: all nodes get certificates for an hour; each renews its own between half and four fifths of that, by itself. */
 export function probeRenewal(run: Run): void {
   const { tables } = run.history;
