@@ -64,9 +64,9 @@ test('what one does becomes a lesson, which can be taken at once and from a file
     host.name,
     id,
   ] as const);
-  // It is as long as something went on, as far as pictures tell.
+  // It is as long as something went on.
   const crash = `\\[!container-crash ${host.name} web 137\\]`;
-  await expect(text).toHaveValue(new RegExp(`^\\[!power-off node5\\]\n\\[wait (25|30)\\]\n${crash}$`));
+  await expect(text).toHaveValue(new RegExp(`^\\[!power-off node5\\]\n\\[wait 20\\]\n${crash}$`));
   await editor.getByText('Hints for mistakes').click();
   await editor.getByLabel('Add a hint for those of whom this is true').selectOption('node5 is Down');
   await editor.getByLabel('What the hint says').fill('It has no power.');

@@ -2,6 +2,7 @@
  * A lesson being made: what is typed and broken becomes buttons of its present step, and what has changed since the step began is proposed as
  * goals. Whatever is written is kept at once.
  */
+
 import { create } from 'zustand';
 import type { Fault } from '../../protocol/faults.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -12,12 +13,14 @@ import { type Goal, joinTokens, type Lesson, type Step } from '../../scenarios/l
 import { MAX_LESSON } from '../../scenarios/lessons/lesson-file.ts';
 import { proposeGoals } from '../../scenarios/lessons/propose-goals.ts';
 import { starts } from '../../scenarios/starts.ts';
+import { eventsAfter } from '../store/event-log.ts';
 import { usePanels } from '../store/panels.ts';
 import { throttled } from '../store/throttle.ts';
 import { call, loadStart, onCommandRun, onFaultCaused } from '../store/worker-client.ts';
 import { useWorld } from '../store/world.ts';
 import { beginLesson, leaveLesson, promptOf, tokensNow } from './lesson-state.ts';
 import { keepOwn, newId, tidied, useOwnLessons } from './own-lessons.ts';
+import { prolonged, type Wait, waitedSeconds } from './recorded-wait.ts';
 
 interface RecorderState {
   /** Null: none is being made. */
@@ -126,7 +129,7 @@ export function goToStep(index: number): void {
 function keepLastWait(): void {
   const { lesson, stepIndex, isRecording } = get();
   const step = lesson?.steps[stepIndex];
-  const waited = waitedSeconds();
+  const waited = waitedSeconds(wait);
   if (isRecording && step && !step.goals?.length && step.text.length > 0 && waited > 0)
     changeStep({ text: [...step.text, `[wait ${waited}]`] });
 }
@@ -198,35 +201,25 @@ function withButton(paragraphs: readonly string[], text: string): string[] {
 
 // --- waits ------------------------------------------------------------------------------------------------------------------
 
-/** A shorter wait is none: whoever plays the lesson needs as long to read. */
-const LEAST_WAIT = 5;
-const LONGEST_WAIT = 3600;
-
-/** What was done last was over then, and what came of it was to be seen until then: in virtual time. */
-let wait = { since: 0, until: 0 };
+/** What was done last was over then, and what came of it went on until then: in virtual time. */
+let wait: Wait = { since: 0, until: 0 };
 
 function beginWait(): void {
   const now = useWorld.getState().snapshot?.now ?? 0;
   wait = { since: now, until: now };
 }
 
-/** Seconds that passed until all that came of the last thing done had come, in fives. Pondering is no wait. */
-function waitedSeconds(): number {
-  const seconds = (wait.until - wait.since) / 1e6;
-  return seconds < LEAST_WAIT ? 0 : Math.min(LONGEST_WAIT, Math.ceil(seconds / 5) * 5);
-}
-
 /** The next thing is done now. */
 function takeWait(): number {
-  const waited = waitedSeconds();
+  const waited = waitedSeconds(wait);
   beginWait();
   return waited;
 }
 
 function noteChange(now: Snapshot, last: Snapshot | null): void {
   if (now.now < wait.since) return beginWait();
-  const isSame = now.tasks === last?.tasks && now.nodes === last.nodes && now.quorum?.leader === last.quorum?.leader;
-  if (!isSame) wait = { ...wait, until: now.now };
+  const news = eventsAfter(useWorld.getState().events.list, last?.eventCount ?? 0);
+  wait = prolonged(wait, news, now.now);
 }
 
 /** A token is the secret of this very swarm: in the lesson stands which one it is. */
