@@ -5,6 +5,7 @@
  * What survives a power cut is the identity on the disk (node id, role by certificate, raft id) and what agent and raft keep
  * there themselves. A node whose role changes waits half a second, renews its certificate, and starts or stops its manager.
  */
+
 import type { Micros } from '../protocol/events.ts';
 import type { TimingProfile } from '../protocol/start.ts';
 import { Agent, type AgentState, forgetAgent, initialAgent } from './agent/agent.ts';
@@ -13,6 +14,7 @@ import { CERTIFICATES_EXPIRED, SWARM_LOCKED, WORKER_NODE } from './dockerd/error
 import type { Outcome, SwarmInit, SwarmJoin } from './dockerd/host.ts';
 import { diskFlush, diskSet } from './hardware/disk.ts';
 import type { Envelope, Hardware } from './hardware/hardware.ts';
+import { extended } from './kernel/extended.ts';
 import { swarmId } from './kernel/ids.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { milliseconds, seconds, WORLD_EPOCH_MS } from './kernel/time.ts';
@@ -812,7 +814,7 @@ export class SwarmNode {
 
   private makeAgent(state: AgentState): Agent {
     return new Agent(this.kernel, this.hardware, this.machine, state, this.host.executor, {
-      describe: () => ({ ...this.host.describe(), ...(this.state.identity && { tls: this.tls()! }) }),
+      describe: () => extended(this.host.describe(), this.state.identity ? { tls: this.tls()! } : {}),
       localManager: () => (this.controlAvailable ? this.machine : null),
       nodeChanged: (node) => {
         this.host.sessionChanged();

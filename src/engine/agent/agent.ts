@@ -606,7 +606,10 @@ export class Agent {
     this.state.reporting = false;
     const { session, unreported } = this.state;
     if (!session?.id) return;
-    const updates = Object.entries(unreported).map(([taskId, { status, cause }]) => ({ taskId, status, cause }));
+    const updates = Object.keys(unreported).map((taskId) => {
+      const { status, cause } = unreported[taskId]!;
+      return { taskId, status, cause };
+    });
     if (updates.length === 0) return;
     this.state.unreported = byId();
     this.send('dispatcher.status', { origin: this.machine, nodeId: this.state.nodeId, sessionId: session.id, updates });

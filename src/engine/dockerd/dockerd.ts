@@ -5,7 +5,6 @@
 import { type Decoded, decode } from '../../go-types/decode.ts';
 import type { ApiRequest } from '../../protocol/api.ts';
 import { isArchive } from '../../protocol/archive.ts';
-import type { EventMessage } from '../../protocol/engine-api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
 import type { ControlRequest, ControlResult } from '../manager/controlapi/control-request.ts';
@@ -26,7 +25,7 @@ import type { Route } from './route.ts';
 import { findRoute, routeNamed } from './route-table.ts';
 import { logText, swarmLogText } from './routes/log-text.ts';
 import { type Call, type DockerdState, gatewayBridge } from './state.ts';
-import { storeEventMessages } from './store-events.ts';
+import { swarmEvents } from './store-events.ts';
 import { API_VERSION, ENGINE_VERSION } from './version.ts';
 
 const HEADERS: Readonly<Record<string, string>> = {
@@ -111,11 +110,7 @@ export class Dockerd {
 
   /** The host's clock was put forward: what the log remembers was as long ago as before. */
   clockSet(byMs: number): void {
-    this.state.events = this.state.events.map((event) => {
-      // Counted in microseconds, sums are exact.
-      const micros = Math.round(event.timeNano / 1000) + byMs * 1000;
-      return { ...event, timeNano: micros * 1000, time: Math.floor(micros / 1e6) };
-    });
+    this.state.events = this.state.events.map(({ event, micros }) => ({ event, micros: micros + byMs * 1000 }));
   }
 
   controlDone(token: string, result: ControlResult): void {
@@ -208,21 +203,19 @@ export class Dockerd {
 
   /** Something happened that `GET /events` tells of. */
   event(event: NewEvent): void {
-    this.publish(eventMessage(event, this.host));
+    const { events, eventStreams } = this.state;
+    const logged = { event, micros: this.host.epochMs * 1000 + this.host.now };
+    events.push(logged);
+    if (events.length > KEPT_EVENTS) events.shift();
+    for (const [id, stream] of eventStreams) {
+      const message = eventMessage(logged);
+      if (eventMatches(message, stream.filters)) this.host.chunk(id, { json: message });
+    }
   }
 
   /** A change of the swarm, as this host's manager has applied it. */
   storeChanged(events: readonly StoreEvent[]): void {
-    for (const message of storeEventMessages(events, this.host)) this.publish(message);
-  }
-
-  private publish(message: EventMessage): void {
-    const { events, eventStreams } = this.state;
-    events.push(message);
-    if (events.length > KEPT_EVENTS) events.shift();
-    for (const [id, stream] of eventStreams) {
-      if (eventMatches(message, stream.filters)) this.host.chunk(id, { json: message });
-    }
+    for (const event of swarmEvents(events, this.host)) this.event(event);
   }
 
   /** Something happened to a container, an image or a volume. */

@@ -3,7 +3,6 @@ import type { EventMessage } from '../../protocol/engine-api.ts';
 import type { Filters } from '../manager/controlapi/control-request.ts';
 import type { Container } from '../runtime/container.ts';
 import { sortedMap } from './convert/go-json.ts';
-import type { DockerdHost } from './host.ts';
 
 /** Docker keeps this many for those who ask with `since`. */
 export const KEPT_EVENTS = 256;
@@ -17,6 +16,13 @@ export interface NewEvent {
   readonly scope?: 'local' | 'swarm';
 }
 
+/** An event in the log. Hardly any is ever asked for: it is put into Docker's words when it is. */
+export interface LoggedEvent {
+  readonly event: NewEvent;
+  /** Unix time in microseconds: exact, where nanoseconds are not. */
+  readonly micros: number;
+}
+
 /** What events say of a container. `moby: daemon/events.go` */
 export function containerAttributes({ config }: Container): Record<string, string> {
   return { ...config.labels, image: config.image, name: config.name };
@@ -28,10 +34,8 @@ export function pruneEvent(type: 'container' | 'image' | 'network' | 'volume', r
 }
 
 /** The event as Docker's JSON, with the old names that containers and images still have. */
-export function eventMessage(event: NewEvent, host: Pick<DockerdHost, 'epochMs' | 'now'>): EventMessage {
+export function eventMessage({ event, micros }: LoggedEvent): EventMessage {
   const attributes = sortedMap(event.attributes);
-  // Exact, where nanoseconds are not.
-  const micros = host.epochMs * 1000 + host.now;
   const from = event.type === 'container' && attributes.image ? { from: attributes.image } : {};
   const old =
     event.type === 'container' || event.type === 'image' ? { status: event.action, id: event.id, ...from } : {};

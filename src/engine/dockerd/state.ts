@@ -3,11 +3,11 @@
  * stages learned), so that a world can be cloned in the middle of one.
  */
 import type { ApiRequest } from '../../protocol/api.ts';
-import type { EventMessage } from '../../protocol/engine-api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { hexId } from '../kernel/ids.ts';
 import type { Random } from '../kernel/random.ts';
 import type { Starting } from './container-start.ts';
+import type { LoggedEvent } from './event-log.ts';
 
 /** A request on its way to an answer. */
 export interface Call {
@@ -96,7 +96,7 @@ export interface DockerdState {
   /** Goes on over restarts: what is asked of other machines may be answered after one. */
   nextToken: number;
   /** The newest events, oldest first. */
-  events: EventMessage[];
+  events: LoggedEvent[];
   eventStreams: Map<number, EventStream>;
   logStreams: Map<number, LogStream>;
   attachments: Map<number, Attachment>;

@@ -1,21 +1,16 @@
 /** Changes of the swarm as Docker's events; only managers see them. `moby: daemon/cluster/events`, `daemon/events.go ProcessClusterNotifications` */
-import type { EventMessage } from '../../protocol/engine-api.ts';
 import type { Config, Network, Node, Secret, Service } from '../store/objects.ts';
 import type { StoreEvent } from '../store/store.ts';
-import { eventMessage, type NewEvent } from './event-log.ts';
+import type { NewEvent } from './event-log.ts';
 import type { DockerdHost } from './host.ts';
 
 /** Tasks and the cluster object make no events; nor does what a cluster begins with, since nobody watches it yet. */
-export function storeEventMessages(
-  events: readonly StoreEvent[],
-  host: Pick<DockerdHost, 'epochMs' | 'now' | 'swarm'>,
-): EventMessage[] {
-  const messages: EventMessage[] = [];
+export function swarmEvents(events: readonly StoreEvent[], host: Pick<DockerdHost, 'swarm'>): NewEvent[] {
+  const messages: NewEvent[] = [];
   for (const event of events) {
     const { kind, action, id } = event;
     if (kind === 'task' || kind === 'cluster' || isOfTheBeginning(event, host.swarm.nodeId)) continue;
-    const message: NewEvent = { type: kind, action, id, attributes: attributes(event), scope: 'swarm' };
-    messages.push(eventMessage(message, host));
+    messages.push({ type: kind, action, id, attributes: attributes(event), scope: 'swarm' });
   }
   return messages;
 }

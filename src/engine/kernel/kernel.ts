@@ -21,7 +21,7 @@ export interface KernelState {
   heap: PendingEvent[];
   cancelled: Set<number>;
   /** How many lives each owner has had. */
-  lives: Record<string, number>;
+  lives: Map<string, number>;
   random: Record<string, RandomState>;
   trace: TraceState;
   /** Groups whose clocks are not true. */
@@ -55,7 +55,7 @@ export function initialKernel(seed: number): KernelState {
     seed,
     heap: [],
     cancelled: new Set(),
-    lives: {},
+    lives: new Map(),
     random: {},
     trace: initialTrace(),
     rates: {},
@@ -109,7 +109,7 @@ export class Kernel {
     const { state } = this;
     const seq = ++state.seq;
     const at = state.now + Math.max(0, Math.round(this.anyRate ? this.trueDelay(delay, kind, owner) : delay));
-    pushEvent(state.heap, { at, seq, kind, cause, owner, life: state.lives[owner] ?? 0, data });
+    pushEvent(state.heap, { at, seq, kind, cause, owner, life: state.lives.get(owner) ?? 0, data });
     return seq;
   }
 
@@ -120,7 +120,8 @@ export class Kernel {
 
   /** Ends the present life of an owner: all its pending events are void. */
   endLife(owner: string): void {
-    this.state.lives[owner] = (this.state.lives[owner] ?? 0) + 1;
+    const { lives } = this.state;
+    lives.set(owner, (lives.get(owner) ?? 0) + 1);
   }
 
   /**
@@ -263,7 +264,7 @@ export class Kernel {
       const next = state.heap[0];
       if (!next) return;
       if (state.cancelled.size > 0 && state.cancelled.delete(next.seq)) popEvent(state.heap);
-      else if ((state.lives[next.owner] ?? 0) !== next.life) popEvent(state.heap);
+      else if ((state.lives.get(next.owner) ?? 0) !== next.life) popEvent(state.heap);
       else if (this.anyFrozen && this.hold(next)) popEvent(state.heap);
       else return;
     }

@@ -9,6 +9,7 @@
 import type { EventId, Micros, ObjectRef } from '../../protocol/events.ts';
 import type { Envelope, Hardware, MessageLabel } from '../hardware/hardware.ts';
 import { byId } from '../kernel/by-id.ts';
+import { extended } from '../kernel/extended.ts';
 import { swarmId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Random } from '../kernel/random.ts';
@@ -377,7 +378,7 @@ export class Manager {
           to: leader,
           port: MANAGER_PORT,
           kind,
-          payload: { ...request, via: this.machine },
+          payload: extended(request, { via: this.machine }),
         });
       } else this.refuse(kind, request, from);
       return;
@@ -600,7 +601,7 @@ export class Manager {
     };
     // Set before proposing: a sole member may apply the entry before `propose` returns.
     const { lastIndex, term } = { lastIndex: this.raftNode.nextIndex(), term: this.raftNode.raft.state.term };
-    this.state.inFlight = { ...turn, index: lastIndex, term };
+    this.state.inFlight = { writer: turn.writer, data: turn.data, cause: turn.cause, index: lastIndex, term };
     const result = this.raftNode.propose(entry);
     if (result.ok) return;
     this.state.inFlight = null;

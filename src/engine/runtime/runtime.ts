@@ -11,6 +11,7 @@
 import type { ParseResult } from '../../go-template/parse-result.ts';
 import type { ArchiveEntry } from '../../protocol/archive.ts';
 import type { Micros } from '../../protocol/events.ts';
+import { extended } from '../kernel/extended.ts';
 import { hexId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
@@ -749,7 +750,12 @@ export class Runtime {
 
   private event(container: Container, action: string, more: Readonly<Record<string, string>> = {}): void {
     const { name, image, labels } = container.config;
-    this.host.event({ type: 'container', action, id: container.id, attributes: { ...labels, image, name, ...more } });
+    this.host.event({
+      type: 'container',
+      action,
+      id: container.id,
+      attributes: extended(labels, { image, name, ...more }),
+    });
   }
 
   private objectsOf(container: Container): `${string}:${string}`[] {

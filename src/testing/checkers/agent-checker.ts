@@ -146,9 +146,10 @@ export class AgentChecker implements HistoryListener {
     const seen = new Map<string, Micros>();
     for (const { name, runtime, swarm } of machines) {
       if (!swarm.state.agent || kernel.isFrozen(name) || !this.history.hasTrueClocks) continue;
-      for (const { task, removing } of Object.values(swarm.state.agent.tasks)) {
-        const container = removing || task.desiredState >= SHUTDOWN ? runtime.ofTask(task.id) : null;
-        if (container?.state !== 'running') continue;
+      for (const container of runtime.state.containers.values()) {
+        const held = container.state === 'running' && swarm.state.agent.tasks[container.taskId ?? ''];
+        if (!held || !(held.removing || held.task.desiredState >= SHUTDOWN)) continue;
+        const { task } = held;
         const key = `${name} ${container.id}`;
         const since = this.ending.get(key) ?? now;
         seen.set(key, since);

@@ -22,8 +22,9 @@ export class CertificateChecker implements HistoryListener {
     this.formedBy = world.executed;
     const deliver = world.hardware.onMessage;
     world.hardware.onMessage = (envelope) => {
+      if (envelope.kind !== 'ca.request') return deliver(envelope);
       const { nodeId, token } = envelope.payload as { nodeId?: string; token?: string };
-      if (envelope.kind === 'ca.request' && nodeId === '' && token !== undefined) this.asked.add(token);
+      if (nodeId === '' && token !== undefined) this.asked.add(token);
       deliver(envelope);
     };
   }

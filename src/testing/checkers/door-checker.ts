@@ -61,7 +61,7 @@ export class DoorChecker implements HistoryListener {
         this.checkService(change.object as Service, change.old as Service | undefined);
       else if (change.kind === 'node') this.checkNode(change.object as Node, change.old as Node);
     }
-    this.members = new Set(this.membersNow());
+    this.members = this.membersNow();
   }
 
   private checkOwn(writer: string, { kind, action, object, old }: Change): void {
@@ -130,16 +130,17 @@ export class DoorChecker implements HistoryListener {
   }
 
   private isMember(nodeId: string): boolean {
-    return this.membersNow().includes(nodeId);
+    return this.membersNow().has(nodeId);
   }
 
-  private membersNow(): string[] {
-    const leading = this.cluster.machines.filter(({ swarm }) => swarm.state.manager?.leading?.term === this.term);
-    return leading.flatMap(({ swarm }) =>
-      [...(swarm.manager?.raftNode.raft.state.configuration.members.values() ?? [])].map(
-        (context) => (context as { nodeId: string }).nodeId,
-      ),
-    );
+  private membersNow(): Set<string> {
+    const members = new Set<string>();
+    for (const { swarm } of this.cluster.machines) {
+      if (swarm.manager?.state.leading?.term !== this.term) continue;
+      for (const context of swarm.manager.raftNode.raft.state.configuration.members.values())
+        members.add((context as { nodeId: string }).nodeId);
+    }
+    return members;
   }
 
   // ---- services

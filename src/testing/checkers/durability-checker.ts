@@ -34,7 +34,7 @@ export class DurabilityChecker {
   /** To be called after every event. Throws `Violation`. */
   observe(): void {
     if (this.listed !== this.roster.running) this.checkReturns();
-    for (const envelope of this.roster.sent) if (envelope.kind.startsWith('raft.')) this.check(envelope);
+    for (const envelope of this.roster.sentByRaft) this.check(envelope);
     for (const { name, raft } of this.roster.running) this.checkWritten(name, raft);
   }
 

@@ -98,15 +98,16 @@ export class IdleChecker {
   private *duties(term: number): Generator<Duty> {
     const { tables } = this.history;
     for (const task of tables.task.values()) {
-      const service = tables.service.get(task.serviceId);
-      const name = `task ${task.id} (${task.serviceAnnotations.name}.${task.slot})`;
-      yield* dutyTo(task.id, name, this.dutyToTask(task, service));
-      yield* dutyTo(task.id, name, waitToStart(this.history, this.ledger, task, term));
+      const work = this.dutyToTask(task, tables.service.get(task.serviceId));
+      if (work) yield dutyTo(task, { what: work });
+      const wait = waitToStart(this.history, this.ledger, task, term);
+      if (wait) yield dutyTo(task, wait);
     }
     for (const service of tables.service.values()) {
-      const name = `service ${service.spec.annotations.name}`;
-      yield* dutyTo(service.id, name, this.dutyToService(service));
-      if (!this.ledger.mayOverlap(service.id)) yield* dutyTo(service.id, name, waitOfUpdate(this.history, service));
+      const work = this.dutyToService(service);
+      if (work) yield dutyTo(service, { what: work });
+      const wait = !this.ledger.mayOverlap(service.id) && waitOfUpdate(this.history, service);
+      if (wait) yield dutyTo(service, wait);
     }
     for (const network of tables.network.values())
       if (!network.allocated && !subnetTaken(this.history, network))
@@ -249,10 +250,12 @@ export class IdleChecker {
   }
 }
 
-function* dutyTo(id: string, name: string, duty: string | Wait | null): Generator<Duty> {
-  if (!duty) return;
-  const wait = typeof duty === 'string' ? { what: duty } : duty;
-  yield { ...wait, key: `${id} ${wait.what}`, what: `${name} ${wait.what}` };
+function dutyTo(object: Task | Service, { what, until, longest }: Wait): Duty {
+  const name =
+    object.kind === 'task'
+      ? `task ${object.id} (${object.serviceAnnotations.name}.${object.slot})`
+      : `service ${object.spec.annotations.name}`;
+  return { key: `${object.id} ${what}`, what: `${name} ${what}`, until, longest };
 }
 
 /** Are there completions of a job that no task works on, though more tasks may run. Where one was given up nothing more need begin. */

@@ -5,12 +5,14 @@
  *
  * Gossip takes its time, and tasks that fail by themselves come and go for ever: what counts is a difference that stays.
  */
+
 import type { Cluster } from '../../engine/cluster.ts';
 import type { Machine } from '../../engine/machine.ts';
 import type { TableEntry } from '../../engine/network/gossip/messages.ts';
 import type { NetworkDbState } from '../../engine/network/gossip/network-db.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommittedHistory } from './committed-history.ts';
+import { remembered } from './remembered.ts';
 import { Violation } from './violation.ts';
 
 const RUNNING = 512;
@@ -126,9 +128,7 @@ function* tables(machines: readonly Machine[]): Generator<Difference> {
   const first = new Map<string, { machine: string; rows: Set<string> }>();
   for (const { name, network } of machines)
     for (const { id, name: label } of network.state.present.values()) {
-      const rows = new Set(
-        visibleRows(network.state.db, id).map(({ table, key, ltime, node }) => `${table} ${key} ${ltime} of ${node}`),
-      );
+      const rows = new Set(visibleRows(network.state.db, id).map(rowInWords));
       const known = first.get(id);
       if (!known) {
         first.set(id, { machine: name, rows });
@@ -142,6 +142,9 @@ function* tables(machines: readonly Machine[]): Generator<Difference> {
       for (const row of known.rows) if (!rows.has(row)) yield says(known.machine, name, row);
     }
 }
+
+/** Rows are never edited, and all machines hold the same ones. */
+const rowInWords = remembered(({ table, key, ltime, node }: TableEntry) => `${table} ${key} ${ltime} of ${node}`);
 
 function* namingOn(
   { name: machine, network: { state } }: Machine,

@@ -60,8 +60,7 @@ export class RaftChecker {
   }
 
   private checkMessages(): void {
-    for (const { kind, payload } of this.roster.sent) {
-      if (!kind.startsWith('raft.')) continue;
+    for (const { payload } of this.roster.sentByRaft) {
       const { message } = payload as { message?: Message };
       if (!message || this.record.forsaken.has(message.from)) continue;
       this.elections.sent(message);
@@ -86,7 +85,7 @@ export class RaftChecker {
     const truncated = this.logs.changed(member, seen);
     const before = this.record.configurationAt(seen.configurationIndex);
     const fresh = this.logs.newlyCommitted(member, seen);
-    const newest = fresh[fresh.length - 1];
+    const newest = fresh.at(-1);
     if (newest && seen.life !== null) this.replication.committed(newest, [before, this.configurationOf(member)]);
     this.membership.changed(member, seen);
     remember(seen, member);

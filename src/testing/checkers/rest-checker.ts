@@ -16,6 +16,7 @@ import type { CommittedHistory } from './committed-history.ts';
 import { historyLimitOf } from './history-checker.ts';
 import { agentsKnow } from './knowledge-checker.ts';
 import { claimants, hostPortsOf, isIn, isPerNode, unsatisfied, whyUnfit } from './placement-rules.ts';
+import { jsonOf, remembered } from './remembered.ts';
 import { Violation } from './violation.ts';
 import { filesNeeded } from './wire-checker.ts';
 
@@ -175,7 +176,7 @@ function mostInSlot(service: Service): number {
  */
 export function isHalfway({ updateStatus, spec, previousSpec }: Service): boolean {
   if (updateStatus) return !updateStatus.state.endsWith('completed');
-  return previousSpec !== null && JSON.stringify(spec) === JSON.stringify(previousSpec);
+  return previousSpec !== null && jsonOf(spec) === jsonOf(previousSpec);
 }
 
 /** Is there a reason why no task of the slot runs. */
@@ -491,7 +492,6 @@ function updatesEnd(history: CommittedHistory): Violation | null {
  * with it. How a client spelled a spec does not matter.
  */
 export function isOtherThan(task: Task, { spec }: Service): boolean {
-  const bare = (one: Task['spec']): string => JSON.stringify({ ...one, placement: null, present: null });
   if (bare(task.spec) !== bare(spec.task)) return true;
   const ports = (one: Service['spec']['endpoint'] | undefined): string =>
     JSON.stringify(one ?? { mode: 'vip', ports: [] });
@@ -542,3 +542,6 @@ export function eligible(history: CommittedHistory): Node[] {
     ({ status, spec }) => status.state === 'ready' && spec.availability === 'active',
   );
 }
+
+/** A task's spec, wherever it is placed and however the client spelled it. */
+const bare = remembered((spec: Task['spec']) => JSON.stringify({ ...spec, placement: null, present: null }));

@@ -19,6 +19,8 @@ export class Roster {
   running: readonly RunningManager[] = [];
   /** Messages that have left since the last look, oldest first. */
   sent: readonly Envelope[] = NONE;
+  /** Those of them that go between members of the raft group. */
+  sentByRaft: readonly Envelope[] = NONE;
   private readonly cluster: Cluster;
   private nextMessage: number;
 
@@ -32,6 +34,7 @@ export class Roster {
   observe(): void {
     if (this.hasChanged()) this.look();
     this.sent = this.nextMessage < this.cluster.hardware.state.nextMessage ? this.takeSent() : NONE;
+    this.sentByRaft = this.sent === NONE ? NONE : this.sent.filter(isRaft);
   }
 
   private hasChanged(): boolean {
@@ -65,3 +68,5 @@ export class Roster {
 }
 
 const NONE: readonly Envelope[] = [];
+
+const isRaft = ({ kind }: Envelope): boolean => kind.startsWith('raft.');

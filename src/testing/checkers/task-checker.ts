@@ -94,7 +94,7 @@ export class TaskChecker implements HistoryListener {
     if (task.nodeId !== before.nodeId && writer !== 'scheduler')
       throw broken('S1 task states', task, `gets its node from ${writer}`);
     if ((task.networks !== before.networks || task.endpoint !== before.endpoint) && writer !== 'allocator' && old)
-      if (JSON.stringify([task.networks, task.endpoint]) !== JSON.stringify([before.networks, before.endpoint]))
+      if (!isDeepStrictEqual(task.networks, before.networks) || !isDeepStrictEqual(task.endpoint, before.endpoint))
         throw broken('S1 task states', task, `gets its addresses from ${writer}`);
   }
 
@@ -132,6 +132,7 @@ function checkNews({ writer, changes }: CommittedEntry): void {
 }
 
 function isSame(a: StoreObject, b: StoreObject): boolean {
+  if (a.kind === 'task' && b.kind === 'task' && a.status.state !== b.status.state) return false;
   return isDeepStrictEqual({ ...a, meta: null }, { ...b, meta: null });
 }
 

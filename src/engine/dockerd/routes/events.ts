@@ -1,7 +1,7 @@
 /** `/events`: what has happened since a moment, then what happens until another. `moby: daemon/server/router/system/system_routes.go` */
 import { parseMoment } from '../convert/time.ts';
 import type { Dockerd } from '../dockerd.ts';
-import { eventMatches } from '../event-log.ts';
+import { eventMatches, eventMessage } from '../event-log.ts';
 import { parseFilters } from '../filters.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
@@ -38,7 +38,7 @@ function sendPast(
 ): void {
   const { host, state } = daemon;
   const nanosAt = (at: number) => (host.epochMs + at / 1000) * 1e6;
-  for (const event of state.events) {
+  for (const event of state.events.map(eventMessage)) {
     const isInside = event.timeNano >= nanosAt(from) && (to === null || event.timeNano <= nanosAt(to));
     if (isInside && eventMatches(event, filters)) host.chunk(call.id, { json: event });
   }

@@ -10,8 +10,10 @@
  *
  * Simplified: memberlist's and NetworkDB's own node events are one.
  */
+
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { Envelope, Hardware } from '../../hardware/hardware.ts';
+import { extended } from '../../kernel/extended.ts';
 import { hexId } from '../../kernel/ids.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { emptyQueue } from './broadcasts.ts';
@@ -242,11 +244,11 @@ export class NetworkDb {
   }
 
   putEndpoint(network: string, key: string, value: EndpointRecord): void {
-    this.put(network, { ...this.head('endpoint_table', key), deleted: false, value });
+    this.put(network, extended(this.head('endpoint_table', key), { deleted: false, value }));
   }
 
   putPeer(network: string, key: string, value: PeerRecord): void {
-    this.put(network, { ...this.head('overlay_peer_table', key), deleted: false, value });
+    this.put(network, extended(this.head('overlay_peer_table', key), { deleted: false, value }));
   }
 
   /** Deletes a row of this node's. */

@@ -81,7 +81,9 @@ export class ElectionRules {
     const top = record.committed.get(record.highestCommitted);
     const configuration = record.configurations[record.configurations.length - 1];
     if (!top || !configuration) return;
-    const logs = [...configuration.members].flatMap((id) => this.logOf(id, top.entry.index, top.entry.term) ?? []);
+    const logs = [...configuration.members]
+      .map((id) => this.logOf(id, top.entry.index, top.entry.term))
+      .filter((log) => log !== null);
     for (const { id, last, holds } of logs) {
       if (holds) continue;
       let voters = 0;

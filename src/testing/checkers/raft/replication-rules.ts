@@ -61,10 +61,10 @@ export class ReplicationRules {
       seen = { term: state.term, match: new Map() };
       this.leaders.set(id, seen);
     }
-    let isAhead = false;
+    let ahead = 0;
     for (const [peer, { match, next }] of state.progress) {
       const before = seen.match.get(peer);
-      if (match > state.log.commit) isAhead = true;
+      if (match > state.log.commit) ahead++;
       if (match === before && next > match) continue;
       if (before !== undefined && match < before)
         throw new Violation('I11 book-keeping', `${id} took the match of ${peer} back from ${before} to ${match}`);
@@ -76,7 +76,7 @@ export class ReplicationRules {
       seen.match.set(peer, match);
       this.checkMatch(id, state.term, peer, match);
     }
-    if (isAhead) checkCommitted(id, state);
+    if (ahead >= majority(state.progress.size)) checkCommitted(id, state);
     if (seen.match.size === state.progress.size) return;
     for (const peer of seen.match.keys()) if (!state.progress.has(peer)) seen.match.delete(peer);
   }
