@@ -17,6 +17,14 @@ describe('services that are updated, scaled and rolled back', () => {
   });
 });
 
+describe('programs that fail until their attempts are used up, and managers that are lost for good', () => {
+  it('12 seeds', { timeout: TIMEOUT }, () => {
+    const { troubles, commands } = runSeeds(1, 12, 'failures');
+    expect(troubles).toEqual([]);
+    expect(commands).toBeGreaterThan(400);
+  });
+});
+
 describe('more that want addresses and ports than there are', () => {
   it('20 seeds', { timeout: TIMEOUT }, () => {
     const { troubles, commands } = runSeeds(1, 20, 'crowded');

@@ -56,6 +56,7 @@ import {
   probeSuccession,
 } from './simulation/probes.ts';
 import { bringAboutRarities } from './simulation/rarities.ts';
+import { probeRecovery } from './simulation/recovery.ts';
 import type { Act, Step } from './simulation/step.ts';
 import { type StormGround, strandedManager } from './storm-ground.ts';
 
@@ -194,6 +195,8 @@ export class Run {
   private readonly hasWrongClocks: boolean;
   /** In the smallest swarms of `settings`: it takes most of an hour. */
   private readonly waitsForRenewal: boolean;
+  /** In every other seed of `roles` and `failures`. */
+  private readonly meetsDisaster: boolean;
   private readonly end: Micros;
   private readonly dice: Random;
   private readonly invariants: Invariants;
@@ -206,6 +209,7 @@ export class Run {
     this.progress = options.progress;
     this.hasWrongClocks = this.profile === 'mixed' && options.seed % 4 === 0;
     this.waitsForRenewal = this.profile === 'settings' && options.managers + options.workers === 2;
+    this.meetsDisaster = (this.profile === 'roles' || this.profile === 'failures') && options.seed % 2 === 0;
     this.timing = timingOf(options.seed, this.profile);
     this.end = options.minutes * 60 * SECOND - EPILOGUE[this.timing]!;
     this.dice = new Random(seedStream(options.seed, 'simulation'));
@@ -390,6 +394,7 @@ export class Run {
   conclude(): void {
     if (isRaftProfile(this.profile)) return;
     if (this.profile === 'settings') this.restoreDefaults();
+    if (this.meetsDisaster) probeRecovery(this);
     this.addresses.checkNetworks();
     this.addresses.checkWire();
     this.checkBooks();

@@ -114,8 +114,7 @@ export class Invariants {
     this.roster.observe();
     this.raft.observe();
     this.disks?.observe();
-    // A new cluster made by force has lost what it has lost: its history begins elsewhere.
-    if (this.raft.record.isForced) return;
+    if (this.raft.record.hasForked) return;
     this.history.observe();
     this.replicas.observe();
     this.api.observe();
@@ -131,7 +130,7 @@ export class Invariants {
 
   /** For when there is time: everything on every manager that has caught up. */
   compare(): void {
-    if (!this.raft.record.isForced) this.replicas.compare();
+    if (!this.raft.record.hasForked) this.replicas.compare();
   }
 
   /** As `Cluster.advance`, with a look after every event. */

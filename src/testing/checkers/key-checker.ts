@@ -40,6 +40,9 @@ export class KeyChecker implements HistoryListener {
   asked(host: string, { path, query = {}, body }: ApiRequest): void {
     const machine = this.world.machine(host)!;
     if (path === '/swarm/update') this.updates.push(query);
+    // A new cluster by force writes its settings over those that are there, and rotates nothing.
+    const [known] = machine.swarm.state.manager?.store.tables.cluster.values() ?? [];
+    if (path === '/swarm/init' && known) this.updates.push({ version: String(known.meta.version) });
     if (path === '/swarm/unlock' && (body as { UnlockKey: string }).UnlockKey === this.locked.get(machine))
       this.locked.delete(machine);
   }

@@ -116,6 +116,7 @@ export class SlotLedger implements HistoryListener {
     );
     const ended = live.find((other) => isOver(other, tables.node.get(other.nodeId)));
     const older = live.find((other) => other.specVersion !== task.specVersion);
+    const forOlder = older && this.wasLostWaiting(older) ? 'replacement' : 'update';
     const replaces = ended ?? older ?? null;
     const node = replaces && tables.node.get(replaces.nodeId);
     this.records.set(task.id, {
@@ -123,7 +124,7 @@ export class SlotLedger implements HistoryListener {
       serviceId: task.serviceId,
       created: { index: entry.index, at: task.meta.createdAt, truly: entry.at },
       term: entry.term,
-      how: ended ? (ended.specVersion === task.specVersion ? 'restart' : 'replacement') : older ? 'update' : 'new',
+      how: ended ? (ended.specVersion === task.specVersion ? 'restart' : 'replacement') : older ? forOlder : 'new',
       replaces,
       stopsIt: entry.changes.some(
         ({ object }) => object.id === replaces?.id && (object as Task).desiredState > COMPLETE,
@@ -134,6 +135,12 @@ export class SlotLedger implements HistoryListener {
       ran: null,
       ended: null,
     });
+  }
+
+  /** Its node was lost while it was held back: it is restarted when its delay is over, also if the node is back by then. */
+  private wasLostWaiting({ id, nodeId, desiredState }: Task): boolean {
+    const [lost, record] = [this.lost.get(nodeId), this.records.get(id)];
+    return desiredState === READY && lost !== undefined && record !== undefined && lost.index > record.created.index;
   }
 
   private changed(entry: CommittedEntry, task: Task, old: Task): void {

@@ -2,9 +2,11 @@
  * What a leader has to do after a while, when nothing is left to wait for but time: tasks that are held back are let go, updates take the
  * next slot, and are complete. Source: `docker service create --help` (restart-delay, update-delay, update-monitor), `design/orchestrators.md`.
  */
+
 import type { Service, Task, UpdateConfig } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommittedHistory } from './committed-history.ts';
+import { jsonOf } from './remembered.ts';
 import { isOtherThan, slotsOf } from './rest-checker.ts';
 import type { SlotLedger } from './slot-ledger.ts';
 
@@ -41,10 +43,13 @@ export function waitToStart(history: CommittedHistory, ledger: SlotLedger, task:
  * run, as on a node that went down, are waited for.
  */
 export function waitOfUpdate(history: CommittedHistory, service: Service): Wait | null {
-  const { updateStatus, spec, specVersion } = service;
+  const { updateStatus, spec, previousSpec, specVersion } = service;
   // Jobs that are rolled back run anew, and say for ever that they have begun to; so do services that run once per node if no task had to change.
   const isReplicated = spec.mode.kind === 'replicated';
   if (updateStatus?.state !== 'updating' && (updateStatus?.state !== 'rollback_started' || !isReplicated)) return null;
+  // A paused update that waits for its last task has the same aim as a rollback to the very same spec: no other begins, and none ends it
+  // (`swarmkit: update/updater.go Supervisor.Update`).
+  if (updateStatus.state === 'rollback_started' && previousSpec && jsonOf(spec) === jsonOf(previousSpec)) return null;
   let outdated = 0;
   for (const tasks of slotsOf(history, service).values()) {
     if (tasks.some(({ status }) => status.state < RUNNING)) return null;

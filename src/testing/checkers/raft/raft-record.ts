@@ -171,6 +171,8 @@ export class RaftRecord {
 
   /** All that was agreed on is void but what the one member has. */
   private forced(only: RaftId): void {
+    const [survivor, ...others] = this.runningMembers();
+    if (!survivor || others.length > 0 || survivor.state.log.commit < this.highestCommitted) this.hasForked = true;
     for (const id of this.machineOf.keys()) if (id !== only) this.forsaken.add(id);
     for (const { id } of [...this.runningMembers()]) if (id !== only) this.forsaken.add(id);
     for (const ledger of [this.leaderOfTerm, this.voteOf, this.votersFor, this.entries, this.committed]) ledger.clear();
@@ -178,11 +180,10 @@ export class RaftRecord {
     this.configurations = [];
     this.members = [];
     this.listed = null;
-    this.isForced = true;
   }
 
-  /** Somebody has made a new cluster by force. */
-  isForced = false;
+  /** A new cluster was made by force by one who lacked something, or beside others: there is no longer one history. */
+  hasForked = false;
 
   /** A member of a group that was made by force is seen for the first time: it is taken at its word. */
   adopt(member: Member): void {

@@ -59,6 +59,13 @@ test('a replacement that fails during its own delay waits for that delay to end'
   expect(leader.tasks('web').filter((task) => task.desiredState <= TaskState.running)).toHaveLength(1);
 });
 
+test('a replacement whose node is lost for a moment during its delay is replaced for that reason, not as one that failed', () => {
+  const leader = started({ delay: seconds(10) }).run(seconds(4));
+  const { nodeId } = leader.tasks('web').find(({ desiredState }) => desiredState === TaskState.ready)!;
+  leader.setNode(nodeId, 'down').run(seconds(1)).setNode(nodeId, 'ready').run(seconds(8));
+  expect(leader.events('task.created')[2]?.data?.why).toMatch(/node/);
+});
+
 describe('attempts', () => {
   test('are counted per slot; then the service is left with less', () => {
     const leader = started({ maxAttempts: 2, delay: seconds(1) }).run(SETTLED);

@@ -26,8 +26,8 @@ interface DelayedStart {
   /** The task that has to stop first, and its node. */
   waitsFor: { readonly taskId: string; readonly nodeId: string } | null;
   readonly timers: number[];
-  /** It has failed itself meanwhile: its own restart follows when this delay is over. */
-  restartAfter: boolean;
+  /** It has failed itself meanwhile, or lost its node: why its own restart follows when this delay is over. */
+  restartAfter: string | null;
   /** What makes it start: the last event that it waited for. */
   cause: EventId;
 }
@@ -72,7 +72,7 @@ export class RestartSupervisor {
   restart(transaction: Transaction, service: Service, task: Task, why: string, cause: EventId): void {
     const delay = this.state.delays.get(task.id);
     if (delay) {
-      delay.restartAfter = true;
+      delay.restartAfter ??= isTerminal(task) ? 'it failed during its restart delay' : why;
       return;
     }
     if (task.desiredState > TaskState.complete) return;
@@ -157,7 +157,7 @@ export class RestartSupervisor {
       delayed: delay === 0,
       waitsFor: stopped ? null : { taskId: old.id, nodeId: old.nodeId },
       timers: [],
-      restartAfter: false,
+      restartAfter: null,
       cause: context.cause,
     };
     if (delay !== 0) start.timers.push(context.schedule(owner, delay, 'restart.delay', data));
@@ -221,7 +221,7 @@ export class RestartSupervisor {
       if (!isDue(start)) continue;
       this.cancel(taskId);
       this.startNow(transaction, taskId, start.cause);
-      if (start.restartAfter) this.restartAfterDelay(transaction, taskId, start.cause);
+      if (start.restartAfter) this.restartAfterDelay(transaction, taskId, start.restartAfter, start.cause);
     }
   }
 
@@ -240,11 +240,11 @@ export class RestartSupervisor {
     );
   }
 
-  private restartAfterDelay(transaction: Transaction, taskId: string, cause: EventId): void {
+  private restartAfterDelay(transaction: Transaction, taskId: string, why: string, cause: EventId): void {
     const task = transaction.get('task', taskId);
     if (!task || task.desiredState > TaskState.complete) return;
     const service = transaction.get('service', task.serviceId);
-    if (service) this.restart(transaction, service, task, 'it failed during its restart delay', cause);
+    if (service) this.restart(transaction, service, task, why, cause);
   }
 
   private stopWaiting(start: DelayedStart): void {
