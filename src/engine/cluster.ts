@@ -521,7 +521,7 @@ export class Cluster {
       at(machine).runtime.removed(id, token, volumes),
     );
     on<OfContainer>(kernel, 'runtime.timer', ({ machine, id, run, kind }) => at(machine).runtime.timer(id, run, kind));
-    on<OfContainer>(kernel, 'runtime.probe', ({ machine, id, run }) => at(machine).runtime.probe(id, run));
+    on<OfContainer>(kernel, 'runtime.probe', ({ machine, id, run }) => at(machine).runtime.health.probe(id, run));
     on<{ machine: string; name: string; reference: Parameters<Machine['runtime']['images']['pulled']>[1] }>(
       kernel,
       'runtime.pulled',

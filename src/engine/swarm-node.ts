@@ -43,63 +43,9 @@ import {
   rewriteAsOnlyMember,
 } from './manager/raft-node.ts';
 import { backoff, certificateOf, type OwnCertificate, renewalDelay } from './node-certificate.ts';
-import {
-  type Availability,
-  CLUSTER_NAME,
-  type Node,
-  type NodeDescription,
-  type NodeRole,
-  type RootCertificate,
-  type TlsFacts,
-} from './store/objects.ts';
+import { CLUSTER_NAME, type Node, type NodeDescription, type RootCertificate, type TlsFacts } from './store/objects.ts';
 import { initialStore, type StoreEvent, type StoreState } from './store/store.ts';
-
-/** What a node keeps on its disk. */
-export interface Identity {
-  readonly nodeId: string;
-  readonly role: NodeRole;
-  /** `ip:port` */
-  readonly advertise: string;
-  /** Empty until the node has joined the raft group. */
-  readonly raftId: string;
-  readonly managers: readonly RemoteManager[];
-  /** The root certificate that the node trusts. */
-  readonly rootCa: RootCertificate;
-  readonly certificate: OwnCertificate;
-  /** What the disk is locked with; empty: it is not. Only managers' disks are. */
-  readonly unlockKey: string;
-}
-
-export interface SwarmNodeState {
-  identity: Identity | null;
-  localState: 'inactive' | 'pending' | 'active' | 'error' | 'locked';
-  error: string;
-  manager: ManagerState | null;
-  agent: AgentState | null;
-  /** An API call that waits for init or join to end. */
-  pending: { kind: 'init' | 'join' | 'unlock'; token: string } | null;
-  /** A join whose certificate has not come yet. */
-  joining: {
-    addresses: readonly string[];
-    token: string;
-    availability: Availability;
-    advertise: string;
-    /** How often it was refused. */
-    refusals: number;
-  } | null;
-  renewing: boolean;
-  /** Renewals that have failed in a row. */
-  renewalFailures: number;
-  /** The manager's control API: not there, being set up, answering. */
-  control: 'absent' | 'starting' | 'ready';
-  attempt: number;
-  /** As `attempt`, of requests for a certificate. */
-  certificateAttempt: number;
-  /** The attempt after which a renewal that has failed waits before it is tried again. */
-  failedRenewal: number;
-  /** Tells the requests to join the raft group of one life of the node from those of another. */
-  joinLife: string;
-}
+import { type Identity, initialSwarmNode, type SwarmNodeState } from './swarm-node-state.ts';
 
 export interface SwarmNodeHost {
   describe(): NodeDescription;
@@ -145,25 +91,6 @@ const DISK_KEY = 'swarm.identity';
 
 const JOIN_TIMEOUT_TEXT =
   'Timeout was reached before node joined. The attempt to join the swarm will continue in the background. Use the "docker info" command to see the current swarm status of your node.';
-
-export function initialSwarmNode(): SwarmNodeState {
-  return {
-    identity: null,
-    localState: 'inactive',
-    error: '',
-    manager: null,
-    agent: null,
-    pending: null,
-    joining: null,
-    renewing: false,
-    renewalFailures: 0,
-    control: 'absent',
-    attempt: 0,
-    certificateAttempt: 0,
-    failedRenewal: -1,
-    joinLife: '',
-  };
-}
 
 export class SwarmNode {
   readonly state: SwarmNodeState;

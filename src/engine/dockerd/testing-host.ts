@@ -199,6 +199,6 @@ export class TestHost {
     on<{ id: string; token: string; volumes: boolean }>('runtime.removed', (e) =>
       runtime.removed(e.id, e.token, e.volumes),
     );
-    on<{ id: string; run: number }>('runtime.probe', ({ id, run }) => runtime.probe(id, run));
+    on<{ id: string; run: number }>('runtime.probe', ({ id, run }) => runtime.health.probe(id, run));
   }
 }

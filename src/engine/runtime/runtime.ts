@@ -2,7 +2,7 @@
  * The container runtime of one machine: containers and what runs in them; images and volumes have stores of their own. It creates, starts,
  * stops and removes; each takes virtual time, and ends with `RuntimeHost.operationDone(token, ...)`. What a container does inside is a
  * program.
- * Sources: `moby: daemon/` (create, start, kill, stop, rm), `daemon/health.go`.
+ * Source: `moby: daemon/` (create, start, kill, stop, rm).
  *
  * Simplified: containers and images are on the disk at once; only what runs is lost with the power (exit code 255, as a daemon
  * finds it after a crash of the host).
@@ -22,12 +22,12 @@ import {
   type Image,
   isUp,
   type LogLine,
-  logConfigOf,
-  type Probe,
   type ProcessState,
   type Volume,
 } from './container.ts';
 import { ContainerFiles, type FileTree, type MountedFile } from './container-files.ts';
+import { finishLines, logText } from './container-log.ts';
+import { HealthChecks, PROBE } from './health-checks.ts';
 import { type ImageState, ImageStore } from './images.ts';
 import { Processes } from './processes.ts';
 import { commandFor, programFor } from './programs/catalogue.ts';
@@ -40,8 +40,6 @@ import { userTrouble } from './users.ts';
 import { ANONYMOUS_VOLUME, VolumeStore } from './volumes.ts';
 
 const ANONYMOUS_NAME = /^[0-9a-f]{64}$/;
-/** Lines of log kept per container. */
-const LOG_CAPACITY = 500;
 const CREATE_TIME = { least: milliseconds(60), most: milliseconds(180) };
 /** From asking for a start to a network; the rest of the start comes after it. */
 const WIRE_TIME: Micros = milliseconds(40);
@@ -102,6 +100,7 @@ export class Runtime {
   private readonly host: RuntimeHost;
   readonly images: ImageStore;
   readonly volumes: VolumeStore;
+  readonly health: HealthChecks;
   private readonly processes: Processes;
 
   constructor(kernel: Kernel, machine: string, state: RuntimeState, host: RuntimeHost) {
@@ -119,6 +118,11 @@ export class Runtime {
       pushed: () => Object.keys(state.registry.pushed),
       written: (container, process, stream, text) => this.written(container, process, stream, text),
       ended: (container, process, code) => this.processEnded(container, process, code),
+    });
+    this.health = new HealthChecks(kernel, this.processes, {
+      find: (id) => state.containers.get(id),
+      schedule: (delay, kind, data) => this.schedule(delay, kind, data),
+      changed: (container) => this.healthChanged(container),
     });
   }
 
@@ -259,7 +263,7 @@ export class Runtime {
     this.event(container, 'start');
     const process = this.processes.start(container, program, argv, null);
     for (const text of container.early?.splice(0) ?? []) this.processes.input(container, process, text);
-    if (container.config.health) this.scheduleProbe(container);
+    this.health.scheduleNext(container);
     this.host.operationDone(token, done());
   }
 
@@ -466,7 +470,7 @@ export class Runtime {
   timer(id: string, run: number, kind: string): void {
     if (kind.startsWith(BEGIN)) this.beginExec(kind.slice(BEGIN.length));
     else if (kind.startsWith(WIRE)) this.wire(id, run, kind.slice(WIRE.length));
-    else if (kind.startsWith(PROBE)) this.probeTimedOut(kind);
+    else if (kind.startsWith(PROBE)) this.health.timedOut(kind);
     else this.processes.timer(id, run, kind);
   }
 
@@ -558,72 +562,16 @@ export class Runtime {
     }
   }
 
-  // ---- health checks (`moby: daemon/health.go`)
-
-  private scheduleProbe(container: Container): void {
-    const { health } = container.config;
-    if (!health) return;
-    const { interval, startInterval, startPeriod } = withDefaults(health);
-    const starting =
-      container.health.status === 'starting' &&
-      startPeriod > 0 &&
-      this.kernel.now - (container.startedAt ?? 0) < startPeriod;
-    this.schedule(starting ? startInterval : interval, 'runtime.probe', {
-      id: container.id,
-      run: container.run,
-    });
-  }
-
-  probe(id: string, run: number): void {
-    const container = this.state.containers.get(id);
-    if (!container || container.run !== run || container.state !== 'running' || !container.config.health) return;
-    const { test, timeout } = withDefaults(container.config.health);
-    container.probing = { startedAt: this.kernel.now, output: '' };
-    const argv = test[0] === 'CMD-SHELL' ? ['/bin/sh', '-c', test[1] ?? ''] : test.slice(1);
-    const { program, argv: words } = commandFor(argv);
-    const token = `${PROBE}${id}/${run}/${container.nextProcess}`;
-    this.schedule(timeout, 'runtime.timer', { id, run, kind: token });
-    this.processes.start(container, program, words, token);
-  }
-
-  /** `health.go`: a check that takes too long has failed. */
-  private probeTimedOut(token: string): void {
-    const container = this.state.containers.get(token.split('/')[1]!);
-    const process = container?.processes.find((one) => one.token === token);
-    if (!container || !process) return;
-    const { timeout } = withDefaults(container.config.health!);
-    if (container.probing) container.probing.output = `Health check exceeded timeout (${durationText(timeout)})`;
-    this.processes.end(container, process, -1);
-  }
-
-  private probed(container: Container, exitCode: number): void {
-    if (container.state !== 'running' || !container.config.health) return;
-    const { retries, startPeriod } = withDefaults(container.config.health);
-    const was = container.health.status;
-    const log = [...(container.health.log ?? []), this.probeResult(container, exitCode)].slice(-PROBES_KEPT);
-    container.health = { ...container.health, log };
-    if (exitCode === 0) container.health = { status: 'healthy', failingStreak: 0, log };
-    else if (was !== 'starting' || this.kernel.now - (container.startedAt ?? 0) >= startPeriod) {
-      const failingStreak = container.health.failingStreak + 1;
-      container.health = { status: failingStreak >= retries ? 'unhealthy' : was, failingStreak, log };
-    }
-    if (container.health.status !== was) {
-      this.kernel.begin('container.health', this.machine, this.objectsOf(container), {
-        status: container.health.status,
-        name: container.config.name,
-      });
-      this.event(container, `health_status: ${container.health.status}`);
-      this.host.healthChanged(container);
-    }
-    this.scheduleProbe(container);
-  }
-
-  private probeResult({ probing }: Container, exitCode: number): Probe {
-    const { startedAt = this.kernel.now, output = '' } = probing ?? {};
-    return { startedAt, endedAt: this.kernel.now, exitCode, output: output.slice(0, PROBE_OUTPUT) };
-  }
-
   // ---- inside
+
+  private healthChanged(container: Container): void {
+    this.kernel.begin('container.health', this.machine, this.objectsOf(container), {
+      status: container.health.status,
+      name: container.config.name,
+    });
+    this.event(container, `health_status: ${container.health.status}`);
+    this.host.healthChanged(container);
+  }
 
   /** What is frozen is thawed, so that it can act on it. `moby: daemon/kill.go killWithSignal` */
   private signal(container: Container, name: string): void {
@@ -657,7 +605,7 @@ export class Runtime {
     container.finishedAt = this.kernel.now;
     container.pid = 0;
     this.processes.endAll(container);
-    this.finishLines(container);
+    for (const line of finishLines(container, this.kernel.now)) this.host.logged(container, line);
     container.run++;
     this.kernel.begin('container.exited', this.machine, this.objectsOf(container), {
       name: container.config.name,
@@ -677,7 +625,7 @@ export class Runtime {
   private processEnded(container: Container, process: ProcessState, code: number): void {
     const { token } = process;
     if (token === null) this.noticeEnd(container, code);
-    else if (token.startsWith(PROBE)) this.probed(container, code);
+    else if (token.startsWith(PROBE)) this.health.probed(container, code);
     else this.host.operationDone(token, { ok: true, value: code });
   }
 
@@ -688,18 +636,7 @@ export class Runtime {
       return;
     }
     this.host.wrote?.(container, stream, text);
-    const lines = `${container.unfinished[stream]}${text}`.split('\n');
-    container.unfinished[stream] = lines.pop()!;
-    for (const line of lines) this.log(container, stream, line);
-  }
-
-  /** The last line needs no newline. */
-  private finishLines(container: Container): void {
-    for (const stream of ['stdout', 'stderr'] as const) {
-      const rest = container.unfinished[stream];
-      container.unfinished[stream] = '';
-      if (rest !== '') this.log(container, stream, rest);
-    }
+    for (const line of logText(container, stream, text, this.kernel.now)) this.host.logged(container, line);
   }
 
   /** Puts files where containers bind a path of the host. A file that is bound itself has no path below that. */
@@ -739,15 +676,6 @@ export class Runtime {
     return (content[path.slice(mount.target.length) || '/'] ??= {}) as Record<string, unknown>;
   }
 
-  private log(container: Container, stream: LogLine['stream'], text: string): void {
-    if (!keepsLogs(container)) return;
-    const details = logDetailsOf(container.config);
-    const line: LogLine = { at: this.kernel.now, stream, text, ...(details.length > 0 && { details }) };
-    container.logs.push(line);
-    this.host.logged(container, line);
-    if (container.logs.length > LOG_CAPACITY) container.logs.splice(0, container.logs.length - LOG_CAPACITY);
-  }
-
   private event(container: Container, action: string, more: Readonly<Record<string, string>> = {}): void {
     const { name, image, labels } = container.config;
     this.host.event({
@@ -776,49 +704,5 @@ export class Runtime {
 /** Beginnings of timers and tokens that are no process's own. */
 const BEGIN = 'begin/';
 const WIRE = 'wire/';
-const PROBE = 'probe/';
-/** `moby: daemon/health.go`: how many results are kept, and how much of what each check wrote. */
-const PROBES_KEPT = 5;
-const PROBE_OUTPUT = 4096;
 
 const STOPPED = 'container was stopped while it started';
-
-/** Can what the container writes be read again? Not with the log driver `none`. */
-export function keepsLogs({ config }: Container): boolean {
-  return logConfigOf(config).driver !== 'none';
-}
-
-/** What the log options `labels` and `env` add to each line. `moby: daemon/logger/loginfo.go ExtraAttributes` */
-function logDetailsOf(config: ContainerConfig): string[] {
-  const { labels = '', env = '' } = logConfigOf(config).options;
-  if (labels === '' && env === '') return [];
-  const named = (names: string, pairs: string[][]): string[][] =>
-    pairs.filter(([key]) => names.split(',').includes(key!));
-  const variables = config.env.map((entry) => entry.split(/=(.*)/s, 2));
-  return [...named(labels, Object.entries(config.labels)), ...named(env, variables)].map((pair) =>
-    pair.map((text) => text.replace(/[%,=+&\n]/g, encodeURIComponent).replaceAll(' ', '+')).join('='),
-  );
-}
-
-/** As Go writes a duration of whole milliseconds: `1m30s`, `1.5s`, `200ms`. */
-function durationText(duration: Micros): string {
-  if (duration < seconds(1)) return `${duration / 1000}ms`;
-  const minutes = Math.floor(duration / seconds(60));
-  const rest = `${(duration % seconds(60)) / seconds(1)}s`;
-  return minutes === 0
-    ? rest
-    : minutes < 60
-      ? `${minutes}m${rest}`
-      : `${Math.floor(minutes / 60)}h${minutes % 60}m${rest}`;
-}
-
-/** `moby: daemon/health.go`: what is 0 has a default. */
-function withDefaults(health: NonNullable<ContainerConfig['health']>): NonNullable<ContainerConfig['health']> {
-  return {
-    ...health,
-    interval: health.interval || seconds(30),
-    timeout: health.timeout || seconds(30),
-    startInterval: health.startInterval || seconds(5),
-    retries: health.retries || 3,
-  };
-}

@@ -1,6 +1,6 @@
 /** Logs of a container on this host, and of a swarm's services and tasks. `moby: daemon/logs.go`, `daemon/cluster/services.go ServiceLogs` */
 import type { ServiceWithCounts, TasksWithNetworks } from '../../manager/controlapi/control-request.ts';
-import { keepsLogs } from '../../runtime/runtime.ts';
+import { keepsLogs } from '../../runtime/container-log.ts';
 import { parseMoment } from '../convert/time.ts';
 import type { Dockerd } from '../dockerd.ts';
 import type { Failure } from '../errors.ts';

@@ -1,0 +1,105 @@
+/** Health checks: a command run in a container again and again, and what its results make of the container's health. `moby: daemon/health.go` */
+import { formatDuration } from '../../go-template/go-duration.ts';
+import type { Micros } from '../../protocol/events.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import { seconds } from '../kernel/time.ts';
+import type { Container, ContainerConfig, Probe } from './container.ts';
+import type { Processes } from './processes.ts';
+import { commandFor } from './programs/catalogue.ts';
+
+/** What the tokens and timers of checks begin with. */
+export const PROBE = 'probe/';
+/** How many results are kept, and how much of what each check wrote. */
+const PROBES_KEPT = 5;
+const PROBE_OUTPUT = 4096;
+
+/** What checks need of the runtime. */
+interface HealthOwner {
+  find(id: string): Container | undefined;
+  schedule(delay: Micros, kind: string, data: Readonly<Record<string, unknown>>): void;
+  /** The container has become healthy or unhealthy. */
+  changed(container: Container): void;
+}
+
+export class HealthChecks {
+  private readonly kernel: Kernel;
+  private readonly processes: Processes;
+  private readonly owner: HealthOwner;
+
+  constructor(kernel: Kernel, processes: Processes, owner: HealthOwner) {
+    this.kernel = kernel;
+    this.processes = processes;
+    this.owner = owner;
+  }
+
+  /** The container runs, or its last check is over. */
+  scheduleNext(container: Container): void {
+    const { health } = container.config;
+    if (!health) return;
+    const { interval, startInterval, startPeriod } = withDefaults(health);
+    const starting =
+      container.health.status === 'starting' &&
+      startPeriod > 0 &&
+      this.kernel.now - (container.startedAt ?? 0) < startPeriod;
+    this.owner.schedule(starting ? startInterval : interval, 'runtime.probe', {
+      id: container.id,
+      run: container.run,
+    });
+  }
+
+  /** A check is due. */
+  probe(id: string, run: number): void {
+    const container = this.owner.find(id);
+    if (!container || container.run !== run || container.state !== 'running' || !container.config.health) return;
+    const { test, timeout } = withDefaults(container.config.health);
+    container.probing = { startedAt: this.kernel.now, output: '' };
+    const argv = test[0] === 'CMD-SHELL' ? ['/bin/sh', '-c', test[1] ?? ''] : test.slice(1);
+    const { program, argv: words } = commandFor(argv);
+    const token = `${PROBE}${id}/${run}/${container.nextProcess}`;
+    this.owner.schedule(timeout, 'runtime.timer', { id, run, kind: token });
+    this.processes.start(container, program, words, token);
+  }
+
+  /** A check that takes too long has failed. */
+  timedOut(token: string): void {
+    const container = this.owner.find(token.split('/')[1]!);
+    const process = container?.processes.find((one) => one.token === token);
+    if (!container || !process) return;
+    const { timeout } = withDefaults(container.config.health!);
+    if (container.probing)
+      container.probing.output = `Health check exceeded timeout (${formatDuration(timeout * 1000)})`;
+    this.processes.end(container, process, -1);
+  }
+
+  /** A check has ended. */
+  probed(container: Container, exitCode: number): void {
+    if (container.state !== 'running' || !container.config.health) return;
+    const { retries, startPeriod } = withDefaults(container.config.health);
+    const was = container.health.status;
+    const log = [...(container.health.log ?? []), this.probeResult(container, exitCode)].slice(-PROBES_KEPT);
+    container.health = { ...container.health, log };
+    if (exitCode === 0) container.health = { status: 'healthy', failingStreak: 0, log };
+    else if (was !== 'starting' || this.kernel.now - (container.startedAt ?? 0) >= startPeriod) {
+      const failingStreak = container.health.failingStreak + 1;
+      container.health = { status: failingStreak >= retries ? 'unhealthy' : was, failingStreak, log };
+    }
+    if (container.health.status !== was) this.owner.changed(container);
+    this.scheduleNext(container);
+  }
+
+  private probeResult({ probing }: Container, exitCode: number): Probe {
+    const { startedAt = this.kernel.now, output = '' } = probing ?? {};
+    return { startedAt, endedAt: this.kernel.now, exitCode, output: output.slice(0, PROBE_OUTPUT) };
+  }
+}
+
+/** What is 0 has a default. */
+function withDefaults(health: NonNullable<ContainerConfig['health']>): NonNullable<ContainerConfig['health']> {
+  return {
+    ...health,
+    interval: health.interval || seconds(30),
+    timeout: health.timeout || seconds(30),
+    startInterval: health.startInterval || seconds(5),
+    retries: health.retries || 3,
+  };
+}
