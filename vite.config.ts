@@ -196,11 +196,17 @@ const folder = {
   },
 };
 
+/** These keep their state in worlds, none in modules: one process loads and compiles the engine for all their files. */
+const SIMULATOR_TESTS = 'src/{engine,cli,clients,go-template,go-types,testing}/**/*.test.ts';
+
 export default defineConfig({
   base: './',
   ...(isSingle ? single : folder),
   test: {
-    include: ['src/**/*.test.{ts,tsx}'],
+    projects: [
+      { extends: true, test: { name: 'simulator', include: [SIMULATOR_TESTS], isolate: false } },
+      { extends: true, test: { name: 'around it', include: ['src/**/*.test.{ts,tsx}'], exclude: [SIMULATOR_TESTS] } },
+    ],
     css: { include: [/tokens\.css/] },
     // Both cores of a small machine: vitest would leave one to itself.
     maxWorkers: Math.max(2, availableParallelism() - 1),

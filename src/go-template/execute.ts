@@ -25,6 +25,7 @@ import {
   unwrapInterface,
 } from './go-value.ts';
 import { type Command, nodeText, type Operand, type Pipeline, type TemplateNode } from './nodes.ts';
+import { ownValue } from './own-value.ts';
 import type { Trees } from './parser.ts';
 
 /** What was written, also before an error. */
@@ -313,7 +314,7 @@ class Executor {
     const outer = typeName(receiver.type);
     const value = indirect(receiver);
     if (!value) return this.#nilField(receiver, outer, name);
-    const method = 'methods' in value.type ? value.type.methods?.[name] : undefined;
+    const method = 'methods' in value.type ? ownValue(value.type.methods, name) : undefined;
     if (method) return this.#method(dot, word, name, method, value, args, final);
     const hasArguments = args.length > 0 || final !== undefined;
     if (value.type.kind === 'struct') {

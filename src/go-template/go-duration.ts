@@ -4,6 +4,7 @@
  */
 
 import { quote } from './go-strconv.ts';
+import { ownValue } from './own-value.ts';
 import { type ParseResult, parsed, unparsable } from './parse-result.ts';
 
 const UNIT_NANOS: Record<string, bigint> = {
@@ -32,7 +33,7 @@ export function parseDuration(text: string): ParseResult<number> {
     if (whole === '' && fraction === '') return invalid(text);
     const unit = part[3]!;
     if (unit === '') return unparsable(`time: missing unit in duration ${quote(text)}`);
-    const nanos = UNIT_NANOS[unit];
+    const nanos = ownValue(UNIT_NANOS, unit);
     if (nanos === undefined) return unparsable(`time: unknown unit ${quote(unit)} in duration ${quote(text)}`);
     total += BigInt(whole || '0') * nanos + (BigInt(fraction || '0') * nanos) / 10n ** BigInt(fraction.length);
     rest = rest.slice(part[0].length);

@@ -102,6 +102,22 @@ const supported: Record<string, Record<number, string>> = {
   '71-removed-and-alive': { 47: 'the recorded nginx is a stand-in, which logs nothing' },
   '72-secrets-in-corners': {},
   '73-health-and-stops-in-corners': {},
+  '74-rollbacks-in-corners': {
+    14: 'the recorded client looked before the rollback, which had nothing to do, was complete',
+    69: 'by chance an id without a digit, which the comparison takes for a word',
+  },
+  '75-constraints-spelled-out': {},
+  '76-two-lives-of-a-node': {},
+  '77-what-a-task-finds-inside': {
+    3: 'the recorded image is a stand-in without this command',
+    6: 'the same',
+    8: 'simplified: kernel settings are carried and not acted on',
+    9: 'simplified: so are limits of processes',
+    10: 'the real client fell back to untyped JSON, whose keys it sorts',
+    25: 'the recorded nginx is a stand-in, which logs nothing',
+    28: 'simplified: the agent finds a container that was renamed',
+    29: 'the same',
+  },
 };
 
 // What `docker stack` loads when it is used: here it is loaded in real time, and virtual time would not wait for it.

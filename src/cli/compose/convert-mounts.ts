@@ -1,4 +1,5 @@
 /** What a service mounts, as the engine wants it. Source: `cli: cli/compose/convert/volume.go`. */
+import { ownValue } from '../../go-template/own-value.ts';
 import type { Mount, MountType } from '../../protocol/engine-api.ts';
 import { withoutEmpty } from '../docker/service/without-empty.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
@@ -19,7 +20,7 @@ export function convertMounts(stack: string, mounts: readonly MountConfig[], vol
 
 function convertMount(stack: string, mount: MountConfig, volumes: Volumes): ParseResult<Mount> {
   const type = mount.type || 'volume';
-  const rule = rules[type];
+  const rule = ownValue(rules, type);
   if (!rule) return unparsable('volume type must be volume, bind, tmpfs, npipe, or cluster');
   const problem = rule.beforeSource(mount) ?? incompatible(mount, type, rule.refuses);
   if (problem !== null) return unparsable(problem);

@@ -1,4 +1,5 @@
 /** `docker-machine env`: the commands that turn `docker` in this shell to a machine, or back. Source: `docker/machine: commands/env.go`. */
+import { ownValue } from '../../go-template/own-value.ts';
 import type { Machine } from '../process.ts';
 import { describeMissing, findMachine, type MachineCall, urlOf } from './machine-call.ts';
 
@@ -30,7 +31,7 @@ const dialects: Readonly<Record<string, Dialect>> = {
 
 export async function environment(call: MachineCall): Promise<number> {
   const { options, process } = call;
-  const dialect = dialects[options.value('s') ?? 'bash'] ?? posix;
+  const dialect = ownValue(dialects, options.value('s') ?? 'bash') ?? posix;
   const command = ['docker-machine', ...process.args].join(' ');
   const end = ['# Run this command to configure your shell: ', dialect.hint(command)];
   const print = (lines: string[]): number => {

@@ -4,6 +4,7 @@
  */
 
 import { parseBool } from '../../go-template/go-strconv.ts';
+import { ownValue } from '../../go-template/own-value.ts';
 import type { Mount, MountType } from '../../protocol/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { parseCsv } from './csv.ts';
@@ -29,7 +30,7 @@ function setField(mount: Mount, field: string): string | null {
   const { head, rest: value } = cut(field, '=');
   const key = head.toLowerCase();
   if (value === null) return setSwitch(mount, key) ? null : `invalid field '${field}' must be a key=value pair`;
-  const setter = SETTERS[key];
+  const setter = ownValue(SETTERS, key);
   if (setter === undefined) return `unexpected key '${key}' in '${field}'`;
   return setter(mount, value, key);
 }

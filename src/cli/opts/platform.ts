@@ -2,7 +2,9 @@
  * Platforms of images: `linux/arm64`, `arm64`, `linux/arm/v7`. Source: `containerd/platforms: platforms.go, database.go`.
  * Simplified: no versions of operating systems; what is left out is that of a linux/amd64 client.
  */
+
 import { quote } from '../../go-template/go-strconv.ts';
+import { ownValue } from '../../go-template/own-value.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 
 const SYSTEMS = new Set(
@@ -52,7 +54,7 @@ export function parsePlatform(text: string): ParseResult<string> {
 
 /** Architecture and, where it says more than the usual one, variant. */
 function architectureOf(name: string, variant: string, parts: number): string[] {
-  const [architecture, ofAlias = ''] = ALIASES[name] ?? [name];
+  const [architecture, ofAlias = ''] = ownValue(ALIASES, name) ?? [name];
   const given = variant || ofAlias;
   const usual = architecture === 'amd64' ? 'v1' : parts < 3 && architecture === 'arm' ? 'v7' : '';
   if (architecture === 'arm64' && parts === 3) return [architecture, given === '8' ? 'v8' : given];

@@ -1,4 +1,5 @@
 /** The daemon's event log: what `docker events` shows. `moby: daemon/events/events.go`, `filter.go` */
+import { ownValue } from '../../go-template/own-value.ts';
 import type { EventMessage } from '../../protocol/engine-api.ts';
 import type { Filters } from '../manager/controlapi/control-request.ts';
 import type { Container } from '../runtime/container.ts';
@@ -67,7 +68,7 @@ function passes(event: EventMessage, key: string, wanted: readonly string[]): bo
     case 'label':
       return wanted.every((label) => {
         const [name, ...value] = label.split('=');
-        const own = attributes[name!];
+        const own = ownValue(attributes, name!);
         return own !== undefined && (value.length === 0 || own === value.join('='));
       });
     case 'image': {

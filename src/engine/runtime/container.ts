@@ -155,7 +155,7 @@ export interface Container {
   finishedAt: Micros | null;
   health: { status: 'none' | 'starting' | 'healthy' | 'unhealthy'; failingStreak: number; log?: readonly Probe[] };
   /** The health check that runs now: when it began, and what it has written. */
-  probing?: { startedAt: Micros; output: string };
+  probing?: { execID: string; startedAt: Micros; output: string };
   /** The task it belongs to, or null. */
   taskId: string | null;
   /** Which of its lives this is: pending events of an earlier one are void. */
@@ -256,4 +256,9 @@ export interface Volume {
   content: Record<string, unknown>;
   /** Files that were written. */
   files: FileTree;
+}
+
+/** How an event names a command that is run in a container. `moby: daemon/exec.go` */
+export function execAction(step: 'exec_create' | 'exec_start', [command, ...args]: readonly string[]): string {
+  return `${step}: ${command} ${args.join(' ')}`;
 }

@@ -1,9 +1,10 @@
 /** Health checks: a command run in a container again and again, and what its results make of the container's health. `moby: daemon/health.go` */
 import { formatDuration } from '../../go-template/go-duration.ts';
 import type { Micros } from '../../protocol/events.ts';
+import { hexId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { seconds } from '../kernel/time.ts';
-import type { Container, ContainerConfig, Probe } from './container.ts';
+import { type Container, type ContainerConfig, execAction, isUp, type Probe } from './container.ts';
 import type { Processes } from './processes.ts';
 import { commandFor } from './programs/catalogue.ts';
 
@@ -17,6 +18,8 @@ const PROBE_OUTPUT = 4096;
 interface HealthOwner {
   find(id: string): Container | undefined;
   schedule(delay: Micros, kind: string, data: Readonly<Record<string, unknown>>): void;
+  /** For `docker events`. */
+  event(container: Container, action: string, more: Readonly<Record<string, string>>): void;
   /** The container has become healthy or unhealthy. */
   changed(container: Container): void;
 }
@@ -47,16 +50,25 @@ export class HealthChecks {
     });
   }
 
+  /** Who is not checked counts as unhealthy, and nobody is told: its task goes on. `container/health.go CloseMonitorChannel` */
+  paused(container: Container): void {
+    if (container.config.health) container.health = { ...container.health, status: 'unhealthy' };
+  }
+
   /** A check is due. */
   probe(id: string, run: number): void {
     const container = this.owner.find(id);
-    if (!container || container.run !== run || container.state !== 'running' || !container.config.health) return;
+    if (!container || container.run !== run || !isUp(container) || !container.config.health) return;
+    if (container.state === 'paused') return this.scheduleNext(container);
     const { test, timeout } = withDefaults(container.config.health);
-    container.probing = { startedAt: this.kernel.now, output: '' };
+    const execID = hexId(this.kernel.random('health-checks'));
+    container.probing = { execID, startedAt: this.kernel.now, output: '' };
     const argv = test[0] === 'CMD-SHELL' ? ['/bin/sh', '-c', test[1] ?? ''] : test.slice(1);
     const { program, argv: words } = commandFor(argv);
     const token = `${PROBE}${id}/${run}/${container.nextProcess}`;
     this.owner.schedule(timeout, 'runtime.timer', { id, run, kind: token });
+    for (const step of ['exec_create', 'exec_start'] as const)
+      this.owner.event(container, execAction(step, argv), { execID });
     this.processes.start(container, program, words, token);
   }
 
@@ -73,7 +85,10 @@ export class HealthChecks {
 
   /** A check has ended. */
   probed(container: Container, exitCode: number): void {
+    if (container.state === 'paused') return this.scheduleNext(container);
     if (container.state !== 'running' || !container.config.health) return;
+    const execID = container.probing?.execID ?? '';
+    this.owner.event(container, 'exec_die', { execID, exitCode: String(exitCode < 0 ? 137 : exitCode) });
     const { retries, startPeriod } = withDefaults(container.config.health);
     const was = container.health.status;
     const log = [...(container.health.log ?? []), this.probeResult(container, exitCode)].slice(-PROBES_KEPT);

@@ -122,6 +122,7 @@ export class Runtime {
     this.health = new HealthChecks(kernel, this.processes, {
       find: (id) => state.containers.get(id),
       schedule: (delay, kind, data) => this.schedule(delay, kind, data),
+      event: (container, action, more) => this.event(container, action, more),
       changed: (container) => this.healthChanged(container),
     });
   }
@@ -142,7 +143,10 @@ export class Runtime {
     return matches.length === 1 ? matches[0] : undefined;
   }
 
-  /** The container of a task, if there is one. */
+  /**
+   * The container of a task, if there is one.
+   * Simplified: also one that was renamed; a real agent goes by the name, and leaves such a container running when its task is gone.
+   */
   ofTask(taskId: string): Container | undefined {
     for (const container of this.state.containers.values()) if (container.taskId === taskId) return container;
     return undefined;
@@ -512,6 +516,7 @@ export class Runtime {
     const from = paused ? 'running' : 'paused';
     if (container.state !== from) return failed('conflict', `Container ${id} is not ${from}`);
     container.state = paused ? 'paused' : 'running';
+    if (paused) this.health.paused(container);
     this.event(container, paused ? 'pause' : 'unpause');
     return done();
   }

@@ -42,6 +42,13 @@ export function identityOf(text: string): { user: Account; group: Account } {
   return { user: accountOf(user), group: accountOf(group) };
 }
 
+/** The home folder of `USER[:GROUP]`; who has no account has none but the root folder. */
+export function homeOf(text: string): string {
+  const { name } = identityOf(text).user;
+  if (name === 'root') return '/root';
+  return name === '' || name === 'nobody' ? '/' : `/home/${name}`;
+}
+
 /** Why no process of this image can be `USER[:GROUP]` and in these further groups, or null. */
 export function userTrouble(image: Image, text: string, groups: readonly string[] = []): string | null {
   const repository = repositoryOf(image);

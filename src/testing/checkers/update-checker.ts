@@ -62,6 +62,7 @@ export class UpdateChecker implements HistoryListener {
   /**
    * Services that were rolled back to the very spec they had, as after an update that changed nothing. An update that is under way has the
    * same aim and goes on, with the settings of updates, though the status tells of a rollback: which of the two is at work cannot be seen.
+   * The same holds the other way round, for an update that changes nothing in the midst of a rollback.
    */
   private readonly rolledNowhere = new Set<string>();
   /** By service and version of its spec: tasks that have ended, and were made by an update or by a restart, nobody can tell. */
@@ -116,7 +117,8 @@ export class UpdateChecker implements HistoryListener {
     const isTurned = isRollback && old?.updateStatus?.state !== 'rollback_started';
     if (old && known && action === 'update' && (service.spec !== old.spec || isTurned)) {
       this.campaigns.delete(service.id);
-      if (isRollback && equal(service.spec, old.spec)) this.rolledNowhere.add(service.id);
+      const wasRollback = old.updateStatus?.state === 'rollback_started' || this.rolledNowhere.has(service.id);
+      if ((isRollback || wasRollback) && equal(service.spec, old.spec)) this.rolledNowhere.add(service.id);
       else this.rolledNowhere.delete(service.id);
       if (isRollback && !equal(service.spec, known.before))
         throw new Violation(

@@ -212,3 +212,22 @@ describe('hostile commands', () => {
     );
   }, 120_000);
 });
+
+describe.each(['constructor', '__proto__'])(
+  '%s, which every object of JavaScript has, is a word as any other',
+  (word) => {
+    it.each([
+      'docker service create -d --name a --constraint node.labels.WORD==x nginx >/dev/null; sleep 2; docker service ls',
+      'docker service create -d --name a --constraint engine.labels.WORD!=x nginx >/dev/null; sleep 9; docker service ls',
+      'docker service create --update-delay 3WORD nginx',
+      'docker service create --mount WORD=bind nginx',
+      'docker node ls -f node.label=WORD',
+      'docker node ls --format {{.WORD}}',
+      `docker network ls --format '<{{.Label "WORD"}}>'`,
+    ])('%s', async (command) => {
+      const screenWith = async (one: string): Promise<string> =>
+        (await swarmOf(1, 0).run('node1', command.replace('WORD', one))).screen.replaceAll(one, 'WORD');
+      expect(await screenWith(word)).toBe(await screenWith('harmless'));
+    });
+  },
+);

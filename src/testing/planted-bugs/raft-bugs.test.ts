@@ -5,9 +5,10 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { simulate as simulateBundled } from '../simulation/run-seeds.ts';
 import { optionsOfSeed, type SimulationOptions, simulate } from '../simulation.ts';
 import { BUDGET, findBug, plantedBugs } from './find-planted.ts';
-import { plant, simulationWith } from './plant-bug.ts';
+import { plant } from './plant-bug.ts';
 import { raftBugs } from './raft-bugs.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -27,7 +28,7 @@ describe('a bug planted in Raft is found', () => {
   });
 
   it('and the true engine passes the same seeds', { timeout: TIMEOUT }, () => {
-    for (const [name, options] of runs) expect(simulate(options).violation, name).toBeNull();
+    for (const [name, options] of runs) expect(simulateBundled(options).violation, name).toBeNull();
   });
 });
 
@@ -53,8 +54,7 @@ describe('planting', () => {
     },
   );
 
-  it('is true to the engine where nothing is changed', { timeout: TIMEOUT }, async () => {
-    const bundled = await simulationWith(null, root);
-    expect(bundled.simulate(optionsOfSeed(1)).hash).toBe(simulate(optionsOfSeed(1)).hash);
+  it('is true to the engine where nothing is changed', { timeout: TIMEOUT }, () => {
+    expect(simulateBundled(optionsOfSeed(1)).hash).toBe(simulate(optionsOfSeed(1)).hash);
   });
 });

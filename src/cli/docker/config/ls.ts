@@ -1,4 +1,5 @@
 /** `docker config ls`. Source: `cli: cli/command/config/ls.go, formatter.go`. */
+import { ownValue } from '../../../go-template/own-value.ts';
 import type { Config } from '../../../protocol/engine-api.ts';
 import { filterFlag } from '../../flags/flag-types.ts';
 import { ageMilliseconds, humanDuration } from '../../opts/human-duration.ts';
@@ -35,7 +36,7 @@ function configListing(now: number): Listing<Config> {
       UpdatedAt: { header: 'UPDATED', value: ({ UpdatedAt }) => age(UpdatedAt) },
       Labels: { header: 'LABELS', value: ({ Spec }) => labelsText(Spec.Labels) },
     },
-    lookups: { Label: ({ Spec }, name) => Spec.Labels?.[name] ?? '' },
+    lookups: { Label: ({ Spec }, name) => ownValue(Spec.Labels, name) ?? '' },
     table: '{{.ID}}\t{{.Name}}\t{{.CreatedAt}}\t{{.UpdatedAt}}',
   };
 }

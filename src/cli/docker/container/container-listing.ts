@@ -1,6 +1,7 @@
 /** The table of `docker ps`. Source: `cli: cli/command/formatter/container.go`. */
 
 import { quote } from '../../../go-template/go-strconv.ts';
+import { ownValue } from '../../../go-template/own-value.ts';
 import type { ContainerPort, ContainerSummary } from '../../../protocol/engine-api.ts';
 import { utcText } from '../../opts/calendar.ts';
 import { ellipsis } from '../../opts/ellipsis.ts';
@@ -78,7 +79,7 @@ const fields: Listing<ContainerRow>['fields'] = {
 };
 
 const lookups: Listing<ContainerRow>['lookups'] = {
-  Label: ({ container }, name) => container.Labels?.[name] ?? '',
+  Label: ({ container }, name) => ownValue(container.Labels, name) ?? '',
 };
 
 /** Without leading slash; of several only the one without a link. */

@@ -1,5 +1,6 @@
 /** `docker network ls`. Source: `docker/cli: cli/command/network/list.go, formatter.go`. */
 
+import { ownValue } from '../../../go-template/own-value.ts';
 import { printTime } from '../../../go-types/time.ts';
 import type { Network } from '../../../protocol/engine-api.ts';
 import { filterFlag } from '../../flags/flag-types.ts';
@@ -40,7 +41,7 @@ function networkListing(full: boolean): Listing<Network> {
       Labels: { header: 'LABELS', value: (network) => labelsText(network.Labels) },
       CreatedAt: { header: 'CREATED AT', value: (network) => printTime(network.Created) },
     },
-    lookups: { Label: (network, name) => network.Labels?.[name] ?? '' },
+    lookups: { Label: (network, name) => ownValue(network.Labels, name) ?? '' },
     table: '{{.ID}}\t{{.Name}}\t{{.Driver}}\t{{.Scope}}',
     raw: 'network_id: {{.ID}}\nname: {{.Name}}\ndriver: {{.Driver}}\nscope: {{.Scope}}\n',
   };

@@ -1,4 +1,5 @@
 /** `docker secret ls`. Source: `cli: cli/command/secret/ls.go, formatter.go`. */
+import { ownValue } from '../../../go-template/own-value.ts';
 import type { Secret } from '../../../protocol/engine-api.ts';
 import { filterFlag } from '../../flags/flag-types.ts';
 import { ageMilliseconds, humanDuration } from '../../opts/human-duration.ts';
@@ -36,7 +37,7 @@ function secretListing(now: number): Listing<Secret> {
       UpdatedAt: { header: 'UPDATED', value: ({ UpdatedAt }) => age(UpdatedAt) },
       Labels: { header: 'LABELS', value: ({ Spec }) => labelsText(Spec.Labels) },
     },
-    lookups: { Label: ({ Spec }, name) => Spec.Labels?.[name] ?? '' },
+    lookups: { Label: ({ Spec }, name) => ownValue(Spec.Labels, name) ?? '' },
     table: '{{.ID}}\t{{.Name}}\t{{.Driver}}\t{{.CreatedAt}}\t{{.UpdatedAt}}',
   };
 }

@@ -1,4 +1,5 @@
 /** A row of `docker volume ls`. Source: `cli: cli/command/formatter/volume.go`. */
+import { ownValue } from '../../../go-template/own-value.ts';
 import type { Volume } from '../../../protocol/engine-api.ts';
 import { formatDecimalSize } from '../../opts/memory-bytes.ts';
 import type { Listing } from '../../table/listing.ts';
@@ -22,7 +23,7 @@ export const volumeListing: Listing<Volume> = {
     },
     Status: { header: 'STATUS', value: () => 'N/A' },
   },
-  lookups: { Label: (volume, name) => volume.Labels?.[name] ?? '' },
+  lookups: { Label: (volume, name) => ownValue(volume.Labels, name) ?? '' },
   table: '{{.Driver}}\t{{.Name}}',
   quiet: '{{.Name}}',
   raw: 'name: {{.Name}}\ndriver: {{.Driver}}\n',

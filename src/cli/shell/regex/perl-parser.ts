@@ -2,6 +2,7 @@
  * Reads Perl's regular expressions as `grep -P` (PCRE) and jq (Oniguruma) take them.
  * Simplified: no recursion, conditionals, callouts or Unicode properties beyond letters, digits, punctuation and blanks.
  */
+import { ownValue } from '../../../go-template/own-value.ts';
 import { RegexSyntaxError } from './posix-parser.ts';
 import {
   alternatives,
@@ -254,7 +255,7 @@ class PerlReader {
     const lower = char.toLowerCase();
     if (lower === 'p') {
       const found = /^(?:\{(\^?)(\w+)\}|(\w))/.exec(this.#rest(20));
-      const ranges = found && properties[found[2] ?? found[3]!];
+      const ranges = found && ownValue(properties, found[2] ?? found[3]!);
       if (!found || !ranges) throw new RegexSyntaxError('unknown property name after \\P or \\p');
       this.#at += found[0].length;
       return { ranges, negated: (char === 'P') !== (found[1] === '^') };

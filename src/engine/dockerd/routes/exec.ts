@@ -1,7 +1,11 @@
 /** Commands in running containers. `moby: daemon/exec.go`. Simplified: they end with their client. */
+
 import { execCreateRequest, execStartRequest } from '../../../go-types/requests.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import { hexId } from '../../kernel/ids.ts';
+import { execAction } from '../../runtime/container.ts';
+import type { Dockerd } from '../dockerd.ts';
+import { containerAttributes } from '../event-log.ts';
 import type { Route } from '../route.ts';
 import { findContainer } from './find-container.ts';
 
@@ -12,6 +16,11 @@ export const createExec: Route = {
     if (!container) return;
     const body = daemon.body<api.ExecCreateRequest>(call);
     if (!body.Cmd?.length) return daemon.refuse(call, { status: 400, message: 'No exec command specified' });
+    if (container.state === 'paused')
+      return daemon.refuse(call, {
+        status: 409,
+        message: `Container ${call.params.id} is paused, unpause the container before exec`,
+      });
     if (container.state !== 'running')
       return daemon.refuse(call, { status: 409, message: `container ${container.id} is not running` });
     const id = hexId(daemon.host.random('ids'));
@@ -26,6 +35,7 @@ export const createExec: Route = {
       stdin: body.AttachStdin ?? false,
       exitCode: null,
     });
+    tell(daemon, id, execAction('exec_create', body.Cmd));
     daemon.reply(call, { Id: id }, 201);
   },
 };
@@ -39,6 +49,7 @@ export const startExec: Route = {
       return daemon.refuse(call, { status: 409, message: `exec command ${exec.id} has already run` });
     const isDetached = daemon.body<{ Detach: boolean }>(call).Detach ?? false;
     call.partial = { exec: exec.id, isDetached };
+    tell(daemon, exec.id, execAction('exec_start', exec.argv));
     daemon.host.runtime.exec(exec.container, exec.argv, daemon.token(call, 'ended'), exec);
     if (!isDetached) daemon.stream(call, exec.tty ? 'terminal' : 'streams');
   },
@@ -47,6 +58,7 @@ export const startExec: Route = {
       const { exec: id, isDetached } = call.partial as { exec: string; isDetached: boolean };
       const exec = daemon.state.execs.get(id);
       if (exec) exec.exitCode = exitCode;
+      tell(daemon, id, 'exec_die', { exitCode: String(exitCode) });
       if (isDetached) daemon.reply(call, null);
       else daemon.endStream(call);
     },
@@ -60,6 +72,14 @@ export const startExec: Route = {
     },
   },
 };
+
+/** An event of the command's container, if that is still there. */
+function tell(daemon: Dockerd, execID: string, action: string, more: Record<string, string> = {}): void {
+  const id = daemon.state.execs.get(execID)?.container ?? '';
+  const container = daemon.host.runtime.state.containers.get(id);
+  if (container)
+    daemon.event({ type: 'container', action, id, attributes: { ...containerAttributes(container), execID, ...more } });
+}
 
 export const inspectExec: Route = {
   start(daemon, call) {

@@ -196,8 +196,12 @@ export const updateSwarm: Route = {
     daemon.control(call, 'updated', {
       op: 'cluster.update',
       version,
-      // An update brings the whole spec: 0 is kept, and stands for the dispatcher's own period.
-      spec: mergeSwarmSpec(spec, { ...DEFAULT_CLUSTER_SPEC, dispatcherHeartbeat: 0 }),
+      // An update brings the whole spec: 0 is kept, and stands for the dispatcher's own period, and for no snapshots.
+      spec: mergeSwarmSpec(spec, {
+        ...DEFAULT_CLUSTER_SPEC,
+        dispatcherHeartbeat: 0,
+        raft: { ...DEFAULT_CLUSTER_SPEC.raft, snapshotInterval: 0 },
+      }),
       rotateWorkerToken: isTrue(query.rotateWorkerToken),
       rotateManagerToken: isTrue(query.rotateManagerToken),
       rotateUnlockKey: isTrue(query.rotateManagerUnlockKey),

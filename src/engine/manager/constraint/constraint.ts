@@ -2,6 +2,7 @@
  * Placement constraints: `key == value` and `key != value`, all of which a node must satisfy.
  * Source: `swarmkit: manager/constraint/constraint.go`. Values compare ignoring case; label keys do not.
  */
+import { ownValue } from '../../../go-template/own-value.ts';
 import type { Node } from '../../store/objects.ts';
 
 export interface Constraint {
@@ -52,9 +53,9 @@ export function nodeMatches(constraints: readonly Constraint[], node: Node): boo
 /** What a label descriptor (`node.labels.zone`) stands for on a node: "" if missing, undefined if it is no such descriptor. */
 export function labelValue(descriptor: string, node: Node): string | undefined {
   if (startsWith(descriptor, NODE_LABEL_PREFIX))
-    return node.spec.annotations.labels[descriptor.slice(NODE_LABEL_PREFIX.length)] ?? '';
+    return ownValue(node.spec.annotations.labels, descriptor.slice(NODE_LABEL_PREFIX.length)) ?? '';
   if (startsWith(descriptor, ENGINE_LABEL_PREFIX))
-    return node.description?.engineLabels[descriptor.slice(ENGINE_LABEL_PREFIX.length)] ?? '';
+    return ownValue(node.description?.engineLabels, descriptor.slice(ENGINE_LABEL_PREFIX.length)) ?? '';
   return undefined;
 }
 

@@ -2,6 +2,7 @@
  * Docker's list filters: prefixes, and labels as `key` or `key=value`. Values of one key are alternatives, labels must
  * all match, keys must all match. Source: `swarmkit: manager/controlapi/common.go`, `moby: daemon/cluster/filters.go`.
  */
+import { ownValue } from '../../../go-template/own-value.ts';
 import type { Labels } from '../../store/objects.ts';
 import type { Filters } from './control-request.ts';
 
@@ -23,7 +24,7 @@ export function hasLabels(filters: Filters, key: string, labels: Labels): boolea
     const at = wanted.indexOf('=');
     const name = at < 0 ? wanted : wanted.slice(0, at);
     const value = at < 0 ? '' : wanted.slice(at + 1);
-    const own = labels[name];
+    const own = ownValue(labels, name);
     return own !== undefined && (value === '' || value === own);
   });
 }

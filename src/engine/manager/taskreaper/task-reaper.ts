@@ -57,6 +57,8 @@ export class TaskReaper implements Subsystem<TaskReaperState> {
       if (action === 'create') {
         const { serviceId, slot, nodeId } = task;
         state.dirty.set(`${serviceId}/${slot}/${nodeId}`, { serviceId, slot, nodeId });
+        // Made by an update and scaled away in one write: it is never updated.
+        if (task.desiredState === TaskState.remove) state.cleanup.add(task.id);
       } else if (action === 'update') {
         if (isRemovable(task)) state.cleanup.add(task.id);
       } else state.cleanup.delete(task.id);

@@ -1,4 +1,5 @@
 /** Which program an image runs when nothing else is asked for, and which one a command line is. */
+import { ownValue } from '../../../go-template/own-value.ts';
 import type { Image } from '../container.ts';
 import { factsOf, isPlainServer, repositoryOf } from '../image-facts.ts';
 import { mysql, postgres } from './database.ts';
@@ -105,8 +106,8 @@ export function programFor(
   const server =
     app ??
     (own && isServing(image, command) ? plainWeb : undefined) ??
-    SERVERS[argv[0] ?? ''] ??
-    SERVERS[name] ??
+    ownValue(SERVERS, argv[0] ?? '') ??
+    ownValue(SERVERS, name) ??
     (isOwnServer || isInterpreter ? plainWeb : undefined);
   const program = (server ?? script) as Program;
   // What an image runs by itself is there, even if nobody here knows what it does.

@@ -2,6 +2,7 @@
  * Drupal before and after its installation: the installer wants a database and goes on only when it has reached one. What it has
  * learned lies in `sites`; where that is no volume, the next container begins anew.
  */
+import { ownValue } from '../../../go-template/own-value.ts';
 import { seconds } from '../../kernel/time.ts';
 import { sqlAnswerOf, sqlRequest } from './database.ts';
 import { endsOnSignal, escapeHtml, formFields, html, imageParts, pathOf, served, withoutBody } from './http-server.ts';
@@ -41,7 +42,7 @@ export const drupal: Program<DrupalState> = {
     const fields = formFields(request.body);
     const token = String(state.next++);
     state.pending[token] = { connection, fields };
-    const port = Number(fields.port || (PORTS[fields.driver ?? 'pgsql'] ?? 5432));
+    const port = Number(fields.port || (ownValue(PORTS, fields.driver ?? 'pgsql') ?? 5432));
     const query = sqlRequest(fields.username ?? '', fields.password ?? '', fields.database ?? '', 'SELECT 1');
     context.sockets.connect(token, { host: fields.host || 'localhost', port, protocol: 'tcp' }, query, {
       timeout: seconds(30),

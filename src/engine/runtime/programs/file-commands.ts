@@ -193,10 +193,11 @@ function resolvConf(nameserver: string, config: ContainerConfig): string {
   const search = carriedList(config, 'DnsSearch');
   const options = carriedList(config, 'DnsOptions');
   const isOwn = nameserver === '127.0.0.11';
+  const given = isOwn ? [] : carriedList(config, 'Dns');
   const all = isOwn && !options.some((option) => option.startsWith('ndots:')) ? [...options, 'ndots:0'] : options;
   return [
     ...(search.length > 0 ? [`search ${search.join(' ')}`] : []),
-    `nameserver ${nameserver}`,
+    ...(given.length > 0 ? given : [nameserver]).map((address) => `nameserver ${address}`),
     ...(all.length > 0 ? [`options ${all.join(' ')}`] : []),
     '',
   ].join('\n');

@@ -2,6 +2,7 @@
  * Redis: lists, strings and counters in memory. A request is one inline command, the answer RESP, as redis speaks them.
  * `BLPOP` and `BRPOP` wait until there is something. What is in memory is saved on the way out, as redis does on SIGTERM.
  */
+import { byId } from '../../kernel/by-id.ts';
 import { seconds } from '../../kernel/time.ts';
 import { imageParts } from './http-server.ts';
 import type { Program, ProgramContext } from './program.ts';
@@ -53,9 +54,9 @@ export const redis: Program<RedisState> = {
 };
 
 function structuredCopy(values: Record<string, Value>): Record<string, Value> {
-  return Object.fromEntries(
-    Object.entries(values).map(([key, value]) => [key, Array.isArray(value) ? [...value] : value]),
-  );
+  const copy = byId<Value>();
+  for (const [key, value] of Object.entries(values)) copy[key] = Array.isArray(value) ? [...value] : value;
+  return copy;
 }
 
 const OK = '+OK\r\n';
@@ -109,7 +110,7 @@ function run(context: ProgramContext, state: RedisState, words: readonly string[
       return integer(Object.keys(values).length);
     case 'FLUSHALL':
     case 'FLUSHDB':
-      state.values = {};
+      state.values = byId();
       return OK;
     case 'INFO':
       return bulk(`# Server\r\ntcp_port:${PORT}\r\n# Keyspace\r\ndb0:keys=${Object.keys(values).length},expires=0`);

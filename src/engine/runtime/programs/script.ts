@@ -19,7 +19,7 @@ import { distributionOf } from './image-files.ts';
 import type { Program, ProgramContext } from './program.ts';
 import { compileScript, type Instruction, type Word } from './shell-syntax.ts';
 import { signalName } from './signals.ts';
-import { type Output, smallCommand } from './small-commands.ts';
+import { type Output, smallCommand, variablesOf } from './small-commands.ts';
 import { type InputState, initialInput, takeKeys, takeLine } from './terminal-input.ts';
 
 interface ScriptState {
@@ -582,9 +582,7 @@ function substitute(context: ProgramContext, state: ScriptState, text: string): 
   const variable = (name: string): string => {
     if (name === '?') return String(state.status);
     if (name === '$') return '1';
-    if (name === 'HOSTNAME') return context.hostname;
-    const entry = context.config.env.find((one) => one.startsWith(`${name}=`));
-    return state.variables[name] ?? entry?.slice(name.length + 1) ?? '';
+    return Object.hasOwn(state.variables, name) ? state.variables[name]! : (variablesOf(context).get(name) ?? '');
   };
   const set = (name: string, value: string): void => void (state.variables[name] = value);
   return text

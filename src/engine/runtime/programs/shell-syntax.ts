@@ -4,6 +4,7 @@
  *
  * Simplified: no functions, `case` or here-documents; in the background only `sleep` goes on by itself.
  */
+import { ownValue } from '../../../go-template/own-value.ts';
 
 /** A piece of a word; `expand`: `$` is meant. `split`: blanks in what it expands to separate words. */
 export interface WordPart {
@@ -209,7 +210,7 @@ class Compiler {
     }
     this.at++;
     const word = this.wordAt(this.at) ?? [];
-    const kept = DEVICES[textOf(word)] ?? { file: word, append: operator.includes('>>') };
+    const kept = ownValue(DEVICES, textOf(word)) ?? { file: word, append: operator.includes('>>') };
     if (stream === 'stdout') instruction.stdout = kept;
     else instruction.stderr = kept;
   }

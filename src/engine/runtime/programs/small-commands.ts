@@ -4,7 +4,8 @@
  *
  * Simplified: every image has all of them, also where the real one has no shell at all.
  */
-import { type Account, identityOf } from '../users.ts';
+import { carriedList } from '../container.ts';
+import { type Account, accountOf, homeOf, identityOf } from '../users.ts';
 import { cat, cp, ls, mkdir, mv, readFile, rm, tee, testFile, touch, whyUnread } from './file-commands.ts';
 import type { ProgramContext } from './program.ts';
 
@@ -21,7 +22,7 @@ const bad = (code: number, err = ''): Output => ({ code, out: '', err });
 
 /** The command with this name; undefined if it is none of these. */
 export function smallCommand(name: string): SmallCommand | undefined {
-  return COMMANDS[name];
+  return Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
 }
 
 const COMMANDS: Readonly<Record<string, SmallCommand>> = {
@@ -56,10 +57,8 @@ const COMMANDS: Readonly<Record<string, SmallCommand>> = {
   env: (context) => good(environment(context)),
   printenv: (context, [name]) => {
     if (name === undefined) return good(environment(context));
-    const line = environment(context)
-      .split('\n')
-      .find((entry) => entry.startsWith(`${name}=`));
-    return line === undefined ? bad(1) : good(`${line.slice(name.length + 1)}\n`);
+    const value = variablesOf(context).get(name);
+    return value === undefined ? bad(1) : good(`${value}\n`);
   },
   whoami: ({ config }) => {
     const { number, name } = identityOf(config.user).user;
@@ -68,7 +67,8 @@ const COMMANDS: Readonly<Record<string, SmallCommand>> = {
   id: ({ config }) => {
     const { user, group } = identityOf(config.user);
     const shown = ({ number, name }: Account): string => (name === '' ? number : `${number}(${name})`);
-    return good(`uid=${shown(user)} gid=${shown(group)} groups=${shown(group)}\n`);
+    const groups = [group, ...carriedList(config, 'GroupAdd').map(accountOf)].map(shown);
+    return good(`uid=${shown(user)} gid=${shown(group)} groups=${[...new Set(groups)].join(',')}\n`);
   },
   pwd: (context) => good(`${context.config.workingDir || '/'}\n`),
   uname: (context, args) =>
@@ -144,14 +144,22 @@ function filter(
   };
 }
 
+/** The variables of a process: docker's own where no others of their names were given. Of two that were, the later counts. */
+export function variablesOf({ hostname, config }: ProgramContext): Map<string, string> {
+  const variables = new Map([
+    ['PATH', '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'],
+    ['HOSTNAME', hostname],
+  ]);
+  for (const entry of config.env) {
+    const at = entry.indexOf('=');
+    if (at >= 0) variables.set(entry.slice(0, at), entry.slice(at + 1));
+  }
+  if (!variables.has('HOME')) variables.set('HOME', homeOf(config.user));
+  return variables;
+}
+
 function environment(context: ProgramContext): string {
-  const lines = [
-    'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
-    `HOSTNAME=${context.hostname}`,
-    ...context.config.env,
-    'HOME=/root',
-  ];
-  return `${lines.join('\n')}\n`;
+  return Array.from(variablesOf(context), ([name, value]) => `${name}=${value}\n`).join('');
 }
 
 function mainCommand({ config, image }: ProgramContext): string {

@@ -229,6 +229,8 @@ export class RestartSupervisor {
   startNow(transaction: Transaction, taskId: string, cause: EventId): void {
     const task = transaction.get('task', taskId);
     if (!task || task.desiredState >= TaskState.running) return;
+    // Removed a moment ago: its tasks are about to follow.
+    if (!transaction.get('service', task.serviceId)) return;
     const wanted = task.jobIteration === null ? TaskState.running : TaskState.complete;
     setDesiredState(
       this.context,
