@@ -27,6 +27,8 @@ export class KeyChecker implements HistoryListener {
   private readonly locked = new Map<Machine, string>();
   /** Parameters of all updates of the swarm that were asked for. */
   private readonly updates: Readonly<Record<string, string>>[] = [];
+  /** Of the cluster object, as it was last decided. */
+  private version = 0;
   private nextLook: Micros = 0;
 
   constructor(world: World) {
@@ -41,8 +43,7 @@ export class KeyChecker implements HistoryListener {
     const machine = this.world.machine(host)!;
     if (path === '/swarm/update') this.updates.push(query);
     // A new cluster by force writes its settings over those that are there, and rotates nothing.
-    const [known] = machine.swarm.state.manager?.store.tables.cluster.values() ?? [];
-    if (path === '/swarm/init' && known) this.updates.push({ version: String(known.meta.version) });
+    if (path === '/swarm/init') this.updates.push({ version: String(this.version) });
     if (path === '/swarm/unlock' && (body as { UnlockKey: string }).UnlockKey === this.locked.get(machine))
       this.locked.delete(machine);
   }
@@ -71,8 +72,11 @@ export class KeyChecker implements HistoryListener {
   }
 
   before({ changes }: CommittedEntry): void {
-    for (const { object, old } of changes)
-      if (object.kind === 'cluster' && old?.kind === 'cluster') this.checkRotation(object, old);
+    for (const { object, old } of changes) {
+      if (object.kind !== 'cluster') continue;
+      this.version = object.meta.version;
+      if (old?.kind === 'cluster') this.checkRotation(object, old);
+    }
   }
 
   private checkRotation(cluster: Cluster, old: Cluster): void {
