@@ -39,6 +39,8 @@ export interface SwarmNodeState {
     refusals: number;
   } | null;
   renewing: boolean;
+  /** The role that the managers last said it has. */
+  toldRole: NodeRole | null;
   /** Renewals that have failed in a row. */
   renewalFailures: number;
   /** The manager's control API: not there, being set up, answering. */
@@ -63,6 +65,7 @@ export function initialSwarmNode(): SwarmNodeState {
     pending: null,
     joining: null,
     renewing: false,
+    toldRole: null,
     renewalFailures: 0,
     control: 'absent',
     attempt: 0,

@@ -439,13 +439,15 @@ export class SwarmNode {
   // ---- certificates and change of role
 
   /**
-   * The node's object says which role its certificate should have, and whether a new one is wanted. That ends the wait after a renewal that
+   * The node's object says which role its certificate should have, and whether a new one is wanted. News of that ends the wait after a renewal that
    * has failed, which may be long. `swarmkit: ca/renewer.go Renew`
    */
   private certificateMayHaveChanged(node: Node): void {
-    const { identity, renewing, failedRenewal, certificateAttempt } = this.state;
+    const { identity, renewing, failedRenewal, certificateAttempt, toldRole } = this.state;
+    this.state.toldRole = node.role;
     if (!identity || (renewing && failedRenewal !== certificateAttempt)) return;
-    if (node.role === identity.role && node.certificate.state !== 'rotate') return;
+    const isNewRole = node.role !== identity.role && !(renewing && node.role === toldRole);
+    if (!isNewRole && node.certificate.state !== 'rotate') return;
     this.state.renewing = true;
     this.state.certificateAttempt++;
     this.schedule(RENEWAL_PAUSE, 'swarm.certificate', {});

@@ -45,13 +45,20 @@ interface Kept {
 
 describe('what has failed once does not fail again', () => {
   it.each(kept)('%s', { timeout: TIMEOUT }, (_, options, steps) => {
-    expect(simulate(options, steps).violation).toBeNull();
+    expect(simulate({ ...options, setPieces: true }, steps).violation).toBeNull();
   });
 });
 
 describe('a run', () => {
   it('is a session that leads the page to the same moment', { timeout: TIMEOUT }, () => {
     expect(canBeOpened(momentOf(simulate(optionsOfSeed(2, 'network'))))).toBe(true);
+  });
+
+  it('that is long is mended on its way, so that there is a swarm to be tested', { timeout: TIMEOUT }, () => {
+    const { steps, violation } = simulate({ seed: 2, minutes: 12, managers: 1, workers: 1 });
+    // In this seed no clock goes wrong or is mended by chance.
+    expect(steps.filter(({ act }) => act.kind === 'fault' && act.fault.kind === 'clock-mend')).toHaveLength(2);
+    expect(violation).toBeNull();
   });
 
   it('is the same again from its steps alone, without the dice', { timeout: TIMEOUT }, () => {

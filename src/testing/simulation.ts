@@ -40,6 +40,7 @@ import { drawRequest } from './simulation/draw-traffic.ts';
 import { Hand } from './simulation/hand.ts';
 import {
   type FaultProfile,
+  hasSetPieces,
   isRaftProfile,
   type RaftProfile,
   type SimulationOptions,
@@ -103,6 +104,10 @@ const SETTLE: Readonly<Record<string, Micros>> = { docker: 240 * SECOND, paper: 
 const REST: Micros = 15 * SECOND;
 /** Kept of the run's time for coming to rest, probes and removal. */
 const EPILOGUE: Readonly<Record<string, Micros>> = { docker: 150 * SECOND, paper: 40 * SECOND };
+/** Faults pile up until nothing works and nothing is tested: in long runs all are mended after so long, and it begins again. */
+const STRETCH: Micros = 450 * SECOND;
+/** After so many renewals that have failed a node may wait minutes, up to an hour, before the next: its keeper restarts it. */
+const LONG_BACKOFF = 6;
 /** Within this somebody is elected, if anybody can be. */
 const PATIENCE: Readonly<Record<string, Micros>> = { docker: 45 * SECOND, paper: 1.5 * SECOND };
 
@@ -197,6 +202,7 @@ export class Run {
   private readonly waitsForRenewal: boolean;
   /** In every other seed of `roles` and `failures`. */
   private readonly meetsDisaster: boolean;
+  private readonly hasSetPieces: boolean;
   private readonly end: Micros;
   private readonly dice: Random;
   private readonly invariants: Invariants;
@@ -210,6 +216,7 @@ export class Run {
     this.hasWrongClocks = this.profile === 'mixed' && options.seed % 4 === 0;
     this.waitsForRenewal = this.profile === 'settings' && options.managers + options.workers === 2;
     this.meetsDisaster = (this.profile === 'roles' || this.profile === 'failures') && options.seed % 2 === 0;
+    this.hasSetPieces = hasSetPieces(options);
     this.timing = timingOf(options.seed, this.profile);
     this.end = options.minutes * 60 * SECOND - EPILOGUE[this.timing]!;
     this.dice = new Random(seedStream(options.seed, 'simulation'));
@@ -250,7 +257,12 @@ export class Run {
   /** Does what the dice say. */
   draw(): void {
     if (isRaftProfile(this.profile)) return this.storm(this.profile);
+    let mendedAt = 0;
     while (this.cluster.now < this.end) {
+      if (this.cluster.now - mendedAt > STRETCH) {
+        mendedAt = this.cluster.now;
+        for (const fault of healing(this.cluster)) this.perform({ kind: 'fault', fault });
+      }
       this.advance(Math.min(this.end, this.cluster.now + this.dice.between(100_000, TEMPO[this.profile].pause)));
       for (const act of this.drawActs()) this.perform(act);
     }
@@ -350,9 +362,10 @@ export class Run {
     if (isRaftProfile(this.profile)) return;
     const managers = this.cluster.machines.filter(({ swarm }) => swarm.manager !== null);
     for (const machine of this.cluster.machines) {
-      const { localState, identity } = machine.swarm.state;
+      const { localState, identity, renewalFailures } = machine.swarm.state;
       const unlocking = unlock(machine);
       if (unlocking) this.hand.command(machine.name, unlocking);
+      if (renewalFailures >= LONG_BACKOFF) this.hand.fault({ kind: 'daemon-restart', machine: machine.name });
       const isForsaken = identity !== null && !this.history.tables.node.has(identity.nodeId);
       if (isForsaken && machine.swarm.manager && managers.length === 1) this.promoteAnother();
       else if (isForsaken || this.isLost(machine))
@@ -400,15 +413,20 @@ export class Run {
     this.checkBooks();
     probeMesh(this);
     probeNames(this);
-    probeSpread(this, null);
-    probeSpread(this, 'node.labels.zone');
-    bringAboutRarities(this);
-    probeSuccession(this);
+    if (this.hasSetPieces) this.playSetPieces();
     probeLeaving(this);
     clear(this);
     if (this.profile === 'roles') probeRoleChanges(this);
     if (this.waitsForRenewal) probeRenewal(this);
     this.invariants.compare();
+  }
+
+  /** Scenes with services of their own, the same whatever the seed. */
+  private playSetPieces(): void {
+    probeSpread(this, null);
+    probeSpread(this, 'node.labels.zone');
+    bringAboutRarities(this);
+    probeSuccession(this);
   }
 
   /** Probes restart daemons, and count on their coming back by themselves and in the usual time. */

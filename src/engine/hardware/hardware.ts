@@ -164,13 +164,14 @@ export class Hardware {
   private passed: Envelope[] = [];
   /** Names of machines by the `ip:port` that others know of them: addresses never change. */
   private readonly hosts = new Map<string, string>();
+  private readonly byName = new Map<string, MachineHardware>();
   private readonly byAddress = new Map<string, MachineHardware>();
   private readonly syncHandlers = new Map<string, (machine: string, token: unknown) => void>();
 
   constructor(kernel: Kernel, state: HardwareState) {
     this.kernel = kernel;
     this.state = state;
-    for (const name in state.machines) this.noteAddress(state.machines[name]!);
+    for (const name in state.machines) this.index(state.machines[name]!);
     kernel.on('net.arrive', (event) => this.arrive(event.data as number));
     kernel.on('net.deliver', (event) => this.deliver(event.data as Envelope));
     kernel.on('net.refused', (event) => this.refused(event.data as Envelope));
@@ -216,16 +217,17 @@ export class Hardware {
       clock: trueClock(),
     };
     this.state.machines[name] = machine;
-    this.noteAddress(machine);
+    this.index(machine);
     return machine;
   }
 
-  private noteAddress(machine: MachineHardware): void {
+  private index(machine: MachineHardware): void {
+    this.byName.set(machine.name, machine);
     if (!this.byAddress.has(machine.address)) this.byAddress.set(machine.address, machine);
   }
 
   machine(name: string): MachineHardware {
-    const machine = this.state.machines[name];
+    const machine = this.byName.get(name);
     if (!machine) throw new Error(`hardware: no machine ${name}`);
     return machine;
   }

@@ -215,7 +215,7 @@ export class Runtime {
   /** Starts a task's container with its secrets and configs; where those cannot be had, the start fails for that reason. */
   startWith(container: Container, files: ParseResult<MountedFile[]>, token: string): void {
     if (!files.ok) return this.failToRun(container, files.message, 128, token);
-    container.config = { ...container.config, files: files.value };
+    container.config = extended(container.config, { files: files.value });
     this.start(container.id, token);
   }
 

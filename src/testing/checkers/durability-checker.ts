@@ -9,8 +9,16 @@ import type { RaftNode } from '../../engine/manager/raft-node.ts';
 import type { RaftState } from '../../engine/raft/state.ts';
 import type { AppendReply, Message, RaftId } from '../../engine/raft/types.ts';
 import { type DurableRaft, durableRaft, isDurable, lastDurable, lastOf, termIn } from './raft/raft-record.ts';
-import type { Roster } from './roster.ts';
+import type { Roster, RunningManager } from './roster.ts';
 import { Violation } from './violation.ts';
+
+interface Written {
+  readonly name: string;
+  readonly raft: RaftState;
+  stable: number;
+}
+
+const unwritten = ({ name, raft }: RunningManager): Written => ({ name, raft, stable: -1 });
 
 export class DurabilityChecker {
   private readonly cluster: Cluster;
@@ -19,8 +27,8 @@ export class DurabilityChecker {
   private listed: Roster['running'];
   /** The state of each machine's member, one object for each of its lives. */
   private readonly lives = new Map<string, { id: RaftId; state: RaftState }>();
-  /** Up to where each machine's member took its log for written, when that was last looked at. */
-  private readonly written = new Map<string, { log: RaftState['log']; stable: number }>();
+  /** Up to where each running member took its log for written, when that was last looked at. */
+  private written: Written[];
   /** The highest term in which a member has spoken. */
   private readonly spoken = new Map<RaftId, number>();
 
@@ -28,6 +36,7 @@ export class DurabilityChecker {
     this.cluster = cluster;
     this.roster = roster;
     this.listed = roster.running;
+    this.written = this.listed.map(unwritten);
     for (const { name, manager } of roster.running) this.lives.set(name, lifeOf(manager.raftNode));
   }
 
@@ -35,15 +44,16 @@ export class DurabilityChecker {
   observe(): void {
     if (this.listed !== this.roster.running) this.checkReturns();
     for (const envelope of this.roster.sentByRaft) this.check(envelope);
-    for (const { name, raft } of this.roster.running) this.checkWritten(name, raft);
+    for (const known of this.written) {
+      if (known.stable === known.raft.log.stable) continue;
+      known.stable = known.raft.log.stable;
+      this.checkWritten(known.name, known.raft);
+    }
   }
 
   /** What a member takes for written, and will not write again, is on its disk: the same entry, not only one in that place. */
   private checkWritten(machine: string, { log }: RaftState): void {
     const { stable } = log;
-    const known = this.written.get(machine);
-    if (known?.log === log && known.stable === stable) return;
-    this.written.set(machine, { log, stable });
     const entry = log.entries[stable - log.offset - 1];
     if (!entry || isDurable(durableRaft(this.cluster.hardware.machine(machine)), entry)) return;
     throw new Violation('I12 durable', `${machine} takes (${entry.term},${stable}) for written, its disk has it not`);
@@ -51,6 +61,7 @@ export class DurabilityChecker {
 
   private checkReturns(): void {
     this.listed = this.roster.running;
+    this.written = this.listed.map(unwritten);
     for (const { name, manager } of this.listed) {
       const node = manager.raftNode;
       const before = this.lives.get(name);

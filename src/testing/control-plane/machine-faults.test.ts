@@ -113,6 +113,17 @@ test('with a full disk a machine neither joins a swarm nor begins one', async ()
   await user.ok('node2', join);
 });
 
+test('who is promoted with a full disk asks for its certificate ever more rarely', async () => {
+  const user = swarmOf(1, 1);
+  user.fault({ kind: 'disk-full', machine: 'node2' });
+  await user.ok('node1', 'docker node promote node2');
+  // Each of these is told to the node, and is no reason to ask at once.
+  for (let i = 0; i < 10; i++) await user.ok('node1', `docker node update --label-add n=${i} node2; sleep 1`);
+  expect(user.world.machine('node2')!.swarm.state.renewalFailures).toBeLessThan(5);
+  user.fault({ kind: 'disk-mend', machine: 'node2' });
+  await user.until('node1', 'docker node ls', /node2 +Ready +Active +Reachable/);
+});
+
 test('a slow disk: every write waits for the majority that is fast, or for the leader that is not', async () => {
   const user = swarmOf(3, 0);
   const writing = async (): Promise<number> => {

@@ -349,6 +349,16 @@ const bugs: readonly PlantedBug[] = [
     invariants: ['S14 agents run what they are told', 'removal'],
     profile: 'services',
   },
+  {
+    name: 'a new cluster by force forgets what was decided last',
+    source: 'invented',
+    file: 'src/engine/raft/force-new-cluster.ts',
+    find: 'index <= hardState.commit)',
+    replace: 'index < hardState.commit - 3)',
+    invariants: ['I15 stores agree', 'I17 versions', 'I17 store'],
+    profile: 'roles',
+    seed: 2,
+  },
 ];
 
 export const swarmBugs: readonly PlantedBug[] = bugs.map((bug) => ({

@@ -13,6 +13,8 @@ export interface SimulationOptions {
   ignoreDisks?: boolean;
   /** Leaves out the look at how members of the raft group handle single messages: for the same reason. */
   ignoreSteps?: boolean;
+  /** Ends with the set pieces, whatever its seed. */
+  setPieces?: boolean;
   /** Where the run tells how far it is, for who watches from another thread: virtual time, and the number of the event under way. */
   progress?: Float64Array;
 }
@@ -74,6 +76,14 @@ export function optionsOfSeed(seed: number, profile: FaultProfile = 'mixed'): Si
   if (profile === 'services')
     return { seed, minutes: 8, managers: seed % 3 === 0 ? 3 : 1, workers: 1 + (seed % 4), profile };
   return { seed, minutes: 10, managers: seed % 2 === 0 ? 5 : 3, workers: seed % 6, profile };
+}
+
+/**
+ * Does a run end with the set pieces (spread, rarities, succession)? They are the same each time, and in the larger swarms of `mixed` and
+ * `network` take as long as all that the dice decide: there every fifth seed has them, which meets every size.
+ */
+export function hasSetPieces({ seed, profile = 'mixed', setPieces }: SimulationOptions): boolean {
+  return setPieces ?? ((profile !== 'mixed' && profile !== 'network') || seed % 5 === 1);
 }
 
 export function timingOf(seed: number, profile: FaultProfile = 'mixed'): TimingProfile {

@@ -1,5 +1,5 @@
 /**
- * What dice hardly ever bring about, done to every swarm that has come to rest: a machine with graphics cards and labels of its engine, one
+ * What dice hardly ever bring about, done to a swarm that has come to rest: a machine with graphics cards and labels of its engine, one
  * port for tcp and udp, a job that falters, replicas that are scaled away while one of them is down, a node that is paused while what runs on
  * it ends or is updated. What must come of it the checkers know; only what would wait for ever is asked for here.
  */
