@@ -213,3 +213,19 @@ describe('restoredState', () => {
     expect(raft.ready()).toMatchObject({ hardState: { term: 2 } });
   });
 });
+
+test('of entries whose last is replaced while they are written the others are durable: the log can be cut off behind them', () => {
+  const raft = new TestingNetwork(THREE).elect('n1').raft('n2');
+  const { term, log } = raft.state;
+  const last = log.stable;
+  const append = (from: string, inTerm: number, prevIndex: number, indexes: number[]): void => {
+    const entries = indexes.map((index) => ({ index, term: inTerm, type: 'normal', data: 'x' }) as const);
+    raft.step({ type: 'append', from, to: 'n2', term: inTerm, prevIndex, prevTerm: term, entries, commit: last + 2 });
+  };
+  append('n1', term, last, [last + 1, last + 2, last + 3]);
+  const writing = raft.ready();
+  append('n3', term + 1, last + 2, [last + 3]);
+  raft.advance(writing);
+  raft.compact(raft.createSnapshot(null), 0);
+  expect(raft.ready().entries).toMatchObject([{ index: last + 3, term: term + 1 }]);
+});

@@ -65,8 +65,8 @@ export function advance(raft: RaftContext, done: Ready): void {
 }
 
 function advanceLog(log: RaftLog, done: Ready): void {
-  const lastWritten = done.entries.at(-1);
-  if (lastWritten !== undefined) stableTo(log, lastWritten.index, lastWritten.term);
+  // Not only the last: a newer leader may have replaced that meanwhile, and those before it are applied and may be cut off.
+  for (const { index, term } of done.entries) stableTo(log, index, term);
   if (done.snapshot !== null) {
     // Identified by place: the Ready may have been cloned with the world.
     if (log.pendingSnapshot?.index === done.snapshot.index) log.pendingSnapshot = null;

@@ -15,7 +15,15 @@ import { hasEndpoint, isFull, networksOfNode, vipNetworks } from './address-chec
 import { isIdle } from './beat-checker.ts';
 import type { CommittedHistory } from './committed-history.ts';
 import { occupants, unsatisfied, whyUnfit } from './placement-rules.ts';
-import { isHalfway, isOtherThan, portTaken, slotsOf, subnetTaken, waitsForRoom } from './rest-checker.ts';
+import {
+  isHalfway,
+  isInUnequalGroup,
+  isOtherThan,
+  portTaken,
+  slotsOf,
+  subnetTaken,
+  waitsForRoom,
+} from './rest-checker.ts';
 import type { SlotLedger } from './slot-ledger.ts';
 import { Violation } from './violation.ts';
 import { type Wait, waitOfUpdate, waitToStart } from './wait-rules.ts';
@@ -182,6 +190,7 @@ export class IdleChecker {
   private dutyToWaiting(task: Task): string | null {
     const { history } = this;
     if (task.status.state === NEW) return waitsForRoom(history, task) ? null : 'has its addresses to get';
+    if (isInUnequalGroup(history, task)) return null;
     const nodes = task.nodeId ? [history.tables.node.get(task.nodeId)] : history.tables.node.values();
     for (const node of nodes)
       if (node && whyUnfit(history, task, node) === null && this.hasPlace(task, node))

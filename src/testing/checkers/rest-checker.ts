@@ -212,7 +212,22 @@ export function waitsForRoom(history: CommittedHistory, task: Task): boolean {
     );
   const own = history.tables.node.get(task.nodeId);
   if (own) return whyUnfit(history, task, own) !== null;
+  if (isInUnequalGroup(history, task)) return true;
   return [...history.tables.node.values()].every((node) => whyUnfit(history, task, node, claimants) !== null);
+}
+
+/**
+ * Tasks of one version that wait are all judged by one of them (`swarmkit: scheduler.go scheduleTaskGroup`). One that got its addresses late has
+ * the ports of a newer spec, and waits for those of the others.
+ */
+export function isInUnequalGroup(history: CommittedHistory, task: Task): boolean {
+  return [...history.tasksOfService(task.serviceId)].some(
+    (other) =>
+      other.specVersion === task.specVersion &&
+      other.status.state === PENDING &&
+      other.nodeId === '' &&
+      hostPortsOf(other).join() !== hostPortsOf(task).join(),
+  );
 }
 
 /** Is there no address left on one of the task's networks. */

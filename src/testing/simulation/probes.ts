@@ -21,7 +21,7 @@ export function probeMesh(run: Run): void {
     for (const { publishMode, protocol, publishedPort: port, targetPort } of service.endpoint?.ports ?? []) {
       if (publishMode !== 'ingress' || protocol !== 'tcp' || targetPort !== 80) continue;
       // A task that outlived two changes of its service's ports still has its own: an automatic port may be another one now.
-      if (!running.every((task) => hasPort(task, port)) || isShared(run, service.id, port)) continue;
+      if (!running.every((task) => targetOf(task, port) === targetPort) || isShared(run, service.id, port)) continue;
       for (const machine of run.cluster.machines) {
         if (!isMember(run, machine.swarm.state.identity?.nodeId)) continue;
         const question = `${service.spec.annotations.name} on ${machine.name}:${port}`;
@@ -39,12 +39,15 @@ export function probeMesh(run: Run): void {
 /** Tasks of another service that a paused update has left have the port, too: who answers goes by whom a node has heard of last. */
 function isShared(run: Run, serviceId: string, port: number): boolean {
   for (const task of run.history.tables.task.values())
-    if (task.serviceId !== serviceId && task.status.state === RUNNING && hasPort(task, port)) return true;
+    if (task.serviceId !== serviceId && task.status.state === RUNNING && targetOf(task, port) !== undefined)
+      return true;
   return false;
 }
 
-function hasPort({ endpoint }: Task, port: number): boolean {
-  return endpoint?.ports.some(({ publishedPort }) => publishedPort === port) ?? false;
+/** Where a published TCP port leads in a task. */
+function targetOf({ endpoint }: Task, port: number): number | undefined {
+  return endpoint?.ports.find(({ publishedPort, protocol }) => publishedPort === port && protocol === 'tcp')
+    ?.targetPort;
 }
 
 function isTaskOf(run: Run, serviceId: string, served: { machine: string; container: string } | null): boolean {

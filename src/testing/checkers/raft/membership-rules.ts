@@ -18,6 +18,8 @@ export class MembershipRules {
     RaftId,
     { at: Micros; removed: ReadonlySet<RaftId>; before: ReadonlySet<RaftId> }
   >();
+  /** Made before their sender knew of a removal, and waiting for its disk since. */
+  private readonly older = new WeakSet<Message>();
 
   constructor(record: RaftRecord) {
     this.record = record;
@@ -79,6 +81,8 @@ export class MembershipRules {
     const { removed } = state.configuration;
     const known = isNewLife ? undefined : this.removals.get(id);
     if (known?.removed.size === removed.size) return;
+    const open = this.record.roster.running.find(({ raft }) => raft === state)?.manager.raftNode.state.open;
+    for (const message of open?.ready.messages ?? []) this.older.add(message);
     this.removals.set(id, {
       at: this.record.cluster.now,
       removed: new Set(removed),
@@ -121,7 +125,7 @@ export class MembershipRules {
 
   /** A message that has just left. */
   sent(message: Message): void {
-    if (this.knewRemoved(message.from).has(message.to) && message.type !== 'member-removed')
+    if (this.knewRemoved(message.from).has(message.to) && message.type !== 'member-removed' && !this.older.has(message))
       throw new Violation(
         'R6 who was removed is told so',
         `${message.from} sends a ${message.type} to ${message.to}, which is out of the group`,
