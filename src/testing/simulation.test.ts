@@ -47,6 +47,17 @@ describe('what has failed once does not fail again', () => {
   it.each(kept)('%s', { timeout: TIMEOUT }, (_, options, steps) => {
     expect(simulate({ ...options, setPieces: true }, steps).violation).toBeNull();
   });
+
+  // Kept as seeds, not as scripts: a storm has thousands of steps.
+  it.each([
+    ['a log cut off behind entries that were written', 'races', 12473],
+    ['an answer that waits for the disk while its asker is removed', 'races', 12638],
+    ['a leader cut off before the first look', 'elections', 13263],
+    ['failures that count without a history', 'settings', 13405],
+    ['a disaster beside a manager that was removed unawares', 'roles', 13646],
+  ] as const)('%s', { timeout: TIMEOUT }, (_, profile, seed) => {
+    expect(runSeeds(seed, 1, profile).troubles).toEqual([]);
+  });
 });
 
 describe('a run', () => {

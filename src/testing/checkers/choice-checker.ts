@@ -95,6 +95,8 @@ export class ChoiceChecker implements HistoryListener {
     const asked: Task = { ...first!, id: '', nodeId: '', desiredState: COMPLETE };
     for (const node of this.history.tables.node.values()) {
       if (whyUnfit(this.history, asked, node) !== null) continue;
+      // Without a history of tasks a service looks new that has failed there again and again.
+      if (this.load(first!, node).atMost > 0) continue;
       for (const task of placed) {
         const more = onNode(task.nodeId) - onNode(node.id);
         if (more > 1 || (more === 1 && others(task.nodeId) > others(node.id)))

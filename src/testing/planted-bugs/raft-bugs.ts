@@ -48,6 +48,7 @@ export const raftBugs: readonly PlantedBug[] = [
     replace: 'if (hardState) hasSpace = diskSet(disk, DISK.hard, { ...hardState, vote: null }) && hasSpace;',
     invariants: ['I2 one vote per term', 'I1 election safety'],
     profile: 'elections',
+    seed: 4,
     ignoreDisks: true,
   },
   {
@@ -92,6 +93,7 @@ export const raftBugs: readonly PlantedBug[] = [
       ENGINE_ASSERTION,
     ],
     profile: 'elections',
+    seed: 3,
   },
   {
     name: 'B9: a heartbeat commits beyond what is known to agree',
@@ -161,6 +163,7 @@ export const raftBugs: readonly PlantedBug[] = [
     ],
     invariants: ['I13 membership'],
     profile: 'members',
+    seed: 11,
   },
   {
     name: 'B19: a change of the members is accepted while another one is under way',
@@ -177,6 +180,7 @@ export const raftBugs: readonly PlantedBug[] = [
     ],
     invariants: ['I13 membership'],
     profile: 'members',
+    seed: 3,
   },
   {
     name: 'B21: a snapshot without the members',
@@ -232,6 +236,7 @@ export const raftBugs: readonly PlantedBug[] = [
     replace: 'if (!raft.config.checkQuorum && !passesQuorumCheck(raft)) {',
     invariants: ['R4 a leader without a majority steps down', 'I16 a deposed leader steps down'],
     profile: 'calm',
+    seed: 2,
   },
   {
     name: 'B30: no pre-vote though it is switched on: who comes back throws out a good leader',
@@ -250,6 +255,7 @@ export const raftBugs: readonly PlantedBug[] = [
     replace: "    case 'pre-vote-reply':\n      return null;",
     invariants: ['L1 a leader is elected'],
     profile: 'elections',
+    seed: 2,
   },
   {
     name: 'B32: a pre-vote is given away from a leader that is heard: one deaf member keeps elections going',
@@ -259,6 +265,7 @@ export const raftBugs: readonly PlantedBug[] = [
     replace: 'return null;',
     invariants: ['R5 terms rise only with a majority'],
     profile: 'calm',
+    seed: 2,
   },
   {
     name: 'B33: giving a vote does not restart the election timer',
@@ -305,6 +312,7 @@ export const raftBugs: readonly PlantedBug[] = [
     replace: 'const added = createProgress(lastIndex(log) + 1, false);',
     invariants: ['R3 a leader with a majority stays'],
     profile: 'members',
+    seed: 33,
   },
   {
     name: 'B40: a member that has lost its log comes back under its old raft ID',
@@ -320,6 +328,7 @@ export const raftBugs: readonly PlantedBug[] = [
       'I9 who can win holds all',
     ],
     profile: 'members',
+    seed: 3,
   },
   {
     name: 'B41: a new leader takes proposals before it has caught up',
@@ -338,6 +347,7 @@ export const raftBugs: readonly PlantedBug[] = [
     replace: '    this.state.turns = [];',
     invariants: ['L2 writes succeed'],
     profile: 'calm',
+    seed: 4,
   },
 
   // Slips that no rule about the whole group notices: they cost time only.

@@ -29,7 +29,6 @@ const GENERAL = [
 const bugs: readonly PlantedBug[] = [
   {
     name: 'W1: a new leader gives virtual IPs in use away again',
-    seed: 1,
     source: 'SwarmKit 5fd25d2bf; moby #33795, #41668',
     file: ALLOCATOR,
     find: "for (const kind of ['node', 'service', 'task'] as const)",
@@ -39,7 +38,6 @@ const bugs: readonly PlantedBug[] = [
   },
   {
     name: 'W3: a new leader gives published ports in use away again',
-    seed: 1,
     source: 'SwarmKit 1f6ed9752 (docker #29247)',
     file: ALLOCATOR,
     find: "if (object.kind === 'service' && object.endpoint) ports.claim(object.endpoint.ports, object.id);",
@@ -49,13 +47,13 @@ const bugs: readonly PlantedBug[] = [
   },
   {
     name: 'W5: the addresses of a removed node are never free again',
-    seed: 2,
     source: 'SwarmKit 54c72000f, 4a3a8f03a, 8467e6a43',
     file: ALLOCATOR,
     find: 'if (old && strike(books, old)',
     replace: "if (old && !(old.kind === 'node' && action === 'remove') && strike(books, old)",
     invariants: ['N3 the books balance'],
     profile: 'network',
+    seed: 2,
   },
   {
     name: 'W7: a replacement that waits for its delay is not counted, so that the slot gets another task',
@@ -68,17 +66,16 @@ const bugs: readonly PlantedBug[] = [
   },
   {
     name: 'W9: start-first stops the old task although the new one never ran',
-    seed: 12,
     source: 'SwarmKit 6728c5205',
     file: UPDATER,
     find: "if (task?.status.state === TaskState.running && update.config.order === 'start-first') {",
     replace: "if (task && update.config.order === 'start-first') {",
     invariants: ['S11 start-first', 'S3 stop before start'],
     profile: 'services',
+    seed: 12,
   },
   {
     name: 'W13: tasks that wait, ready, for their delay are forgotten by a new leader',
-    seed: 1,
     source: 'SwarmKit 5cb75f858, 807f25ee1',
     file: 'src/engine/manager/orchestrator/taskinit/task-init.ts',
     find: 'if (task.desiredState === TaskState.ready && task.status.state <= TaskState.complete)',
@@ -97,7 +94,6 @@ const bugs: readonly PlantedBug[] = [
   },
   {
     name: 'W14: a new leader counts tasks that have ended as running',
-    seed: 1,
     source: 'SwarmKit 3dd8dacfb',
     file: SCHEDULER,
     find: 'if (state > TaskState.pending && state <= TaskState.running) nodes.get(task.nodeId)?.addTask(task);',
@@ -111,6 +107,7 @@ const bugs: readonly PlantedBug[] = [
       'S8 spread',
     ],
     profile: 'mixed',
+    seed: 2,
   },
   {
     name: 'W16: the scheduler goes on for ever with a tree of preferences that has a full branch',
@@ -133,7 +130,6 @@ const bugs: readonly PlantedBug[] = [
   },
   {
     name: 'W17: global services ignore their constraints',
-    seed: 17,
     source: 'moby #33218',
     file: 'src/engine/manager/orchestrator/task.ts',
     find: 'return nodeMatches(acceptedConstraints(service.spec.task.placement.constraints), node);',
@@ -143,13 +139,13 @@ const bugs: readonly PlantedBug[] = [
   },
   {
     name: 'W21: a secret is looked up by the beginning of its ID',
-    seed: 11,
     source: 'SwarmKit c0e44235c',
     file: DISPATCHER,
     find: "const secret = store.get('secret', id);",
     replace: "const secret = [...store.all('secret')].find((one) => one.id[0]! >= id[0]!);",
     invariants: ['N7 files only where needed', 'N7 files before tasks', 'engine assertion'],
     profile: 'services',
+    seed: 11,
   },
   {
     name: 'W22: virtual IPs keep tasks that are gone',
@@ -162,17 +158,16 @@ const bugs: readonly PlantedBug[] = [
   },
   {
     name: 'W22: the rows of a network that a node has left are kept',
-    seed: 3,
     source: 'moby #38575, #37535',
     file: 'src/engine/network/gossip/network-db.ts',
     find: '      withdrawEntry(table, entry, this.kernel.now);\n      this.reapLater();\n      if (isThere(member)) this.host.rowChanged(network, entry, false, entry);',
     replace: '',
     invariants: ['N4 balancers follow gossip', 'N4 names and balancers', 'N6 gossip tables agree'],
     profile: 'network',
+    seed: 3,
   },
   {
     name: 'W24: an agent goes on taking assignments while its node leaves',
-    seed: 4,
     source: 'SwarmKit 26d89fed5',
     file: 'src/engine/swarm-node.ts',
     find: '    this.forget();\n    this.host.removeTaskContainers();',
@@ -186,18 +181,19 @@ const bugs: readonly PlantedBug[] = [
     ],
     invariants: ['S14 who leaves runs nothing'],
     profile: 'roles',
+    seed: 4,
   },
 
   // Not seen anywhere yet.
   {
     name: 'a virtual IP keeps the weight of a task that is being stopped',
-    seed: 3,
     source: 'invented',
     file: BALANCER,
     find: 'known.weight = weight;',
     replace: '',
     invariants: ['N4 balancers follow gossip', 'N4 names and balancers'],
     profile: 'network',
+    seed: 2,
   },
   {
     name: 'the row of an endpoint stays when its container goes',
@@ -210,7 +206,6 @@ const bugs: readonly PlantedBug[] = [
   },
   {
     name: 'the address of a task is free as soon as the task is to stop',
-    seed: 3,
     source: 'invented',
     file: ALLOCATOR,
     find: 'if (isTerminal(object) || object.networks.length === 0) return [];',
@@ -264,6 +259,7 @@ const bugs: readonly PlantedBug[] = [
       "    const configs = byId<Config>();\n    for (const secret of store.all('secret')) secrets[secret.id] = secret;\n",
     invariants: ['N7 files only where needed'],
     profile: 'services',
+    seed: 2,
   },
   {
     name: 'nodes that are drained or paused get tasks',
@@ -319,6 +315,7 @@ const bugs: readonly PlantedBug[] = [
     replace: '',
     invariants: ['I17 versions'],
     profile: 'roles',
+    seed: 7,
   },
   {
     name: 'a removed node keeps its session',
@@ -331,7 +328,6 @@ const bugs: readonly PlantedBug[] = [
   },
   {
     name: 'scaling down takes one task too many',
-    seed: 2,
     source: 'invented',
     file: 'src/engine/manager/orchestrator/replicated/replicated.ts',
     find: 'const surplus = kept.slice(wanted)',
@@ -341,7 +337,6 @@ const bugs: readonly PlantedBug[] = [
   },
   {
     name: 'the container of a task that is gone runs on',
-    seed: 2,
     source: 'invented',
     file: 'src/engine/runtime/task-executor.ts',
     find: "    } else if (operation === 'remove' && container) {",

@@ -11,9 +11,12 @@ const SECOND = 1_000_000;
 export function probeRecovery(run: Run): void {
   const { cluster, hand } = run;
   const leader = run.leader();
+  if (!leader) return;
   const managers = cluster.machines.filter(({ swarm }) => swarm.manager !== null);
-  const survivor = managers.find((machine) => machine !== leader) ?? leader;
-  if (!leader || !survivor) return;
+  // Not one that was taken out of the group and never told.
+  const { members } = leader.swarm.manager!.raftNode.raft.state.configuration;
+  const survivor =
+    managers.find((one) => one !== leader && members.has(one.swarm.manager!.raftNode.state.raftId)) ?? leader;
   const [own, led] = [survivor, leader].map(({ swarm }) => swarm.manager!.raftNode.raft.state.log);
   // Whoever is behind loses what it lacks, rightly: then there would be nothing to hold it against.
   run.advance(cluster.now + 5 * SECOND, () => own!.applied === led!.commit);

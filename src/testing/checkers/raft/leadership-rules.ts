@@ -57,8 +57,10 @@ export class LeadershipRules {
   private readonly serving = new Map<string, object>();
   /** When a machine last answered to another one that it is there. */
   private readonly answered = new Map<string, Micros>();
+  private readonly firstLook: Micros;
 
   constructor(record: RaftRecord) {
+    this.firstLook = record.cluster.now;
     this.record = record;
     const { hardware, kernel } = record.cluster;
     const deliver = hardware.onMessage;
@@ -244,6 +246,8 @@ export class LeadershipRules {
     const { members } = state.configuration;
     if (state.toldRemoved || !members.has(id)) return;
     const { ticks, shortest } = this.timing(machine);
+    // Whom it had heard before the first look is not known.
+    if (this.now - this.firstLook < ticks * shortest) return;
     const reached = this.reached(id, members, heard, (ticks - 1) * shortest);
     if (reached < majority(members.size) || this.now - heard.still < 2 * ticks * shortest) return;
     throw new Violation(
