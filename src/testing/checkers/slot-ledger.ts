@@ -10,6 +10,7 @@ import type { CommittedEntry, CommittedHistory, HistoryListener } from './commit
 const READY = 384;
 const RUNNING = 512;
 const COMPLETE = 576;
+const A_MOMENT: Micros = 1_000_000;
 
 /** When something was decided: where in the log, by the clock of the leader that wrote it, and truly. */
 export interface Moment {
@@ -116,7 +117,7 @@ export class SlotLedger implements HistoryListener {
     );
     const ended = live.find((other) => isOver(other, tables.node.get(other.nodeId)));
     const older = live.find((other) => other.specVersion !== task.specVersion);
-    const forOlder = older && this.wasLostWaiting(older) ? 'replacement' : 'update';
+    const forOlder = older && this.wasLost(older, entry.at) ? 'replacement' : 'update';
     const replaces = ended ?? older ?? null;
     const node = replaces && tables.node.get(replaces.nodeId);
     this.records.set(task.id, {
@@ -137,10 +138,11 @@ export class SlotLedger implements HistoryListener {
     });
   }
 
-  /** Its node was lost while it was held back: it is restarted when its delay is over, also if the node is back by then. */
-  private wasLostWaiting({ id, nodeId, desiredState }: Task): boolean {
+  /** Its node is back, and it is restarted all the same: a moment later, or, if it was held back, when its delay is over. */
+  private wasLost({ id, nodeId, desiredState }: Task, now: Micros): boolean {
     const [lost, record] = [this.lost.get(nodeId), this.records.get(id)];
-    return desiredState === READY && lost !== undefined && record !== undefined && lost.index > record.created.index;
+    if (!lost || !record || lost.index <= record.created.index) return false;
+    return desiredState === READY || now - lost.truly < A_MOMENT;
   }
 
   private changed(entry: CommittedEntry, task: Task, old: Task): void {

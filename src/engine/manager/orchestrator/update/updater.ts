@@ -267,7 +267,10 @@ export class UpdateSupervisor {
     const task = transaction.get('task', work.taskId);
     if (task && task.status.state < TaskState.running) return 'wait';
     if (task?.status.state === TaskState.running && update.config.order === 'start-first') {
-      const old = this.tasksInSlot(transaction, service, work.slot).filter(({ id }) => id !== task.id);
+      const others = this.tasksInSlot(transaction, service, work.slot).filter(({ id }) => id !== task.id);
+      // Its node was drained as it started: what is to take its place stays.
+      const isReplaced = task.desiredState > TaskState.running;
+      const old = isReplaced ? others.filter((other) => this.isDirty(transaction, service, other)) : others;
       this.stopOld(transaction, old, `task ${task.id} runs in its place`, update.cause);
     }
     return this.pauseAfter(update, worker, work.slot);
