@@ -120,6 +120,16 @@ describe('the order of nodes', () => {
 });
 
 describe('filters inside a batch', () => {
+  test('a task that is left over is looked at again, and its explanation then counts all nodes', () => {
+    const l = leader()
+      .put(testNode('a'), testNode('b'), testNode('c', { availability: 'drain' }))
+      .run(seconds(1));
+    pending(l, 'web', 5, { reservations: { memoryBytes: 4e9 } }).run(seconds(1));
+    expect(l.tasks('web').find(({ nodeId }) => nodeId === '')!.status.err).toBe(
+      'no suitable node (insufficient resources on 2 nodes; 1 node not available for new tasks)',
+    );
+  });
+
   test('resources', () => {
     const l = leader().put(testNode('a'), testNode('b'));
     pending(l, 'web', 5, { reservations: { memoryBytes: 4e9 } }).run(seconds(1));

@@ -134,8 +134,11 @@ export class Scheduler implements Subsystem<SchedulerState> {
       this.nodes.get(task.nodeId)?.addTask(task);
       return;
     }
-    // An explanation that the scheduler itself wrote is no reason to search again.
-    if (old?.status.state === TaskState.pending && old.desiredState === task.desiredState) return;
+    if (old?.status.state === TaskState.pending && old.desiredState === task.desiredState) {
+      // Its own explanation makes the scheduler search once more, now without those of the group that have found a node.
+      if (task.nodeId === '') this.retry();
+      return;
+    }
     this.enqueue(task);
     this.state.tickRequired = true;
   }

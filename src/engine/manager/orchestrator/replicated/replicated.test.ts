@@ -118,6 +118,11 @@ describe('nodes', () => {
     expect([old.status.state, old.desiredState]).toEqual([TaskState.running, TaskState.shutdown]);
   });
 
+  test('down for a moment: that is the reason told, though it is back before the task is replaced', () => {
+    const leader = cluster().setNode('n1', 'down').setNode('n1', 'ready').run(seconds(1));
+    expect(leader.events('task.created').at(-1)?.data?.why).toMatch(/node n1 is down$/);
+  });
+
   test('back again: the old task is stopped, nothing moves back', () => {
     const leader = cluster().setNode('n1', 'down').run(SETTLED).setNode('n1', 'ready').run(SETTLED);
     expect(onNode(leader, 'n1')).toBe(0);

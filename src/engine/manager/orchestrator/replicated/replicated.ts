@@ -28,7 +28,7 @@ export interface ReplicatedState {
   /** Have the tasks of the leader before been taken over. */
   initialized: boolean;
   /** Tasks to restart and services to look at, with the event that asks for it. */
-  restart: Map<string, EventId>;
+  restart: Map<string, { cause: EventId; why: string }>;
   reconcile: Map<string, EventId>;
   /** Services that were removed. */
   removed: Map<string, EventId>;
@@ -156,15 +156,20 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
     this.filling = null;
     if (action !== 'remove' && !isInvalidNode(node)) return;
     for (const task of inOrderOfCreation(this.context.store.tasksOfNode(node.id)))
-      if (this.mayRestart(task)) this.state.restart.set(task.id, this.context.cause);
+      if (this.mayRestart(task)) this.restartSoon(task);
   }
 
   /** A task meant to run that has stopped, or whose node is lost, is to be restarted. */
   private checkTask(task: Task): void {
     if (!isTerminal(task) && task.nodeId === '') return;
     if (!this.mayRestart(task)) return;
-    if (isTerminal(task) || isInvalidNode(this.context.store.get('node', task.nodeId)))
-      this.state.restart.set(task.id, this.context.cause);
+    if (isTerminal(task) || isInvalidNode(this.context.store.get('node', task.nodeId))) this.restartSoon(task);
+  }
+
+  /** The reason is noted now: a node that was lost may be back when the turn comes. */
+  private restartSoon(task: Task): void {
+    const { store, cause } = this.context;
+    this.state.restart.set(task.id, { cause, why: whyRestart(task, store.get('node', task.nodeId)) });
   }
 
   private mayRestart(task: Task): boolean {
@@ -179,14 +184,13 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
 
   private restartTasks(transaction: Transaction): boolean {
     const { restart } = this.state;
-    for (const [id, cause] of restart) {
+    for (const [id, { cause, why }] of restart) {
       if (transaction.size >= CHANGES_PER_TURN) return false;
       restart.delete(id);
       const task = transaction.get('task', id);
       if (!task || task.desiredState > TaskState.running) continue;
       const service = transaction.get('service', task.serviceId);
-      if (service && isReplicated(service))
-        this.restarts.restart(transaction, service, task, whyRestart(transaction, task), cause);
+      if (service && isReplicated(service)) this.restarts.restart(transaction, service, task, why, cause);
     }
     return true;
   }
@@ -285,9 +289,8 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
 }
 
 /** Why a task has to be replaced, in words. */
-function whyRestart(transaction: Transaction, task: Task): string {
+function whyRestart(task: Task, node: Node | undefined): string {
   if (isTerminal(task)) return task.status.err || `it has stopped (${task.status.message})`;
-  const node = transaction.get('node', task.nodeId);
   const name = node?.description?.hostname ?? task.nodeId;
   if (!node) return `node ${name} was removed`;
   return node.status.state === 'down' ? `node ${name} is down` : `node ${name} is drained`;
