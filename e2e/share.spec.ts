@@ -89,3 +89,25 @@ for (const lens of ['Raft', 'Network', 'Orchestration'])
     expect(svg.text.match(/<(path|text|rect|line)/g)!.length).toBeGreaterThan(10);
     expect((await saved(page, 'Stage as PNG')).bytes.length).toBeGreaterThan(5000);
   });
+
+test('a picture of a lens that is still on its way waits for it', async ({ swarm }) => {
+  const { page } = swarm;
+  let release = (): void => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(/\/orchestration-stage-[^/]*\.js$/, (route) => released.then(() => route.continue()));
+  await swarm.open();
+  await page.getByRole('tablist', { name: 'Lens' }).getByRole('tab', { name: 'Orchestration' }).click();
+  await page.getByRole('button', { name: 'Share this moment' }).click();
+  const waiting = page.waitForEvent('download');
+  await page.getByRole('dialog').getByRole('button', { name: 'Stage as SVG' }).click();
+  release();
+  expect(await readFile(await (await waiting).path(), 'utf8')).toContain('Slots of web');
+});
+
+test('the dialog comes with its link, so that no button moves under the pointer', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open();
+  await page.getByRole('button', { name: 'Share this moment' }).click();
+  // The focus is given once, when the dialog opens.
+  await expect(page.getByRole('textbox', { name: 'Link to this moment' })).toBeFocused();
+});

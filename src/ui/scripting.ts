@@ -130,6 +130,8 @@ export function splitPath(path: string): { path: string; query?: Record<string, 
 /** Frames have been painted with all that the store held when it began. */
 async function frame(): Promise<void> {
   await nextFrame();
+  // A lens may still be on its way over the network.
+  while (document.querySelector('#stage [aria-busy="true"]')) await nextFrame();
   beatNow();
   flushThrottled();
   finishSwitches();

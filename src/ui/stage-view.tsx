@@ -78,7 +78,9 @@ export function StageView({ phone = false }: { phone?: boolean }) {
           {watched && (lens === 'raft' || lens === 'network') ? (
             <NotTold lens={lens} />
           ) : lens === 'network' || lens === 'orchestration' ? (
-            <Suspense fallback={null}>{lens === 'network' ? <NetworkStage /> : <OrchestrationStage />}</Suspense>
+            <Suspense fallback={<div aria-busy="true" />}>
+              {lens === 'network' ? <NetworkStage /> : <OrchestrationStage />}
+            </Suspense>
           ) : (
             <Stage />
           )}

@@ -1,5 +1,7 @@
 /** The stage as a picture: PNG as it is on the screen, SVG painted anew by the same lenses, and a video of what its canvases show. */
+
 import { palettes } from '../look/palette.ts';
+import { painted } from '../scripting.ts';
 import { virtualNow } from '../store/virtual-now.ts';
 import { useWorld } from '../store/world.ts';
 import { SvgBrush } from './svg-brush.ts';
@@ -17,6 +19,7 @@ function canvases(): HTMLCanvasElement[] {
 
 /** The stage as it is now, on its ground. `scale`: of the picture, against the page's pixels. */
 export async function stageCanvas(scale = Math.max(2, devicePixelRatio)): Promise<HTMLCanvasElement> {
+  await painted();
   const { width, height } = stage().getBoundingClientRect();
   const picture = document.createElement('canvas');
   picture.width = Math.round(width * scale);
@@ -39,6 +42,7 @@ export async function stagePng(): Promise<Blob> {
 
 /** What the stage shows, as SVG. */
 export async function stageSvg(): Promise<string> {
+  await painted();
   const { lens, theme, snapshot, start } = useWorld.getState();
   const ground = palettes[theme].stage;
   const title = `${start?.title ?? 'Swarmscope'}, ${((snapshot?.now ?? 0) / 1e6).toFixed(1)} s`;

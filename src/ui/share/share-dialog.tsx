@@ -17,6 +17,8 @@ export default function ShareDialog() {
     shareMoment().then(setShared, (error: Error) => setShared(error.message));
   }, []);
   const close = () => usePanels.getState().set({ dialog: null, sessionFailure: '' });
+  // The link stands above the buttons: if it came later it would push them away under the pointer.
+  if (!failure && shared === null) return null;
   return (
     <Dialog title={failure ? 'The session could not be opened' : 'Share this moment'} onClose={close} width="w-[620px]">
       {failure && (

@@ -173,10 +173,13 @@ function Storyboard({ onSaid }: { onSaid: (text: string) => void }) {
   const make = async () => {
     setMaking(true);
     onSaid('Each moment is shown once more for its picture.');
-    const page = await handout();
+    try {
+      downloadText('swarmscope-handout.html', await handout(), 'text/html');
+      onSaid('The handout is saved: open it and print it.');
+    } catch (error) {
+      onSaid(`That could not be made: ${(error as Error).message}.`);
+    }
     setMaking(false);
-    downloadText('swarmscope-handout.html', page, 'text/html');
-    onSaid('The handout is saved: open it and print it.');
   };
   return (
     <section aria-labelledby="handout" className="mt-2 border-t border-line pt-4">
