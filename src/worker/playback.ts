@@ -62,6 +62,8 @@ export class Playback {
   #nextLookAhead = 0;
   /** Part of a microsecond that is still to pass. */
   #fraction = 0;
+  /** Resolves when the newest output of shells that had to wait is sent; null: none waits. */
+  #heldOutput: Promise<void> | null = null;
 
   constructor(host: PlaybackHost, loaded: LoadedWorld) {
     this.#host = host;
@@ -390,7 +392,7 @@ export class Playback {
     return this.#host.pacer.state(shown.now, isPast ? branch.world.now : null);
   }
 
-  /** Sends pages what shells have written, when what led to it is kept. */
+  /** Sends pages what shells have written, in its order, when what led to it is kept. */
   flushTerminals(): void {
     const output = this.loaded.terminals?.take() ?? [];
     if (output.length === 0) return;
@@ -399,8 +401,12 @@ export class Playback {
       for (const [host, data] of output) this.#host.post({ type: 'terminal-output', host, data });
     };
     const keeping = this.#host.keepDone();
-    if (keeping) void keeping.then(post);
-    else post();
+    if (!keeping && !this.#heldOutput) return post();
+    const held = Promise.all([this.#heldOutput, keeping]).then(() => {
+      if (this.#heldOutput === held) this.#heldOutput = null;
+      post();
+    });
+    this.#heldOutput = held;
   }
 }
 

@@ -46,6 +46,9 @@ class Disk {
   /** Tabs that have died: what is left of them writes nothing. */
   #deaths = 0;
 
+  /** No write ends by itself while it is set. */
+  isStalled = false;
+
   /** The oldest write is there. */
   land(): void {
     this.#writing.shift()?.();
@@ -130,7 +133,7 @@ class Tab {
     const due = this.#timers.filter((timer) => timer.at <= this.#wall);
     this.#timers = this.#timers.filter((timer) => timer.at > this.#wall);
     for (const timer of due) timer.callback();
-    if (random.int(3) > 0) this.#disk.land();
+    if (!this.#disk.isStalled && random.int(3) > 0) this.#disk.land();
     await this.#turn();
   }
 
@@ -152,6 +155,16 @@ class Tab {
       if (result) return result;
       await this.step();
     }
+  }
+
+  /** Types at the prompt, and leaves time for the echo. */
+  async type(data: string): Promise<void> {
+    this.#page.receive({ type: 'terminal-input', host: 'node1', data });
+    for (let steps = 0; steps < 200; steps++) await this.step();
+  }
+
+  get screen(): string {
+    return this.#received.map((message) => (message.type === 'terminal-output' ? message.data : '')).join('');
   }
 
   kill(): void {
@@ -205,4 +218,23 @@ test('nothing that was acknowledged is lost', { timeout: 120_000 }, async () => 
   // Kills that hit nothing, or only the middle of commands, would prove little.
   expect(acknowledged.size).toBeGreaterThan(KILLS / 2);
   expect(unheard).toBeGreaterThan(KILLS / 4);
+});
+
+test('what a terminal writes does not overtake what waits to be kept', async () => {
+  const disk = new Disk();
+  const tab = new Tab(disk);
+  await tab.call({ call: 'load', start });
+  await tab.call({ call: 'keep', view: {} });
+  await tab.call({ call: 'run', host: 'node1', command: 'docker version' });
+  await tab.type('docker config create note /etc/hostname');
+  disk.isStalled = true;
+  await tab.type('\r');
+  for (const letter of 'first') await tab.type(letter);
+  for (const letter of 'second') {
+    disk.land();
+    await tab.type(letter);
+  }
+  disk.isStalled = false;
+  await tab.type('!');
+  expect(tab.screen).toMatch(/firstsecond!$/);
 });
