@@ -6,14 +6,7 @@ test('the page draws its world before it has the engine, which then goes on from
   swarm,
 }) => {
   const { page } = swarm;
-  let letCome = (): void => {};
-  const mayCome = new Promise<void>((resolve) => {
-    letCome = resolve;
-  });
-  await page.route(/\/worker-(?!client)[^/]*\.js$/, async (route) => {
-    await mayCome;
-    await route.continue();
-  });
+  const letCome = await swarm.holdBack(/\/worker-(?!client)[^/]*\.js$/);
   await swarm.openRunning();
   await expect(swarm.narrator).toHaveText(/Kill the leader\./);
   await expect(page.getByText('recorded picture: the engine is still being fetched')).toBeVisible();
@@ -33,4 +26,22 @@ test('the page draws its world before it has the engine, which then goes on from
   await expect(swarm.selected).toHaveText(/^node1/);
   await expect(page.getByText('recorded picture')).toHaveCount(0);
   await expect(swarm.clock).not.toHaveText('0:04.95');
+});
+
+test('the stage is laid out again when its typeface comes late', async ({ swarm }) => {
+  const { page } = swarm;
+  const letCome = await swarm.holdBack(/\.woff2$/);
+  const asked = page.waitForRequest(/\.woff2$/);
+  await swarm.open();
+  await asked;
+  letCome();
+  await page.evaluate(() => document.fonts.ready);
+  await swarm.painted();
+  const first = await swarm.pixels();
+  // After another lens the stage is made anew.
+  for (const name of ['Network', 'Cluster'] as const) {
+    await swarm.lens(name).click();
+    await swarm.painted();
+  }
+  expect(await swarm.pixels()).toBe(first);
 });

@@ -141,6 +141,19 @@ test('each tab has a world of its own, and a new one offers a copy of the last',
   expect(await hashOf(first.page)).toBe(hash);
 });
 
+test('loaded again before its new world is kept, a tab does not return to the one before', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open('./');
+  await isKept(page);
+  await page.route(/\/keeping-[^/]*\.js$/, () => {}, { times: 1 });
+  const asked = page.waitForRequest(/\/keeping-/);
+  await swarm.open('./?start=1+2');
+  await asked;
+  await page.reload();
+  await page.evaluate(() => window.swarmscope.ready);
+  expect((await swarm.snapshot()).machines).toHaveLength(3);
+});
+
 test('an address that asks for something wins; loading the same tab again goes on', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('./');

@@ -8,7 +8,7 @@ const width = (page: Page) => over(page).evaluate((canvas) => (canvas as HTMLCan
 
 test('things move from lens to lens, and no longer than a switch lasts', async ({ swarm }) => {
   const { page } = swarm;
-  await swarm.open();
+  await swarm.openWhole();
   await swarm.leaveText();
   const cluster = await swarm.pixels();
   for (const key of ['2', '3', '4', '1']) {

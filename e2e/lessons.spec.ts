@@ -20,6 +20,7 @@ async function begin(swarm: SwarmPage, title: string): Promise<Locator> {
 
 /** The lesson has made its world, and let its clock run: it is stopped again. */
 async function standStill(swarm: SwarmPage): Promise<void> {
+  await expect(lessonOf(swarm.page).getByRole('heading', { level: 2 })).toBeVisible();
   await expect(lessonOf(swarm.page).getByText('The world of this lesson is being made.')).toBeHidden();
   await swarm.page.evaluate(() => window.swarmscope.time.pause());
 }

@@ -48,11 +48,11 @@ test('the built folder works from a path below the root of a server, and asks no
 
 test('once it is there, the page needs no network', async ({ swarm, context }) => {
   const { page } = swarm;
-  await swarm.open();
-  // What works offline is the last part that is fetched.
-  await page.waitForFunction(() =>
-    performance.getEntriesByType('resource').some(({ name }) => /\/offline-/.test(name)),
-  );
+  const askedForTools = page.waitForRequest(/\/registry-/);
+  await swarm.openWhole();
+  // The worker fetches the shell's tools by itself; one of them ends when all are there.
+  await askedForTools;
+  await swarm.run('node1', 'echo 1 | jq .');
   await context.setOffline(true);
   await swarm.clickOn('machine:node3', 'right');
   await page.getByRole('menu').getByRole('menuitem', { name: 'Power off' }).click();

@@ -92,15 +92,13 @@ for (const lens of ['Raft', 'Network', 'Orchestration'])
 
 test('a picture of a lens that is still on its way waits for it', async ({ swarm }) => {
   const { page } = swarm;
-  let release = (): void => {};
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(/\/orchestration-stage-[^/]*\.js$/, (route) => released.then(() => route.continue()));
+  const letCome = await swarm.holdBack(/\/orchestration-stage-[^/]*\.js$/);
   await swarm.open();
   await page.getByRole('tablist', { name: 'Lens' }).getByRole('tab', { name: 'Orchestration' }).click();
   await page.getByRole('button', { name: 'Share this moment' }).click();
   const waiting = page.waitForEvent('download');
   await page.getByRole('dialog').getByRole('button', { name: 'Stage as SVG' }).click();
-  release();
+  letCome();
   expect(await readFile(await (await waiting).path(), 'utf8')).toContain('Slots of web');
 });
 

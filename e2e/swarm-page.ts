@@ -2,6 +2,7 @@
  * The page as a test sees it: opens it, lets virtual time pass (never waits for it), finds things on the canvas by the same layout
  * that draws them, and reads terminals. A test fails when the page complains (console, uncaught errors, requests that fail).
  */
+import { setTimeout } from 'node:timers/promises';
 import { test as base, expect, type Locator, type Page } from '@playwright/test';
 import type { ObjectRef } from '../src/protocol/events.ts';
 import type { MachineView, NodeView, Snapshot, TaskView } from '../src/protocol/snapshot.ts';
@@ -28,10 +29,19 @@ export interface Spot {
 export const test = base.extend<{ swarm: SwarmPage }>({
   swarm: async ({ page }, use) => {
     const swarm = new SwarmPage(page);
+    if (process.env.SWARMSCOPE_LAG) await lag(page, Number(process.env.SWARMSCOPE_LAG));
     await use(swarm);
     expect(swarm.complaints, 'what the page complained of').toEqual([]);
   },
 });
+
+/** About every third script comes up to `longestMs` late: shows what, in the page or in a test, counts on the order in which parts arrive. */
+async function lag(page: Page, longestMs: number): Promise<void> {
+  await page.route(/\.js$/, async (route) => {
+    if (Math.random() < 1 / 3) await setTimeout(Math.random() * longestMs);
+    await route.fallback();
+  });
+}
 
 /** The machine under the test got or lost an interface (containers do that). The page asks again; what it then lacks is seen by the test itself. */
 const NETWORK_CHANGED = 'net::ERR_NETWORK_CHANGED';
@@ -79,11 +89,29 @@ export class SwarmPage {
     await this.painted();
   }
 
+  /** As `open`, and waits until all parts of the page are fetched: asking for a service worker is the last thing that it does. */
+  async openWhole(): Promise<void> {
+    const asked = this.page.waitForEvent('console', (message) => message.text().includes(NO_SERVICE_WORKER));
+    await this.open();
+    await asked;
+    await this.painted();
+  }
+
   /** Opens the page as people do: its clock runs. */
   async openRunning(address = './'): Promise<void> {
-    await this.page.goto(address);
+    await this.page.goto(address, { waitUntil: 'domcontentloaded' });
     await this.page.waitForFunction(() => 'swarmscope' in window);
     await this.page.evaluate(() => window.swarmscope.ready);
+  }
+
+  /** What has such an address does not arrive until the function that is returned is called. */
+  async holdBack(address: RegExp): Promise<() => void> {
+    let letCome = (): void => {};
+    const mayCome = new Promise<void>((resolve) => {
+      letCome = resolve;
+    });
+    await this.page.route(address, (route) => mayCome.then(() => route.continue()));
+    return letCome;
   }
 
   // --- the world --------------------------------------------------------------------------------------------------------
@@ -268,7 +296,7 @@ export class SwarmPage {
     return this.inspector.getByRole('group', { name: 'Do something to it' }).getByRole('button', { name });
   }
 
-  lens(name: 'Cluster' | 'Raft'): Locator {
+  lens(name: 'Cluster' | 'Raft' | 'Network'): Locator {
     return this.page.getByRole('tablist', { name: 'Lens' }).getByRole('tab', { name });
   }
 

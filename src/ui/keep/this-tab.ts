@@ -14,6 +14,8 @@ export function worldsToGoOnWith(): string[] {
     const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
     const isAgain = navigation !== undefined && navigation.type !== 'navigate';
     const asks = hash.startsWith('#s=') || /[?&](start|lesson)=/.test(search);
+    // Loaded again before its new world is kept, the tab would come back to the one that it has left.
+    if (asks && !isAgain) sessionStorage.removeItem(keptSetting);
     const ids = isAgain ? [sessionStorage[keptSetting]] : [];
     if (!asks) ids.push(localStorage[keptSetting]);
     return ids.filter((id, index): id is string => typeof id === 'string' && ids.indexOf(id) === index);

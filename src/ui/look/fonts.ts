@@ -2,8 +2,8 @@
 import { firstPicture } from '../store/first-picture.ts';
 import { fontMono, fontUi } from './palette.ts';
 
-/** Weights that a canvas or a terminal needs before anybody has asked for them. */
-const wanted = [`400 16px ${fontUi}`, `700 16px ${fontUi}`, `400 13px ${fontMono}`, `700 13px ${fontMono}`];
+/** The first of each list only: asking for those that stand in, too, fails at once on a machine that lacks one of them. */
+const wanted = [fontUi, fontMono].map((families) => `16px ${families.split(',')[0]}`);
 
 /** Resolves when the typefaces are there, or cannot be had: without them everything works, too. */
 export const fontsThere: Promise<void> = (async () => {
