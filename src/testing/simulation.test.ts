@@ -3,12 +3,14 @@
  * everything is mended, and the swarm has to come to rest, to answer, and to leave nothing behind. A failing seed says how to see
  * it again.
  */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { unrest } from './checkers/rest-checker.ts';
 import { canBeOpened, momentOf } from './simulation/moment.ts';
 import { runSeeds, simulate } from './simulation/run-seeds.ts';
 import type { Step } from './simulation/step.ts';
-import { optionsOfSeed, type SimulationOptions } from './simulation.ts';
+import { optionsOfSeed, Run, type SimulationOptions } from './simulation.ts';
 
 /** Wall time, generous: test machines are shared. */
 const TIMEOUT = 400_000;
@@ -46,6 +48,27 @@ interface Kept {
 describe('what has failed once does not fail again', () => {
   it.each(kept)('%s', { timeout: TIMEOUT }, (_, options, steps) => {
     expect(simulate({ ...options, setPieces: true }, steps).violation).toBeNull();
+  });
+
+  it('a task that is rejected again and again outruns the reaper, as on a real swarm', { timeout: TIMEOUT }, () => {
+    const run = new Run({ seed: 1, minutes: 0, managers: 1, workers: 0 });
+    const TaskTemplate = {
+      ContainerSpec: { Image: 'alpine:3.20', Command: ['sh', '-c', 'sleep 9; exit 1'] },
+      RestartPolicy: { Delay: 0 },
+      Resources: { Reservations: { NanoCPUs: 64e9 } },
+      Networks: [{ Target: 'net' }],
+    };
+    const wish = { spec: { Name: 'large', Mode: { Global: {} }, TaskTemplate }, secrets: [], configs: [] };
+    run.play([
+      {
+        at: 10e6,
+        act: { kind: 'command', host: 'node1', command: { op: 'network create', name: 'net', options: {} } },
+      },
+      { at: 11e6, act: { kind: 'command', host: 'node1', command: { op: 'service create', wish } } },
+    ]);
+    run.advance(13_100_000);
+    expect(run.history.written).toBeGreaterThan(500);
+    expect(unrest(run.cluster, run.history)?.message).toBeUndefined();
   });
 
   // Kept as seeds, not as scripts: a storm has thousands of steps.

@@ -28,6 +28,8 @@ const COMPLETE = 576;
 const REMOVE = 800;
 /** Longer than any wait that has a reason: a minute for an old task to stop, restart delays, health checks. */
 const STUCK = 90_000_000;
+/** The reaper gathers for a quarter of a second; a task that is restarted without delay may end dozens of times meanwhile. */
+const REAPED = 1_000_000;
 /** Orders and reports are on their way for so long: what tasks that changed just now need or have is not judged. */
 const JUST_NOW = 5_000_000;
 
@@ -37,7 +39,7 @@ export function unrest(cluster: Cluster, history: CommittedHistory): Violation |
     nodesAsWanted(cluster, history) ??
     servicesRun(history) ??
     nothingStuck(cluster, history) ??
-    historyBounded(history) ??
+    historyBounded(cluster, history) ??
     agentsAgree(cluster, history) ??
     agentsKnow(cluster, history) ??
     filesWhereNeeded(cluster, history) ??
@@ -342,7 +344,7 @@ function isKept(history: CommittedHistory, task: Task): boolean {
 
 // ---- S10
 
-function historyBounded(history: CommittedHistory): Violation | null {
+function historyBounded({ now }: Cluster, history: CommittedHistory): Violation | null {
   for (const service of history.tables.service.values()) {
     const limit = historyLimitOf(history, service);
     for (const [slot, tasks] of slotsOf(history, service)) {
@@ -354,7 +356,7 @@ function historyBounded(history: CommittedHistory): Violation | null {
           meta.updatedAt <= looked && (status.state > RUNNING || (desiredState > COMPLETE && status.state < ASSIGNED)),
       );
       const most = limit + 1;
-      if (tasks.length > most && ended.length > most)
+      if (ended.filter((task) => now - history.changedAt(task) > REAPED).length > most)
         return new Violation(
           'S10 history',
           `${tasks.length} tasks of ${service.spec.annotations.name}.${slot} are kept, ${limit} may be`,
