@@ -10,12 +10,8 @@ const worlds = [...readdirSync(join(root, 'src')).map((name) => `src/${name}`), 
 let failed = 0;
 for (const world of worlds) {
   const tsc = join(root, 'node_modules/@typescript/native/bin/tsc');
-  // What was right before and has not changed is not looked at again.
-  const known = join(root, 'node_modules/.cache/types', `${world.replaceAll('/', '-')}.json`);
-  const { status } = spawnSync(process.execPath, [tsc, '-p', world, '--incremental', '--tsBuildInfoFile', known], {
-    cwd: root,
-    stdio: 'inherit',
-  });
+  // Not incremental: that has kept its old verdict on a file after a change to one that it imports.
+  const { status } = spawnSync(process.execPath, [tsc, '-p', world], { cwd: root, stdio: 'inherit' });
   if (status !== 0) {
     console.error(`types: ${world} has errors`);
     failed++;
