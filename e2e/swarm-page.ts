@@ -296,7 +296,7 @@ export class SwarmPage {
     return this.inspector.getByRole('group', { name: 'Do something to it' }).getByRole('button', { name });
   }
 
-  lens(name: 'Cluster' | 'Raft' | 'Network'): Locator {
+  lens(name: 'Cluster' | 'Raft' | 'Network' | 'Orchestration'): Locator {
     return this.page.getByRole('tablist', { name: 'Lens' }).getByRole('tab', { name });
   }
 
