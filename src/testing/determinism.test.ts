@@ -125,7 +125,7 @@ describe('same seed and inputs, same events', () => {
 const UNDER_WAY: Readonly<Record<string, (cluster: Cluster) => boolean>> = {
   messages: ({ hardware }) => [...hardware.state.inFlight.values()].some(({ dropped }) => !dropped),
   'disk syncs': ({ machines }) => machines.some(({ hardwareState }) => hardwareState.disk.covered > 0),
-  pulls: ({ kernel }) => kernel.state.heap.some(({ kind }) => kind === 'runtime.pulled'),
+  pulls: ({ kernel }) => kernel.state.queue.later.some(({ kind }) => kind === 'runtime.pulled'),
   requests: ({ machines }) => machines.some(({ state }) => state.dockerd.calls.size > 0),
   proposals: ({ machines }) => machines.some(({ swarm }) => swarm.manager?.state.inFlight),
   elections: ({ machines }) => machines.some(({ swarm }) => swarm.manager?.raftNode.raft.state.role === 'candidate'),

@@ -59,7 +59,7 @@ export function electionTime({ start }: Cluster): Micros {
 export function awaitLateMessages({ cluster, advance }: StormGround, machines: readonly string[]): void {
   const { lastArrival, stalls } = cluster.hardware.state;
   const arrivals = machines.flatMap((from) =>
-    machines.map((to) => Math.max(lastArrival[from]?.[to] ?? 0, stalls[from]?.[to]?.resumes ?? 0)),
+    machines.map((to) => Math.max(lastArrival.get(from)?.get(to) ?? 0, stalls[from]?.[to]?.resumes ?? 0)),
   );
   advance(Math.max(cluster.now + electionTime(cluster), ...arrivals));
 }

@@ -72,9 +72,9 @@ export interface Envelope {
   /** What the page shows of it besides its kind. */
   label: MessageLabel;
   /** Too frequent to be of note: its loss leaves no trace event, and the page does not draw it. */
-  quiet?: true;
+  quiet: boolean;
   /** Waits in a clogged link; `arrives` is not known yet. */
-  waiting?: true;
+  waiting: boolean;
 }
 
 /** What a sender tells of a message for the picture. */
@@ -104,11 +104,11 @@ export interface Outgoing {
 export interface HardwareState {
   machines: Record<string, MachineHardware>;
   /** By sender, then receiver; absent means `DEFAULT_LINK`. */
-  links: Record<string, Record<string, LinkQuality>>;
+  links: Map<string, Map<string, LinkQuality>>;
   inFlight: Map<number, Envelope>;
   nextMessage: number;
   /** Last arrival of TCP by sender, then receiver, so that order is kept. */
-  lastArrival: Record<string, Record<string, Micros>>;
+  lastArrival: Map<string, Map<string, Micros>>;
   /** Lasting connections that wait for their next attempt. */
   stalls: Stalls;
 }
@@ -148,7 +148,7 @@ const GHOST_TIME: Micros = seconds(1);
 const PASSED_KEPT = 100;
 
 export function initialHardware(): HardwareState {
-  return { machines: {}, links: {}, inFlight: new Map(), nextMessage: 1, lastArrival: {}, stalls: {} };
+  return { machines: {}, links: new Map(), inFlight: new Map(), nextMessage: 1, lastArrival: new Map(), stalls: {} };
 }
 
 export class Hardware {
@@ -327,13 +327,13 @@ export class Hardware {
 
   /** The link from one machine to another as it is now. */
   link(from: string, to: string): LinkQuality {
-    return this.state.links[from]?.[to] ?? DEFAULT_LINK;
+    return this.state.links.get(from)?.get(to) ?? DEFAULT_LINK;
   }
 
   /** Changes one direction of a link. */
   setLink(from: string, to: string, change: Partial<LinkQuality>): void {
     const changed = { ...this.link(from, to), ...change };
-    (this.state.links[from] ??= {})[to] = changed;
+    rowOf(this.state.links, from).set(to, changed);
     if (!changed.clogged) this.release(from, to);
     this.wireChanged(from, to);
   }
@@ -355,19 +355,14 @@ export class Hardware {
 
   /** Links of these machines are as they were made. */
   mendLinks(machines: ReadonlySet<string>): void {
-    for (const from in this.state.links)
-      for (const to in this.state.links[from]!)
-        if (machines.has(from) || machines.has(to)) this.setLink(from, to, DEFAULT_LINK);
+    for (const [from, links] of this.state.links)
+      for (const to of links.keys()) if (machines.has(from) || machines.has(to)) this.setLink(from, to, DEFAULT_LINK);
   }
 
   /** Links that are not as they were made, by sender, then receiver. */
   *changedLinks(): Generator<{ from: string; to: string; link: LinkQuality }> {
-    const { links } = this.state;
-    for (const from in links)
-      for (const to in links[from]!) {
-        const link = links[from]![to]!;
-        if (!isUsual(link)) yield { from, to, link };
-      }
+    for (const [from, links] of this.state.links)
+      for (const [to, link] of links) if (!isUsual(link)) yield { from, to, link };
   }
 
   /** What waited in a clogged link goes on: all late, now at once, in its order. */
@@ -375,7 +370,7 @@ export class Hardware {
     let ahead = 0;
     for (const envelope of this.state.inFlight.values()) {
       if (!envelope.waiting || envelope.from !== from || envelope.to !== to) continue;
-      delete envelope.waiting;
+      envelope.waiting = false;
       const travel = this.link(from, to).delay + ahead++ * CLOG_SPACING;
       envelope.arrives = this.kernel.now + travel;
       if (envelope.protocol === 'tcp') this.noteArrival(envelope);
@@ -384,8 +379,8 @@ export class Hardware {
   }
 
   private noteArrival({ from, to, arrives }: Envelope): void {
-    const last = (this.state.lastArrival[from] ??= {});
-    if ((last[to] ?? 0) < arrives) last[to] = arrives;
+    const last = rowOf(this.state.lastArrival, from);
+    if ((last.get(to) ?? 0) < arrives) last.set(to, arrives);
   }
 
   /** Does a machine answer when another one in the same network asks who has its address? */
@@ -395,30 +390,19 @@ export class Hardware {
 
   /** Why a message would not get through right now, or null. */
   blocked(from: string, to: string, port: number, protocol: 'tcp' | 'udp'): string | null {
-    if (from === to) return null;
-    const sender = this.machine(from);
-    const receiver = this.machine(to);
-    if (!sender.cable) return `cable of ${from} is out`;
-    if (!receiver.cable) return `cable of ${to} is out`;
-    if (this.link(from, to).cut) return `link from ${from} to ${to} is cut`;
-    if (!receiver.power) return `${to} has no power`;
-    const { closedPorts } = receiver;
-    if (closedPorts.length > 0 && closedPorts.some((closed) => closed.port === port && closed.protocol === protocol))
-      return `port ${port}/${protocol} is closed on ${to}`;
-    return null;
+    return obstacle(this.machine(from), this.link(from, to), this.machine(to), port, protocol);
   }
 
   /** Sends a message. It arrives later, or is dropped where the wire is broken. Returns its id. */
   send(outgoing: Outgoing): number {
     const { kernel } = this;
-    const { from, to } = outgoing;
-    const protocol = outgoing.protocol ?? 'tcp';
-    const departs = kernel.now;
+    const envelope = this.envelope(outgoing);
+    const { from, to, port, protocol, departs } = envelope;
     const link = this.link(from, to);
     const dice = kernel.random(outgoing.dice ?? 'network');
     let travel = from === to ? 20 : link.delay + (link.jitter > 0 ? dice.int(link.jitter + 1) : 0);
     let reason =
-      this.blocked(from, to, outgoing.port, protocol) ??
+      obstacle(this.machine(from), link, this.machine(to), port, protocol) ??
       (outgoing.dials ? this.blocked(to, from, 0, protocol) : null) ??
       (outgoing.lasting ? this.stalled(from, to) : null);
     if (reason && outgoing.lasting) this.noteStall(from, to);
@@ -431,9 +415,9 @@ export class Hardware {
     const canOvertake = protocol === 'udp' || outgoing.unordered === true;
     const isOvertaken = canOvertake && from !== to && link.reordering > 0 && dice.chance(link.reordering);
     if (isOvertaken) travel += dice.int(OVERTAKING.delays * (link.delay + link.jitter) + OVERTAKING.extra);
-    const envelope = this.envelope(outgoing, departs, departs + travel);
+    envelope.arrives += travel;
     if (protocol === 'tcp' && !isOvertaken) {
-      const last = this.state.lastArrival[from]?.[to] ?? 0;
+      const last = this.state.lastArrival.get(from)?.get(to) ?? 0;
       envelope.arrives = Math.max(envelope.arrives, last + 1);
       if (!reason && !link.clogged) this.noteArrival(envelope);
     }
@@ -441,7 +425,8 @@ export class Hardware {
     else if (link.clogged && from !== to) this.wait(envelope);
     else kernel.schedule(envelope.arrives - departs, 'net.arrive', 'world', envelope.id);
     if (protocol === 'udp' && from !== to && !reason && link.duplication > 0 && dice.chance(link.duplication)) {
-      const again = this.envelope(outgoing, departs, envelope.arrives + 1 + dice.int(link.jitter + milliseconds(1)));
+      const again = this.envelope(outgoing);
+      again.arrives = envelope.arrives + 1 + dice.int(link.jitter + milliseconds(1));
       if (link.clogged) this.wait(again);
       else kernel.schedule(again.arrives - departs, 'net.arrive', 'world', again.id);
     }
@@ -461,10 +446,11 @@ export class Hardware {
   private noteStall(from: string, to: string): void {
     const { stalls, lastArrival } = this.state;
     if (this.machine(from).cable && this.isCut(from, to))
-      stall(stalls, from, to, this.kernel.now, lastArrival[from]?.[to] ?? 0);
+      stall(stalls, from, to, this.kernel.now, lastArrival.get(from)?.get(to) ?? 0);
   }
 
-  private envelope(outgoing: Outgoing, departs: Micros, arrives: Micros): Envelope {
+  /** A message that departs now; the time of its way is still to be added. */
+  private envelope(outgoing: Outgoing): Envelope {
     const { state } = this;
     const envelope: Envelope = {
       id: state.nextMessage++,
@@ -474,13 +460,14 @@ export class Hardware {
       protocol: outgoing.protocol ?? 'tcp',
       kind: outgoing.kind,
       payload: outgoing.payload,
-      departs,
-      arrives,
+      departs: this.kernel.now,
+      arrives: this.kernel.now,
       cause: this.kernel.cause,
       dropped: null,
       label: outgoing.label ?? NO_LABEL,
+      quiet: outgoing.quiet ?? false,
+      waiting: false,
     };
-    if (outgoing.quiet) envelope.quiet = true;
     state.inFlight.set(envelope.id, envelope);
     return envelope;
   }
@@ -488,9 +475,10 @@ export class Hardware {
   /** Into a clogged link; no further than to its buffers, which end. */
   private wait(envelope: Envelope): void {
     const { from, to } = envelope;
+    const { inFlight } = this.state;
     let waiting = 0;
-    for (const other of this.state.inFlight.values())
-      if (other.waiting && other.from === from && other.to === to) waiting++;
+    if (inFlight.size >= CLOG_CAPACITY)
+      for (const other of inFlight.values()) if (other.waiting && other.from === from && other.to === to) waiting++;
     if (waiting >= CLOG_CAPACITY) return this.drop(envelope, `link from ${from} to ${to} is clogged`, envelope.arrives);
     envelope.waiting = true;
   }
@@ -546,4 +534,30 @@ interface SyncEvent {
 /** The disk is no process of the machine's system: neither its clock nor a stop of the daemon makes it faster or slower. */
 function diskOwner(machine: string): string {
   return `disk:${machine}`;
+}
+
+/** What a table of pairs has of one sender; made if there is nothing. */
+function rowOf<T>(table: Map<string, Map<string, T>>, from: string): Map<string, T> {
+  let row = table.get(from);
+  if (!row) table.set(from, (row = new Map()));
+  return row;
+}
+
+/** Why a message would not get over a link right now, or null. */
+function obstacle(
+  sender: MachineHardware,
+  link: LinkQuality,
+  receiver: MachineHardware,
+  port: number,
+  protocol: 'tcp' | 'udp',
+): string | null {
+  if (sender === receiver) return null;
+  if (!sender.cable) return `cable of ${sender.name} is out`;
+  if (!receiver.cable) return `cable of ${receiver.name} is out`;
+  if (link.cut) return `link from ${sender.name} to ${receiver.name} is cut`;
+  if (!receiver.power) return `${receiver.name} has no power`;
+  for (const closed of receiver.closedPorts)
+    if (closed.port === port && closed.protocol === protocol)
+      return `port ${port}/${protocol} is closed on ${receiver.name}`;
+  return null;
 }

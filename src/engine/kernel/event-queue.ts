@@ -1,5 +1,5 @@
 /**
- * The queue of pending events: a binary heap in (time, sequence) order over a plain array, so that it can be cloned.
+ * The queue of pending events: binary heaps in (time, sequence) order over plain arrays, so that it can be cloned.
  * Two events of one time run in the order in which they were scheduled.
  */
 import type { EventId, Micros } from '../../protocol/events.ts';
@@ -12,10 +12,34 @@ export interface PendingEvent {
   kind: string;
   /** Trace event that made it happen. */
   cause: EventId;
-  /** The process it belongs to, and which life of it: when that life is over, the event is void. */
-  owner: string;
-  life: number;
+  /** Of the process that it belongs to: when that is over, the event is void. */
+  life: Life;
   data: unknown;
+}
+
+/** One life of a process, shared by all that it has scheduled. */
+export interface Life {
+  readonly group: string;
+  isOver: boolean;
+}
+
+/** Most events are messages that arrive before any timer ends: in a heap of their own they need not pass all timers twice. */
+export interface EventQueue {
+  readonly soon: PendingEvent[];
+  readonly later: PendingEvent[];
+}
+
+/** What is due within this is `soon`. Any value gives the same order. */
+const SOON: Micros = 10_000;
+
+/** Adds an event at the time `now`. */
+export function enqueue({ soon, later }: EventQueue, event: PendingEvent, now: Micros): void {
+  pushEvent(event.at - now < SOON ? soon : later, event);
+}
+
+/** The heap that begins with the earliest event; an empty one if there is none. */
+export function earliestHeap({ soon, later }: EventQueue): PendingEvent[] {
+  return later.length === 0 || (soon.length > 0 && before(soon[0]!, later[0]!)) ? soon : later;
 }
 
 const before = (a: PendingEvent, b: PendingEvent): boolean => a.at < b.at || (a.at === b.at && a.seq < b.seq);

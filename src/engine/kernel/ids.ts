@@ -16,7 +16,8 @@ export function hexId(random: Random, length = 64): string {
 
 /** `length` characters drawn from `alphabet`. */
 export function letters(random: Random, alphabet: string, length: number): string {
-  let id = '';
-  for (let i = 0; i < length; i++) id += alphabet[random.int(alphabet.length)];
-  return id;
+  // In one piece: a string that has grown letter by letter is slow to compare, and ids are compared all their lives.
+  const codes: number[] = [];
+  for (let i = 0; i < length; i++) codes.push(alphabet.charCodeAt(random.int(alphabet.length)));
+  return String.fromCharCode(...codes);
 }

@@ -8,7 +8,7 @@
  * `a`, which has a clock of its own (`setRate`) and can be held still (`freeze`).
  */
 import type { EventId, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
-import { type PendingEvent, popEvent, pushEvent } from './event-queue.ts';
+import { type EventQueue, earliestHeap, enqueue, type Life, type PendingEvent, popEvent } from './event-queue.ts';
 import { Random, type RandomState, seedStream } from './random.ts';
 import { foldExecuted, initialTrace, record, type TraceState } from './trace.ts';
 
@@ -18,16 +18,16 @@ export interface KernelState {
   seq: number;
   executed: number;
   seed: number;
-  heap: PendingEvent[];
+  queue: EventQueue;
   cancelled: Set<number>;
-  /** How many lives each owner has had. */
-  lives: Map<string, number>;
+  /** The present life of each owner that has scheduled something in it. */
+  lives: Map<string, Life>;
   random: Record<string, RandomState>;
   trace: TraceState;
   /** Groups whose clocks are not true. */
-  rates: Record<string, GroupRate>;
+  rates: Map<string, GroupRate>;
   /** Groups that are held still. */
-  frozen: Record<string, FrozenGroup>;
+  frozen: Map<string, FrozenGroup>;
 }
 
 interface GroupRate {
@@ -53,13 +53,13 @@ export function initialKernel(seed: number): KernelState {
     seq: 0,
     executed: 0,
     seed,
-    heap: [],
+    queue: { soon: [], later: [] },
     cancelled: new Set(),
     lives: new Map(),
     random: {},
     trace: initialTrace(),
-    rates: {},
-    frozen: {},
+    rates: new Map(),
+    frozen: new Map(),
   };
 }
 
@@ -76,13 +76,9 @@ export class Kernel {
   private readonly handlers = new Map<string, Handler>();
   private readonly streams = new Map<string, Random>();
   private readonly listeners: ((event: TraceEvent) => void)[] = [];
-  /** Whether any group has a false clock, or is held still: spares the look-up while all is well. */
-  private anyRate = false;
-  private anyFrozen = false;
 
   constructor(state: KernelState) {
     this.state = state;
-    this.noteGroups();
   }
 
   /** Virtual time. */
@@ -108,8 +104,9 @@ export class Kernel {
   schedule(delay: Micros, kind: string, owner: string, data: unknown, cause: EventId = this.cause): number {
     const { state } = this;
     const seq = ++state.seq;
-    const at = state.now + Math.max(0, Math.round(this.anyRate ? this.trueDelay(delay, kind, owner) : delay));
-    pushEvent(state.heap, { at, seq, kind, cause, owner, life: state.lives.get(owner) ?? 0, data });
+    const life = this.lifeOf(owner);
+    const at = state.now + Math.max(0, Math.round(state.rates.size > 0 ? this.trueDelay(delay, kind, life) : delay));
+    enqueue(state.queue, { at, seq, kind, cause, life, data }, state.now);
     return seq;
   }
 
@@ -120,8 +117,8 @@ export class Kernel {
 
   /** Ends the present life of an owner: all its pending events are void. */
   endLife(owner: string): void {
-    const { lives } = this.state;
-    lives.set(owner, (lives.get(owner) ?? 0) + 1);
+    this.lifeOf(owner).isOver = true;
+    this.state.lives.delete(owner);
   }
 
   /**
@@ -129,54 +126,57 @@ export class Kernel {
    */
   setRate(group: string, rate: number, except: readonly string[] = []): void {
     const { state } = this;
-    const before = state.rates[group]?.rate ?? 1;
-    const heap = state.heap.splice(0);
-    for (const event of heap) {
-      const mine = groupOf(event.owner) === group && !except.includes(event.kind);
+    const before = this.rateOf(group);
+    const { queue } = state;
+    for (const event of [...queue.soon.splice(0), ...queue.later.splice(0)]) {
+      const mine = event.life.group === group && !except.includes(event.kind);
       if (mine) event.at = state.now + Math.round(((event.at - state.now) * before) / rate);
-      pushEvent(state.heap, event);
+      enqueue(queue, event, state.now);
     }
-    if (rate === 1) delete state.rates[group];
-    else state.rates[group] = { rate, except };
-    this.noteGroups();
+    if (rate === 1) state.rates.delete(group);
+    else state.rates.set(group, { rate, except });
   }
 
   /** How fast a group's clock runs. */
   rateOf(group: string): number {
-    return this.state.rates[group]?.rate ?? 1;
+    return this.state.rates.get(group)?.rate ?? 1;
   }
 
   /** Holds a group still: what comes due waits for `thaw`, but for kinds in `except`. */
   freeze(group: string, except: readonly string[] = []): void {
-    this.state.frozen[group] ??= { except, held: [] };
-    this.noteGroups();
+    if (!this.isFrozen(group)) this.state.frozen.set(group, { except, held: [] });
   }
 
   isFrozen(group: string): boolean {
-    return this.anyFrozen && group in this.state.frozen;
+    const { frozen } = this.state;
+    return frozen.size > 0 && frozen.has(group);
   }
 
   /** The group goes on: what waited happens now, in its order. */
   thaw(group: string): void {
-    const held = this.state.frozen[group]?.held ?? [];
-    delete this.state.frozen[group];
-    this.noteGroups();
-    for (const event of held) pushEvent(this.state.heap, { ...event, at: Math.max(event.at, this.state.now) });
+    const { frozen, queue, now } = this.state;
+    for (const event of frozen.get(group)?.held ?? []) {
+      event.at = Math.max(event.at, now);
+      enqueue(queue, event, now);
+    }
+    frozen.delete(group);
   }
 
-  private noteGroups(): void {
-    this.anyRate = Object.keys(this.state.rates).length > 0;
-    this.anyFrozen = Object.keys(this.state.frozen).length > 0;
+  private lifeOf(owner: string): Life {
+    const { lives } = this.state;
+    let life = lives.get(owner);
+    if (!life) lives.set(owner, (life = { group: groupOf(owner), isOver: false }));
+    return life;
   }
 
-  private trueDelay(delay: Micros, kind: string, owner: string): number {
-    const clock = this.state.rates[groupOf(owner)];
+  private trueDelay(delay: Micros, kind: string, { group }: Life): number {
+    const clock = this.state.rates.get(group);
     return clock && !clock.except.includes(kind) ? delay / clock.rate : delay;
   }
 
   /** Puts an event of a frozen group aside. Returns whether it is one. */
   private hold(event: PendingEvent): boolean {
-    const frozen = this.state.frozen[groupOf(event.owner)];
+    const frozen = this.state.frozen.get(event.life.group);
     if (!frozen || frozen.except.includes(event.kind)) return false;
     frozen.held.push(event);
     return true;
@@ -231,17 +231,16 @@ export class Kernel {
 
   /** When the next event is due, or null if none is. */
   get nextEventAt(): Micros | null {
-    this.dropVoid();
-    return this.state.heap[0]?.at ?? null;
+    return this.nextHeap()[0]?.at ?? null;
   }
 
   /** Runs the next event if it is due at or before `until`. Returns whether it did. */
   runNext(until: Micros): boolean {
-    this.dropVoid();
     const { state } = this;
-    const next = state.heap[0];
+    const heap = this.nextHeap();
+    const next = heap[0];
     if (!next || next.at > until) return false;
-    popEvent(state.heap);
+    popEvent(heap);
     state.now = next.at;
     state.executed++;
     foldExecuted(state.trace, next.at, next.seq, next.kind.length);
@@ -258,15 +257,15 @@ export class Kernel {
     if (time > this.state.now) this.state.now = time;
   }
 
-  private dropVoid(): void {
-    const { state } = this;
+  /** The heap that begins with the next event to run, or an empty one. What is void or held before it is taken out. */
+  private nextHeap(): PendingEvent[] {
+    const { queue, cancelled, frozen } = this.state;
     for (;;) {
-      const next = state.heap[0];
-      if (!next) return;
-      if (state.cancelled.size > 0 && state.cancelled.delete(next.seq)) popEvent(state.heap);
-      else if ((state.lives.get(next.owner) ?? 0) !== next.life) popEvent(state.heap);
-      else if (this.anyFrozen && this.hold(next)) popEvent(state.heap);
-      else return;
+      const heap = earliestHeap(queue);
+      const next = heap[0];
+      if (!next) return heap;
+      if (cancelled.delete(next.seq) || next.life.isOver || (frozen.size > 0 && this.hold(next))) popEvent(heap);
+      else return heap;
     }
   }
 }

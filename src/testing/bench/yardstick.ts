@@ -42,11 +42,12 @@ export function isWithin(tookMs: number, limitMs: number): boolean {
 function rates(runs: number): number[] {
   return repeat(runs, () => {
     const heap: PendingEvent[] = [];
+    const life = { group: 'world', isOver: false };
     let seq = 0;
     let state = 1;
     const later = (at: number): PendingEvent => {
       state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-      return { at: at + (state >>> 12), seq: ++seq, kind: 'tick', cause: 0, owner: 'world', life: 0, data: null };
+      return { at: at + (state >>> 12), seq: ++seq, kind: 'tick', cause: 0, life, data: null };
     };
     for (let i = 0; i < WAITING; i++) pushEvent(heap, later(0));
     const wall = milliseconds(() => {

@@ -255,11 +255,13 @@ export function holdings(object: StoreObject): Holding[] {
       return (object.endpoint?.virtualIps ?? []).map(({ networkId, address }) => [networkId, address]);
     case 'node':
       return Object.entries(object.attachments);
-    case 'task':
+    case 'task': {
       if (object.status.state > RUNNING) return [];
-      return object.networks.flatMap(({ networkId, addresses }) =>
-        addresses.map((address): Holding => [networkId, address]),
-      );
+      const held: Holding[] = [];
+      for (const { networkId, addresses } of object.networks)
+        for (const address of addresses) held.push([networkId, address]);
+      return held;
+    }
     case 'network':
       return (object.allocated?.configs ?? []).flatMap(({ gateway }): Holding[] =>
         gateway ? [[object.id, gateway]] : [],

@@ -21,7 +21,8 @@ export function agentsKnow({ machines }: Cluster, { tables }: CommittedHistory):
     const { agent, identity } = own.state;
     const node = tables.node.get(identity?.nodeId ?? '');
     if (!agent || !identity || !node) continue;
-    const isNews = (heard: unknown, decided: unknown): boolean => JSON.stringify(heard) !== JSON.stringify(decided);
+    const isNews = (heard: unknown, decided: unknown): boolean =>
+      heard !== decided && JSON.stringify(heard) !== JSON.stringify(decided);
     const missed =
       newsOfNode(agent, node) ??
       (isNews(agent.managers.map(addressOf).toSorted(), members) ? 'where the managers are' : null) ??

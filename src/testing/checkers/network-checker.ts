@@ -113,12 +113,13 @@ function* membership(machines: readonly Machine[]): Generator<Difference> {
 export function visibleRows({ tables, membership }: NetworkDbState, network: string): TableEntry[] {
   const rows: TableEntry[] = [];
   for (const row of tables.get(network)?.entries.values() ?? []) {
+    if (row.deleted) continue;
     const owner = membership.members.get(row.node);
     const there =
       owner &&
       (owner.state === 'alive' || owner.state === 'suspect') &&
       !owner.networks.some((word) => word.network === network && word.left);
-    if (!row.deleted && there) rows.push(row);
+    if (there) rows.push(row);
   }
   return rows;
 }

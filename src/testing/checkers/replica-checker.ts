@@ -10,10 +10,11 @@ import type { StoreEntry } from '../../engine/manager/manager.ts';
 import type { ObjectKind, StoreObject } from '../../engine/store/objects.ts';
 import type { StoreState } from '../../engine/store/store.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
-import type { Roster } from './roster.ts';
+import type { Roster, RunningManager } from './roster.ts';
 import { Violation } from './violation.ts';
 
 interface Followed {
+  readonly running: RunningManager;
   store: StoreState;
   tables: StoreState['tables'];
   version: number;
@@ -21,11 +22,18 @@ interface Followed {
   unseen: boolean;
 }
 
+function follow(running: RunningManager): Followed {
+  const { store } = running.manager.state;
+  return { running, store, tables: store.tables, version: store.version, unseen: true };
+}
+
 export class ReplicaChecker implements HistoryListener {
   private readonly cluster: Cluster;
   private readonly roster: Roster;
   private readonly history: CommittedHistory;
-  private readonly followed = new Map<string, Followed>();
+  /** In the order of the running managers. */
+  private followed: Followed[] = [];
+  private listed: Roster['running'] = [];
 
   constructor(cluster: Cluster, roster: Roster, history: CommittedHistory) {
     this.cluster = cluster;
@@ -53,13 +61,16 @@ export class ReplicaChecker implements HistoryListener {
 
   /** I15. To be called after every event. */
   observe(): void {
-    for (const { name, manager } of this.roster.running) {
+    if (this.listed !== this.roster.running) {
+      this.listed = this.roster.running;
+      this.followed = this.listed.map(
+        (one) => this.followed.find(({ running }) => running.manager === one.manager) ?? follow(one),
+      );
+    }
+    for (const seen of this.followed) {
+      const { name, manager } = seen.running;
       const { store, raftNode } = manager.state;
-      let seen = this.followed.get(name);
-      if (seen?.store !== store || seen.tables !== store.tables) {
-        seen = { store, tables: store.tables, version: store.version, unseen: true };
-        this.followed.set(name, seen);
-      }
+      if (seen.store !== store || seen.tables !== store.tables) Object.assign(seen, follow(seen.running));
       if (seen.version < store.version) {
         this.compareChanged(name, store, raftNode.raft.log, seen.version);
         seen.version = store.version;

@@ -28,9 +28,9 @@ export class ReuseChecker implements HistoryListener {
     if (term !== this.term) this.begins(term);
     for (const { action, object, old } of changes) {
       if (action === 'remove') continue;
-      const before = new Set(old ? holdings(old).map(([network, address]) => `${network} ${address}`) : []);
+      const before = old ? holdings(old) : [];
       for (const [network, address] of holdings(object)) {
-        if (before.has(`${network} ${address}`)) continue;
+        if (before.some((held) => held[0] === network && held[1] === address)) continue;
         const place = numberOf(address);
         if (writer === 'allocator') this.check(network, place, address);
         into(this.had, network).add(place);

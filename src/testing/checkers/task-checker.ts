@@ -132,7 +132,12 @@ function checkNews({ writer, changes }: CommittedEntry): void {
 }
 
 function isSame(a: StoreObject, b: StoreObject): boolean {
-  if (a.kind === 'task' && b.kind === 'task' && a.status.state !== b.status.state) return false;
+  if (
+    a.kind === 'task' &&
+    b.kind === 'task' &&
+    (a.status.state !== b.status.state || a.desiredState !== b.desiredState)
+  )
+    return false;
   return isDeepStrictEqual({ ...a, meta: null }, { ...b, meta: null });
 }
 

@@ -108,7 +108,7 @@ export function parseAddress(text: string): number {
 }
 
 export function formatAddress(address: number): string {
-  return [24, 16, 8, 0].map((shift) => Math.floor(address / 2 ** shift) % 256).join('.');
+  return `${address >>> 24}.${(address >>> 16) & 255}.${(address >>> 8) & 255}.${address & 255}`;
 }
 
 export function overlaps(a: Subnet, b: Subnet): boolean {

@@ -634,10 +634,10 @@ export class NetworkDb {
   }
 
   private contents(networks: readonly string[]): GossipMessages['gossip.bulk-sync']['networks'] {
-    return networks.flatMap((network) => {
-      const table = this.state.tables.get(network);
-      return table ? [{ network, digest: table.digest, entries: listOf(table) }] : [];
-    });
+    return networks
+      .map((network) => this.state.tables.get(network))
+      .filter((table) => table !== undefined)
+      .map((table) => ({ network: table.network, digest: table.digest, entries: listOf(table) }));
   }
 
   private takeSync(envelope: Envelope): void {

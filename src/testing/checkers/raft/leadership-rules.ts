@@ -122,7 +122,7 @@ export class LeadershipRules {
   private timing(machine: string): { ticks: number; longest: Micros; shortest: Micros } {
     const { cluster } = this.record;
     const { tick, electionTicks } = RAFT_TIMING[cluster.start.profile];
-    const rate = cluster.kernel.state.rates[machine]?.rate ?? 1;
+    const rate = cluster.kernel.state.rates.get(machine)?.rate ?? 1;
     return {
       ticks: electionTicks,
       longest: tick / Math.min(rate, 1),
