@@ -162,3 +162,21 @@ test.describe('on a phone of 390 x 844', () => {
     await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
   });
 });
+
+test('a window that becomes narrow keeps what the narrator has said, and leaves no menu behind', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open();
+  await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
+  const narrator = page.locator('main').getByRole('status').first();
+  await expect(narrator).toContainText('node1');
+  await expect(narrator).not.toContainText('Kill the leader');
+  const said = await narrator.textContent();
+  await swarm.clickOn('machine:node1', 'right');
+  const menu = page.getByRole('menu', { name: 'node1' });
+  await expect(menu.getByText('node1 has no power')).toHaveCount(1);
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(page.getByText('no leader', { exact: true })).toBeVisible();
+  await expect(menu).toBeHidden();
+  await expect(narrator).toHaveText(said!);
+});

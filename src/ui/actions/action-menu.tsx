@@ -36,14 +36,21 @@ function Menu({ menu }: { menu: OpenMenu }) {
     const onPointerDown = (event: PointerEvent) => {
       if (!ref.current?.contains(event.target as Node)) useWorld.getState().closeMenu();
     };
+    // What it points at is somewhere else in a window of another size.
+    const { closeMenu } = useWorld.getState();
     document.addEventListener('pointerdown', onPointerDown, true);
+    window.addEventListener('resize', closeMenu);
     return () => {
+      window.removeEventListener('resize', closeMenu);
       document.removeEventListener('pointerdown', onPointerDown, true);
       if (before instanceof HTMLElement) before.focus({ preventScroll: true });
     };
   }, []);
 
   if (!subject) return null;
+  const reasons = actionsFor(subject).map((action) => action.disabled(subject));
+  // What stands in the way of several entries is said once, at the top.
+  const shared = reasons.find((reason, index) => reason !== null && reasons.lastIndexOf(reason) > index);
   const onKeyDown = (event: KeyboardEvent) => {
     const items = [...(ref.current?.querySelectorAll<HTMLElement>('[role=menuitem]') ?? [])];
     const index = items.indexOf(document.activeElement as HTMLElement);
@@ -72,9 +79,10 @@ function Menu({ menu }: { menu: OpenMenu }) {
     >
       <div className="px-3 pt-1 pb-[6px] text-small font-[650]" aria-hidden="true">
         {several > 1 ? `${subjectName(subject)} and ${several - 1} more` : subjectName(subject)}
+        {shared && <span className="block text-caption font-normal text-t2">{shared}</span>}
       </div>
-      {actionsFor(subject).map((action) => {
-        const disabled = action.disabled(subject);
+      {actionsFor(subject).map((action, index) => {
+        const disabled = reasons[index];
         return (
           <div
             key={action.id}
@@ -82,6 +90,7 @@ function Menu({ menu }: { menu: OpenMenu }) {
             tabIndex={-1}
             aria-disabled={disabled ? true : undefined}
             aria-keyshortcuts={action.key}
+            title={disabled ?? undefined}
             onClick={() => {
               if (disabled) return;
               performAction(action, menu.ref);
@@ -98,7 +107,7 @@ function Menu({ menu }: { menu: OpenMenu }) {
           >
             <span>
               {action.label(subject)}
-              {disabled && <span className="block text-caption text-t3">{disabled}</span>}
+              {disabled && disabled !== shared && <span className="block text-caption text-t3">{disabled}</span>}
             </span>
             {action.key && (
               <span className="font-mono text-caption text-t3" aria-hidden="true">

@@ -1,5 +1,5 @@
 /** The sentence above the stage; also what a screen reader hears of the running world. */
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { retrying } from '../../worker/retrying.ts';
 import { isBeside } from '../compare/is-beside.ts';
@@ -80,13 +80,16 @@ function useRules(wanted: boolean): Rules['ruleOf'] | null {
   return rules?.ruleOf ?? null;
 }
 
+/** What the page has said last, and how far it has heard. It outlives the line, which is made anew with each layout of the page. */
+const now = { said: quiet, since: 0, seen: 0, world: -1, isPast: false };
+
 /** Follows the events as they come. */
 function useHeadline(): Headline {
-  const [headline, setHeadline] = useState(nothingYet);
+  const [headline, setHeadline] = useState(now.said.headline);
   const subject = useWorld((state): Subject => (state.lens === 'network' ? 'network' : 'cluster'));
-  const held = useRef({ said: quiet, since: 0, seen: 0, world: -1, subject, isPast: false });
   useEffect(() => {
-    const now = held.current;
+    // An invitation is for one lens and one layout.
+    let isInvited = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const show = (next: Narration) => {
       if (next.headline !== now.said.headline) {
@@ -113,13 +116,13 @@ function useHeadline(): Headline {
         show({ headline, waiting: null });
         return;
       }
-      if (isNew || (now.subject !== subject && now.said.headline.event === 0)) {
+      if (isNew || (!isInvited && now.said.headline.event === 0)) {
         // What happened while the world was made is history, not news.
         if (isNew) now.seen = Math.max(snapshot.eventCount, events.list.at(-1)?.id ?? 0);
         now.world = worldNumber;
         show({ headline: welcome(snapshot, isTouched(), subject), waiting: null });
       }
-      now.subject = subject;
+      isInvited = true;
       const last = events.list.at(-1)?.id ?? 0;
       let first = events.list.length;
       while (first > 0 && (events.list[first - 1]?.id ?? 0) > now.seen) first -= 1;

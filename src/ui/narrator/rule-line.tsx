@@ -10,7 +10,10 @@ export function RuleLine({ event }: { event: Pick<TraceEvent, 'kind'> }) {
   return (
     <div className="mt-4 border-t border-line pt-[9px] text-caption text-t2">
       <p>
-        <b>Real rule.</b> {rule.rule}{' '}
+        <b>Real rule.</b> {rule.rule}
+      </p>
+      <p className="mt-1">
+        <b>Source:</b>{' '}
         {rule.url ? (
           <a
             href={rule.url}
