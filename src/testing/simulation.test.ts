@@ -50,10 +50,13 @@ describe('what has failed once does not fail again', () => {
     expect(simulate({ ...options, setPieces: true }, steps).violation).toBeNull();
   });
 
-  it('a task that is rejected again and again outruns the reaper, as on a real swarm', { timeout: TIMEOUT }, () => {
+  it.each([
+    ['that would end', ['sh', '-c', 'sleep 9; exit 1']],
+    ['that would go on', []],
+  ])('a task %s is rejected again and again and outruns the reaper, as on a real swarm', (_, Command) => {
     const run = new Run({ seed: 1, minutes: 0, managers: 1, workers: 0 });
     const TaskTemplate = {
-      ContainerSpec: { Image: 'alpine:3.20', Command: ['sh', '-c', 'sleep 9; exit 1'] },
+      ContainerSpec: { Image: 'nginx:1.26', Command },
       RestartPolicy: { Delay: 0 },
       Resources: { Reservations: { NanoCPUs: 64e9 } },
       Networks: [{ Target: 'net' }],
@@ -68,7 +71,11 @@ describe('what has failed once does not fail again', () => {
     ]);
     run.advance(13_100_000);
     expect(run.history.written).toBeGreaterThan(500);
-    expect(unrest(run.cluster, run.history)?.message).toBeUndefined();
+    // Whichever step of the loop is looked at.
+    for (let look = 0; look < 20; look++) {
+      run.advance(run.cluster.now + 700);
+      expect(unrest(run.cluster, run.history)?.message).toBeUndefined();
+    }
   });
 
   // Kept as seeds, not as scripts: a storm has thousands of steps.

@@ -192,10 +192,10 @@ function mayBeEmpty(history: CommittedHistory, service: Service, tasks: readonly
   const newest = newestOf(live.length > 0 ? live : tasks);
   if (!newest) return false;
   if (isOnSmallNetwork(history, newest) || isHeldByMesh(history, newest)) return true;
-  if (newest.desiredState <= COMPLETE && newest.status.state <= PENDING) return waitsForRoom(history, newest);
-  // Tasks of a node that has no room for them are rejected again and again.
+  // Tasks of a node that has no room for them are rejected again and again: at any moment the newest one may be new.
   const node = isPerNode(service) ? history.tables.node.get(newest.nodeId) : undefined;
   if (node && whyUnfit(history, newest, node) !== null) return true;
+  if (newest.desiredState <= COMPLETE && newest.status.state <= PENDING) return waitsForRoom(history, newest);
   const { condition, maxAttempts } = newest.spec.restart;
   const ended = newest.status.state > RUNNING || (newest.desiredState > COMPLETE && newest.status.state <= PENDING);
   if (!ended) return false;
