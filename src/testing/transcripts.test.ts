@@ -118,6 +118,19 @@ const supported: Record<string, Record<number, string>> = {
     28: 'simplified: the agent finds a container that was renamed',
     29: 'the same',
   },
+  '78-turns-to-nowhere': {},
+  '79-restarts-remembered': {},
+  '80-updates-without-room': {},
+  '81-jobs-in-corners': {
+    9: 'a job that fails for ever: the recorded hosts took twice as long for each attempt',
+    33: 'it waits for ever, here and there: the recording ends it after 100 s',
+  },
+  '82-cut-off-managers': {
+    35: 'the recorded node was Ready at once, then Down until its session as a worker; here it is Ready with that session',
+    39: 'the same',
+    40: 'the same',
+  },
+  '83-flags-taken-back': {},
 };
 
 // What `docker stack` loads when it is used: here it is loaded in real time, and virtual time would not wait for it.

@@ -10,6 +10,7 @@ import type { Cluster, Node, NodeCertificate, NodeRole } from '../store/objects.
 import type { StoreEvent, Transaction } from '../store/store.ts';
 import { tokenDigestHex } from './ca/root-certificate.ts';
 import { issuerOf, ROTATION_INTERVAL, reconcileRotation } from './ca/root-rotation.ts';
+import { DEFAULT_CLUSTER_SPEC } from './controlapi/defaults.ts';
 import type { ManagerContext } from './manager.ts';
 import type { CertificateReply, CertificateRequest } from './messages.ts';
 import type { Subsystem } from './subsystem.ts';
@@ -164,7 +165,8 @@ export class CaServer implements Subsystem<CaState> {
 
   private certificate(role: NodeRole, cluster: Cluster): NodeCertificate {
     const { wallClock: now } = this.context;
-    return { role, issuedAt: now, expiresAt: now + cluster.spec.certExpiry, state: 'issued' };
+    const expiry = cluster.spec.certExpiry || DEFAULT_CLUSTER_SPEC.certExpiry;
+    return { role, issuedAt: now, expiresAt: now + expiry, state: 'issued' };
   }
 
   private granted(node: Node, cluster: Cluster): CertificateReply {

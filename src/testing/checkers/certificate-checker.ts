@@ -8,6 +8,9 @@ import type { Cluster, Node } from '../../engine/store/objects.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
 import { Violation } from './violation.ts';
 
+/** 90 days, where none is set. */
+const USUAL_EXPIRY = 90 * 24 * 3600 * 1_000_000;
+
 export class CertificateChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   private readonly world: World;
@@ -68,9 +71,7 @@ function checkCertificate({ id, role, certificate, description }: Node, old: Nod
   if (certificate.role !== role)
     throw new Violation('N8 certificates', `${name} is a ${role}, and gets a certificate as ${certificate.role}`);
   const life = certificate.expiresAt - certificate.issuedAt;
-  if (life !== spec.certExpiry)
-    throw new Violation(
-      'N8 certificates',
-      `${name} gets a certificate for ${life / 1e6} s, not ${spec.certExpiry / 1e6} s`,
-    );
+  const expiry = spec.certExpiry || USUAL_EXPIRY;
+  if (life !== expiry)
+    throw new Violation('N8 certificates', `${name} gets a certificate for ${life / 1e6} s, not ${expiry / 1e6} s`);
 }

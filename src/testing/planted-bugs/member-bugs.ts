@@ -233,8 +233,8 @@ export const memberBugs: readonly PlantedBug[] = [
   bug(
     'certificates last longer than they are set to',
     `${MANAGER}/ca-server.ts`,
-    'expiresAt: now + cluster.spec.certExpiry',
-    'expiresAt: now + 2 * cluster.spec.certExpiry',
+    'expiresAt: now + expiry',
+    'expiresAt: now + 2 * expiry',
     ['N8 certificates'],
     { profile: 'roles' },
   ),

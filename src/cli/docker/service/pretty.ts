@@ -144,12 +144,12 @@ function resourceLines(resources: ResourceRequirements | undefined): string[] {
     ...(MemoryBytes ? [`  Memory:\t${formatBinarySize(MemoryBytes)}`] : []),
   ];
   const reserved = amounts(Reservations);
-  const limited = amounts(Limits);
+  const { Pids = 0 } = Limits;
+  const limited = [...amounts(Limits), ...(Pids > 0 ? [`  PIDs:\t\t${Pids}`] : [])];
   return [
     'Resources:',
     ...(reserved.length > 0 ? [' Reservations:', ...reserved] : []),
-    ...(limited.length > 0 || Limits.Pids ? [' Limits:', ...limited] : []),
-    ...(Limits.Pids ? [`  PIDs:\t\t${Limits.Pids}`] : []),
+    ...(limited.length > 0 ? [' Limits:', ...limited] : []),
   ];
 }
 

@@ -196,10 +196,11 @@ export const updateSwarm: Route = {
     daemon.control(call, 'updated', {
       op: 'cluster.update',
       version,
-      // An update brings the whole spec: 0 is kept, and stands for the dispatcher's own period, and for no snapshots.
+      // An update brings the whole spec: 0 is kept, and stands for the usual period and expiry, and for no snapshots.
       spec: mergeSwarmSpec(spec, {
         ...DEFAULT_CLUSTER_SPEC,
         dispatcherHeartbeat: 0,
+        certExpiry: 0,
         raft: { ...DEFAULT_CLUSTER_SPEC.raft, snapshotInterval: 0 },
       }),
       rotateWorkerToken: isTrue(query.rotateWorkerToken),

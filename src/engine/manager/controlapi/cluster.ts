@@ -12,6 +12,7 @@ import { newUnlockKey } from '../ca/unlock-key.ts';
 import type { LeaderContext } from '../subsystem.ts';
 import { validateCaConfig } from './ca-rotation.ts';
 import type { ControlInfo, ControlRequest, ControlResult } from './control-request.ts';
+import { DEFAULT_CLUSTER_SPEC } from './defaults.ts';
 import { countNodes } from './node.ts';
 import { invalid, outOfSequence, type Refusal, refuseBare } from './refusal.ts';
 import type { WriteContext } from './write-context.ts';
@@ -73,7 +74,7 @@ export function updateCluster({ tx, leader }: WriteContext, request: Update): Co
   return { ok: true, value: null };
 }
 
-/** What people set with `docker swarm update`, by name. */
+/** What people set with `docker swarm update`, by name and as it holds: a duration of 0 stands for the usual one. */
 export function settingsOf({
   autoLock,
   certExpiry,
@@ -84,8 +85,8 @@ export function settingsOf({
   const { snapshotInterval, keepOldSnapshots, heartbeatTick, electionTick } = raft;
   return {
     autoLock,
-    certExpiry,
-    dispatcherHeartbeat,
+    certExpiry: certExpiry || DEFAULT_CLUSTER_SPEC.certExpiry,
+    dispatcherHeartbeat: dispatcherHeartbeat || DEFAULT_CLUSTER_SPEC.dispatcherHeartbeat,
     taskHistoryLimit,
     snapshotInterval,
     keepOldSnapshots,
@@ -103,7 +104,7 @@ function changes(old: ClusterSettings, now: ClusterSettings): Record<string, { f
 }
 
 function validateClusterSpec(spec: ClusterSpec): Refusal | null {
-  if (spec.certExpiry < LEAST_CERT_EXPIRY) return invalid('minimum certificate expiry time is: 1h0m0s');
+  if (settingsOf(spec).certExpiry < LEAST_CERT_EXPIRY) return invalid('minimum certificate expiry time is: 1h0m0s');
   if (spec.dispatcherHeartbeat < 0) return invalid('heartbeat time period cannot be a negative duration');
   if (spec.annotations.name !== CLUSTER_NAME) return invalid('modification of cluster name is not allowed');
   return null;
