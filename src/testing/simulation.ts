@@ -21,8 +21,10 @@ import { Violation } from './checkers/violation.ts';
 import { sendEntriesOneByOne, stormElections } from './election-storm.ts';
 import { stormMembers } from './member-storm.ts';
 import { stormRaces } from './race-storm.ts';
+import { probeLists, probeRefusals } from './simulation/api-probes.ts';
 import { clear, wrongBooks } from './simulation/clearance.ts';
 import type { Command } from './simulation/commands.ts';
+import { joinWithOldToken, visitCorners } from './simulation/corners.ts';
 import {
   drawCommand,
   FAILURE_DRAWS,
@@ -415,7 +417,14 @@ export class Run {
     probeNames(this);
     if (this.hasSetPieces) this.playSetPieces();
     probeLeaving(this);
+    if (this.profile === 'services') probeLists(this);
     clear(this);
+    if (this.profile === 'services') probeRefusals(this);
+    if (this.profile === 'failures') {
+      visitCorners(this);
+      clear(this);
+      joinWithOldToken(this);
+    }
     if (this.profile === 'roles') probeRoleChanges(this);
     if (this.waitsForRenewal) probeRenewal(this);
     this.invariants.compare();

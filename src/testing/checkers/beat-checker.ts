@@ -19,7 +19,13 @@ const JITTER = SECOND / 2;
 const TO_DECIDE = 3 * SECOND;
 const LOOK = SECOND;
 
-type Sessions = Readonly<Record<string, { readonly id: string }>>;
+type Sessions = Readonly<Record<string, { readonly id: string; readonly heardAt: Micros }>>;
+
+/** What a dispatcher has written down. */
+interface Dispatcher {
+  readonly sessions: Sessions;
+  readonly reports: readonly unknown[];
+}
 
 /** From when a node's silence is counted, and how long it may last by the period that was set then. */
 interface Grace {
@@ -54,6 +60,8 @@ export class BeatChecker implements HistoryListener {
   private readonly gaveUp = new Map<string, { at: Micros; last: Grace | undefined }>();
   /** Machines whose agents have missed something that was sent to them since their session began. */
   private readonly torn = new Set<string>();
+  /** By machine: when the next beat of its session is to leave. */
+  private readonly due = new Map<string, { sessionId: string; at: Micros }>();
   private nextLook: Micros = 0;
 
   constructor(cluster: Cluster, history: CommittedHistory) {
@@ -70,15 +78,29 @@ export class BeatChecker implements HistoryListener {
     const deliver = hardware.onMessage;
     hardware.onMessage = (envelope) => {
       if (!envelope.kind.startsWith('dispatcher.')) return deliver(envelope);
+      this.checkPace(envelope);
       const before = sessionsOf(cluster.machine(envelope.to));
       const id = nodeOf(envelope);
       const was = before?.[id]?.id;
       const { nextMessage } = hardware.state;
+      const { sessionId = was } = envelope.payload as { sessionId?: string };
+      const unmoved = sessionId === was ? null : effectsOf(cluster.machine(envelope.to), id);
       deliver(envelope);
+      if (unmoved !== null && unmoved !== effectsOf(cluster.machine(envelope.to), id))
+        throw new Violation('N8 sessions', `${envelope.to} takes a ${envelope.kind} of a session that is over`);
       this.arrived(envelope, id, was);
       if (was !== undefined && envelope.kind === 'dispatcher.heartbeat' && nextMessage === hardware.state.nextMessage)
         throw new Violation('D3 beats are answered', `${envelope.to} says nothing to a beat of ${envelope.from}`);
     };
+  }
+
+  /** An agent beats again as long after the answer as that says. */
+  private checkPace({ kind, from, to, payload, departs }: Envelope): void {
+    const { sessionId, period, via } = payload as { sessionId: string; period: Micros; via?: string };
+    if (kind === 'dispatcher.heartbeat-reply') this.due.set(to, { sessionId, at: this.cluster.now + period });
+    const due = kind === 'dispatcher.heartbeat' && via === undefined && this.due.get(from);
+    if (!due || due.sessionId !== sessionId || departs === due.at || !this.history.hasTrueClocks) return;
+    throw new Violation('D4 beats keep their period', `${from} beats ${(departs - due.at) / SECOND} s late`);
   }
 
   /** A beat counts in the session that is open; so does the opening of one. */
@@ -129,6 +151,7 @@ export class BeatChecker implements HistoryListener {
 
   /** Its time to decide begins now: where nobody else ran either, nothing happened, and no look has seen it held still. */
   private resumes(name: string): void {
+    this.due.delete(name);
     const term = this.terms.get(name);
     if (term) term.idleSince = this.cluster.now;
   }
@@ -207,9 +230,18 @@ function graceOf(leader: Machine, from: Micros, periods: number): Grace {
   return { from, least: periods * (period - JITTER), most: periods * (period + JITTER) };
 }
 
+function dispatcherOf(machine: Machine | undefined): Dispatcher | undefined {
+  return machine?.swarm.state.manager?.leading?.subsystems.dispatcher as Dispatcher | undefined;
+}
+
 function sessionsOf(machine: Machine | undefined): Sessions | undefined {
-  const subsystems = machine?.swarm.state.manager?.leading?.subsystems;
-  return (subsystems?.dispatcher as { sessions: Sessions } | undefined)?.sessions;
+  return dispatcherOf(machine)?.sessions;
+}
+
+/** What beats and reports of a node change when they are taken. */
+function effectsOf(machine: Machine | undefined, nodeId: string): string {
+  const dispatcher = dispatcherOf(machine);
+  return `${dispatcher?.sessions[nodeId]?.heardAt} ${dispatcher?.reports.length}`;
 }
 
 function nodeOf({ payload }: Envelope): string {

@@ -13,6 +13,7 @@ import { CommittedHistory } from './committed-history.ts';
 import { DoorChecker } from './door-checker.ts';
 import { DurabilityChecker } from './durability-checker.ts';
 import { GossipChecker } from './gossip-checker.ts';
+import { HealthChecker } from './health-checker.ts';
 import { HistoryChecker } from './history-checker.ts';
 import { IdleChecker } from './idle-checker.ts';
 import { JobChecker } from './job-checker.ts';
@@ -28,6 +29,7 @@ import { SlotChecker } from './slot-checker.ts';
 import { SlotLedger } from './slot-ledger.ts';
 import { TaskChecker } from './task-checker.ts';
 import { UpdateChecker } from './update-checker.ts';
+import { VerdictChecker } from './verdict-checker.ts';
 import { WireChecker } from './wire-checker.ts';
 
 export class Invariants {
@@ -41,6 +43,7 @@ export class Invariants {
   private readonly replicas: ReplicaChecker;
   private readonly wire: WireChecker;
   private readonly agents: AgentChecker;
+  private readonly health: HealthChecker;
   private readonly beats: BeatChecker;
   private readonly idle: IdleChecker;
   private readonly gossip: GossipChecker;
@@ -69,6 +72,7 @@ export class Invariants {
     const ledger = new SlotLedger(history);
     this.idle = new IdleChecker(cluster, history, ledger);
     this.agents = new AgentChecker(cluster, history, ledger);
+    this.health = new HealthChecker(cluster, history);
     if (this.raftOnly) {
       history.listen(new DoorChecker(cluster, history));
       history.listen(this.replicas);
@@ -82,6 +86,7 @@ export class Invariants {
       new PlacementChecker(history),
       new SlotChecker(history, ledger),
       new ReasonChecker(history, ledger),
+      new VerdictChecker(history),
       new UpdateChecker(history, ledger),
       new JobChecker(history),
       new ChoiceChecker(history, ledger),
@@ -121,6 +126,7 @@ export class Invariants {
     if (this.raftOnly) return;
     this.wire.observe();
     this.agents.observe();
+    this.health.observe();
     this.beats.observe();
     this.keys.observe();
     this.idle.observe();

@@ -1,12 +1,14 @@
 /**
- * S9: no healthy task is stopped without a reason. A task that is told to stop while it could go on has lost its node, is of an
- * older spec, does not fit any more, is one too many, or its service is gone; a change of leader is none of these. Scaling down
+ * S9: no healthy task is stopped without a reason. A task that is told to stop while it could go on has lost its node, is of a
+ * spec that asks for something else, does not fit any more, is one too many, or its service is gone; a change of leader is none of these. Scaling down
  * leaves as many slots as replicas are asked for, and never more than are asked for are made.
  */
 import type { Service, Task } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
 import { unsatisfied } from './placement-rules.ts';
+import { jsonOf } from './remembered.ts';
+import { isOtherThan } from './rest-checker.ts';
 import { isOver, type SlotLedger } from './slot-ledger.ts';
 import { broken } from './task-checker.ts';
 
@@ -49,7 +51,7 @@ export class ReasonChecker implements HistoryListener {
 
   private hasReason(service: Service, task: Task): boolean {
     const node = this.history.tables.node.get(task.nodeId);
-    if (isOver(task, node) || task.specVersion !== service.specVersion) return true;
+    if (isOver(task, node) || isOutdated(task, service)) return true;
     if (node && unsatisfied(service.spec.task.placement.constraints, node) !== null) return true;
     if (task.jobIteration !== null && task.jobIteration !== service.jobIteration) return true;
     for (const other of this.history.tasksOfSlot(service, task))
@@ -96,6 +98,13 @@ export class ReasonChecker implements HistoryListener {
         );
     }
   }
+}
+
+/** Another number of replicas changes no task; another placement only those that have no node yet, or none that fits. */
+function isOutdated(task: Task, service: Service): boolean {
+  if (task.specVersion === service.specVersion) return false;
+  const isMoved = jsonOf(task.spec.placement) !== jsonOf(service.spec.task.placement);
+  return isOtherThan(task, service) || (isMoved && task.nodeId === '');
 }
 
 /** Only replicated services have tasks that are too many. */

@@ -9,14 +9,13 @@ import type { CommittedEntry, CommittedHistory, HistoryListener } from './commit
 import { isPerNode } from './placement-rules.ts';
 import { heardOfAt, isLetGo, type SlotLedger, type TaskRecord } from './slot-ledger.ts';
 import { broken } from './task-checker.ts';
+import { LONGEST_WAIT } from './wait-rules.ts';
 
 const RUNNING = 512;
 const COMPLETE = 576;
 const REMOVE = 800;
 /** Timers of clocks that run at another rate are rounded. */
 const ROUNDED = 1000;
-/** A replacement waits no longer than this for the task before it. */
-const LONGEST_WAIT = 60_000_000;
 
 /** Restarts of a slot under one spec. `more`: so many more may have been counted that cannot be told from updates, or from times before a rollback. */
 interface Restarts {

@@ -125,6 +125,9 @@ export class UpdateChecker implements HistoryListener {
           'S11 rollback restores',
           `${nameOf(service)} is rolled back to another spec than it had before`,
         );
+      // By it the tasks of that spec are known, and their restarts counted.
+      if (isRollback && service.specVersion !== old.previousSpecVersion)
+        throw new Violation('S11 rollback restores', `${nameOf(service)} is rolled back, but not to its version`);
       if (writer !== 'controlapi' && !isRollback)
         throw new Violation('S11 rollback restores', `${writer} changes the spec of ${nameOf(service)}`);
       // Automatic rollbacks leave nothing to roll back to.

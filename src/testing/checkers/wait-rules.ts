@@ -15,6 +15,8 @@ const RUNNING = 512;
 const COMPLETE = 576;
 /** Docker's default. */
 const MONITOR: Micros = 5_000_000;
+/** A replacement waits no longer than this for the task before it. */
+export const LONGEST_WAIT: Micros = 60_000_000;
 
 /** What is still to come: not before a moment, or within so long from when only time is waited for. */
 export interface Wait {
@@ -23,19 +25,29 @@ export interface Wait {
   readonly longest?: Micros;
 }
 
-/** A replacement that is ready starts when its delay is over and no other task of its slot is left. `term`: of the leader that holds it back. */
+/**
+ * A replacement that is ready starts when its delay is over and the other tasks of its slot have stopped, are on nodes that are down, or
+ * have been waited for long enough. `term`: of the leader that holds it back.
+ */
 export function waitToStart(history: CommittedHistory, ledger: SlotLedger, task: Task, term: number): Wait | null {
   const service = history.tables.service.get(task.serviceId);
   const record = ledger.record(task.id);
   if (task.desiredState !== READY || !service || !record) return null;
-  for (const other of history.tasksOfSlot(service, task))
-    if (other.id !== task.id && other.status.state <= RUNNING) return null;
-  const what = 'is held back, though no other task of its slot is left';
+  let givenUp = 0;
+  for (const other of history.tasksOfSlot(service, task)) {
+    if (other.id === task.id || other.status.state > RUNNING) continue;
+    const stopped = ledger.record(other.id)?.stopped;
+    if (!stopped) return null;
+    const isThere = other.nodeId === '' || (history.tables.node.get(other.nodeId)?.status.state ?? 'down') !== 'down';
+    if (isThere) givenUp = Math.max(givenUp, stopped.truly + LONGEST_WAIT);
+  }
+  const what = 'is held back, though no other task of its slot is to be waited for';
   // A new leader counts the delay from the last report, and knows no reason to leave it out.
-  if (record.term !== term) return { what, until: history.changedAt(task) + task.spec.restart.delay };
+  if (record.term !== term)
+    return { what, until: Math.max(givenUp, history.changedAt(task) + task.spec.restart.delay) };
   const isAtOnce = record.how === 'update' || record.fromDrained;
   const { delay } = (record.replaces ?? task).spec.restart;
-  return { what, until: record.created.truly + (isAtOnce ? 0 : delay) };
+  return { what, until: Math.max(givenUp, record.created.truly + (isAtOnce ? 0 : delay)) };
 }
 
 /**

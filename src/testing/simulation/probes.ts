@@ -8,6 +8,7 @@ import { attributeOf, whyUnfit } from '../checkers/placement-rules.ts';
 import { eligible } from '../checkers/rest-checker.ts';
 import { Violation } from '../checkers/violation.ts';
 import type { Run } from '../simulation.ts';
+import { changeNode, serviceNamed } from './named.ts';
 
 const SECOND = 1_000_000;
 const RUNNING = 512;
@@ -171,9 +172,7 @@ export function probeSpread(run: Run, preference: string | null): void {
   };
   run.onManager({ op: 'service create', wish: { spec } });
   run.advance(run.cluster.now + 12 * SECOND);
-  const service = [...run.history.tables.service.values()].find(
-    ({ spec: { annotations } }) => annotations.name === name,
-  );
+  const service = serviceNamed(run, name);
   if (!service) throw new Violation('settled: writes succeed', `service ${name} was not created`);
   const tasks = runningOf(run, service);
   if (tasks.length !== replicas)
@@ -227,12 +226,7 @@ export function probeSuccession(run: Run): void {
       'nodes come to rest',
       `${leader.name}, which led, is not a worker, or there is no other leader`,
     );
-  const isLabelled = (): boolean => run.history.tables.node.get(node.id)?.spec.annotations.labels.probe === 'here';
-  // Refused if the node has changed since it was read: then it is asked again.
-  for (let asked = 0; !isLabelled() && asked < 5; asked++) {
-    run.onManager({ op: 'node update', node: node.id, change: { labels: { probe: 'here' } } });
-    run.advance(run.cluster.now + SECOND / 10);
-  }
+  changeNode(run, node, { labels: { probe: 'here' } });
   expectToRun(run, 'waits-for-label');
   run.onManager({ op: 'service rm', service: 'has-port' });
   expectToRun(run, 'waits-for-port');
@@ -299,7 +293,7 @@ function fillNetwork(run: Run, node: string): void {
 }
 
 function expectToRun(run: Run, name: string, replicas = 1): void {
-  const service = [...run.history.tables.service.values()].find(({ spec }) => spec.annotations.name === name);
+  const service = serviceNamed(run, name);
   const runs = (): boolean => service !== undefined && runningOf(run, service).length >= replicas;
   if (!waitFor(run, runs, 20))
     throw new Violation('S13 nothing is stuck', `${name} has a node to go to since a new leader is there, and waits`);

@@ -3,15 +3,14 @@
  * port for tcp and udp, a job that falters, replicas that are scaled away while one of them is down, a node that is paused while what runs on
  * it ends or is updated. What must come of it the checkers know; only what would wait for ever is asked for here.
  */
-import type { Node, Service, Task } from '../../engine/store/objects.ts';
+import type { Node } from '../../engine/store/objects.ts';
 import { eligible } from '../checkers/rest-checker.ts';
 import { Violation } from '../checkers/violation.ts';
 import type { Run } from '../simulation.ts';
+import { changeNode, isRunning, tasksOf } from './named.ts';
 
 const SECOND = 1_000_000;
 const NANOS = 1_000_000_000;
-const RUNNING = 512;
-const COMPLETE = 576;
 const CARDS = ['GPU-1', 'GPU-2'];
 
 export function bringAboutRarities(run: Run): void {
@@ -38,14 +37,17 @@ export function bringAboutRarities(run: Run): void {
   if (learning !== CARDS.length)
     throw new Violation('S7 tasks fit their node', `${learning} tasks run with ${CARDS.length} cards, each has one`);
   loseOneAndScale(run, machine, 2);
-  setAvailability(run, node, 'pause');
+  changeNode(run, node, { availability: 'pause' });
   loseOneAndScale(run, machine, 1);
   crash(run, machine, 'ends-there');
   create(run, 'once', { GlobalJob: {} }, { command: 'exit 0' });
   run.onManager({ op: 'service update', service: 'everywhere', change: { kind: 'env', value: 'V=2' } });
   run.advance(run.cluster.now + 6 * SECOND);
-  setAvailability(run, node, 'active');
+  changeNode(run, node, { availability: 'active' });
   run.advance(run.cluster.now + 8 * SECOND);
+  // The history of the slot that went last is there until the service changes again.
+  const slots = new Set(tasksOf(run, 'shrinks').map(({ slot }) => slot)).size;
+  if (slots > 2) throw new Violation('S10 history', `shrinks was scaled down twice, and has tasks in ${slots} slots`);
   // To be waited for by the next leader.
   crash(run, machine, 'patient');
 }
@@ -115,22 +117,4 @@ function loseOneAndScale(run: Run, machine: string, replicas: number): void {
   run.advance(run.cluster.now + 2 * SECOND);
   run.onManager({ op: 'service update', service: 'shrinks', change: { kind: 'replicas', replicas } });
   run.advance(run.cluster.now + SECOND);
-}
-
-/** Refused if the node has changed since it was read: then it is asked again. */
-function setAvailability(run: Run, { id }: Node, availability: 'active' | 'pause'): void {
-  for (let asked = 0; asked < 5 && run.history.tables.node.get(id)?.spec.availability !== availability; asked++) {
-    run.onManager({ op: 'node update', node: id, change: { availability } });
-    run.advance(run.cluster.now + SECOND / 10);
-  }
-}
-
-function tasksOf({ history }: Run, name: string): Task[] {
-  const isIt = ({ spec }: Service): boolean => spec.annotations.name === name;
-  const service = [...history.tables.service.values()].find(isIt);
-  return service ? [...history.tasksOfService(service.id)] : [];
-}
-
-function isRunning({ status, desiredState }: Task): boolean {
-  return status.state === RUNNING && (desiredState === RUNNING || desiredState === COMPLETE);
 }

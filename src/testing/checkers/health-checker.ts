@@ -1,0 +1,74 @@
+/**
+ * H1: a container's health is what its probes say. One success makes it healthy; exactly so many failures in a row as `retries` make it
+ * unhealthy, and those of its start period do not count; probes come an interval apart. Judged by the probes that the daemon keeps, whenever
+ * the health changes. Source: `docker service create --help` (health-interval, health-retries, health-start-period).
+ */
+import type { Cluster } from '../../engine/cluster.ts';
+import type { Container, Probe } from '../../engine/runtime/container.ts';
+import type { Micros, TraceEvent } from '../../protocol/events.ts';
+import type { CommittedHistory } from './committed-history.ts';
+import { Violation } from './violation.ts';
+
+const SECOND = 1_000_000;
+/** Docker's defaults. */
+const INTERVAL = 30 * SECOND;
+const START_INTERVAL = 5 * SECOND;
+const RETRIES = 3;
+/** The daemon keeps so many probes: more failures in a row cannot be counted. */
+const KEPT = 5;
+
+export class HealthChecker {
+  private readonly cluster: Cluster;
+  private readonly history: CommittedHistory;
+  /** When each daemon last went on after it was held still: until then its probes were late. */
+  private readonly resumed = new Map<string, Micros>();
+  private trouble: Violation | null = null;
+
+  constructor(cluster: Cluster, history: CommittedHistory) {
+    this.cluster = cluster;
+    this.history = history;
+    cluster.kernel.onEvent((event) => {
+      if (event.kind === 'daemon.resumed') this.resumed.set(event.machine!, cluster.now);
+      // Told where it happens, thrown once the event is over: the engine must not see it.
+      if (event.kind === 'container.health') this.trouble ??= this.changed(event);
+    });
+  }
+
+  /** To be called after every event. */
+  observe(): void {
+    if (this.trouble) throw this.trouble;
+  }
+
+  private changed({ machine = '', data }: TraceEvent): Violation | null {
+    const { containers } = this.cluster.machine(machine)!.runtime.state;
+    const container = [...containers.values()].find(({ config }) => config.name === data?.name)!;
+    const probes = (container.health.log ?? []).filter(({ startedAt }) => startedAt >= container.startedAt!);
+    const isPunctual = this.history.hasTrueClocks && (this.resumed.get(machine) ?? -1) < container.startedAt!;
+    const wrong = wrongVerdict(container, probes) ?? (isPunctual ? wrongPace(container, probes) : null);
+    return wrong ? new Violation('H1 health is what probes say', `${container.config.name} ${wrong}`) : null;
+  }
+}
+
+function wrongVerdict({ config, health, startedAt }: Container, probes: readonly Probe[]): string | null {
+  const success = probes.findLastIndex(({ exitCode }) => exitCode === 0);
+  const failed = probes.slice(success + 1);
+  if (health.status === 'healthy') return failed.length === 0 ? null : 'is healthy, and its last probe has failed';
+  const { retries, startPeriod } = config.health!;
+  // A success ends the start period.
+  const counted = failed.filter(({ endedAt }) => success >= 0 || endedAt - startedAt! >= startPeriod).length;
+  const wanted = retries || RETRIES;
+  return counted === Math.min(wanted, KEPT) ? null : `is unhealthy after ${counted} failures in a row, not ${wanted}`;
+}
+
+function wrongPace({ config, startedAt }: Container, probes: readonly Probe[]): string | null {
+  const { interval, startInterval, startPeriod } = config.health!;
+  for (const [i, probe] of probes.entries()) {
+    const before = probes[i - 1]?.endedAt ?? (probes.length < KEPT ? startedAt! : null);
+    if (before === null) continue;
+    const pause = probe.startedAt - before;
+    const mayBeStarting = before - startedAt! < startPeriod;
+    if (pause !== (interval || INTERVAL) && !(mayBeStarting && pause === (startInterval || START_INTERVAL)))
+      return `is probed after ${pause / SECOND} s, its interval is ${(interval || INTERVAL) / SECOND} s`;
+  }
+  return null;
+}

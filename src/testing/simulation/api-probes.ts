@@ -1,0 +1,114 @@
+/**
+ * Questions to the API of a swarm at rest. What lists say is what was decided (I16); what cannot be is refused and changes nothing (A7).
+ * Users who are drawn by dice ask for such things only when they are overtaken by one another, which is rare.
+ */
+import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
+import type * as api from '../../protocol/engine-api.ts';
+import { Violation } from '../checkers/violation.ts';
+import type { Run } from '../simulation.ts';
+import { serviceNamed } from './named.ts';
+
+const SECOND = 1_000_000;
+const RUNNING = 512;
+const NO_ID = 'z'.repeat(25);
+
+/** Services with the numbers of their tasks that run, and nodes with their states. Throws `Violation`. */
+export function probeLists(run: Run): void {
+  const { history } = run;
+  // The leader answers in the same instant, and has applied all that was decided: nothing happens in between.
+  const services = ask(run, { method: 'GET', path: '/services', query: { status: 'true' } })?.body as api.Service[];
+  checkList(
+    'services',
+    services?.map(({ ID, ServiceStatus }) => `${ID} ${ServiceStatus?.RunningTasks}`),
+    [...history.tables.service.keys()].map(
+      (id) => `${id} ${[...history.tasksOfService(id)].filter(({ status }) => status.state === RUNNING).length}`,
+    ),
+  );
+  const nodes = ask(run, { method: 'GET', path: '/nodes' })?.body as api.Node[];
+  const leader = run.leader()?.swarm.state.identity?.nodeId;
+  checkList(
+    'nodes',
+    nodes?.map(({ ID, Status, Spec, ManagerStatus }) =>
+      [ID, Status.State, Spec.Availability, Spec.Role, ManagerStatus?.Leader ?? false].join(' '),
+    ),
+    [...history.tables.node.values()].map(({ id, status, spec }) =>
+      [id, status.state, spec.availability, spec.desiredRole, id === leader].join(' '),
+    ),
+  );
+}
+
+function checkList(what: string, told: readonly string[] | undefined, decided: readonly string[]): void {
+  const [is, wanted] = [told?.toSorted().join(', '), decided.toSorted().join(', ')];
+  if (is !== wanted) throw new Violation('I16 lists show what was decided', `${what} are [${is}], not [${wanted}]`);
+}
+
+/** For a swarm that has been cleared; leaves two services without tasks. Throws `Violation`. */
+export function probeRefusals(run: Run): void {
+  run.onManager({ op: 'service create', wish: { spec: specOf('plain') } });
+  run.onManager({ op: 'service create', wish: { spec: specOf('has-door', door('ingress')) } });
+  run.advance(run.cluster.now + SECOND);
+  const plain = serviceNamed(run, 'plain');
+  if (!plain) throw new Violation('settled: writes succeed', 'service plain was not created');
+  const update = (body: object): ApiRequest => ({
+    method: 'POST',
+    path: `/services/${plain.id}/update`,
+    query: { version: String(plain.meta.version) },
+    body,
+  });
+  for (const [what, change] of Object.entries(IMPOSSIBLE)) {
+    expectRefusal(run, `a new service with ${what}`, {
+      method: 'POST',
+      path: '/services/create',
+      body: specOf('other', change),
+    });
+    expectRefusal(run, `an update to ${what}`, update(specOf('plain', change)));
+  }
+  expectRefusal(run, 'an update to another name', update(specOf('other')));
+  expectRefusal(run, 'an update to another mode', update(specOf('plain', { Mode: { Global: {} } })));
+  expectRefusal(run, 'the removal of the ingress network in use', { method: 'DELETE', path: '/networks/ingress' });
+}
+
+const door = (PublishMode: string, Mode = 'vip', PublishedPort = 8090): object => ({
+  EndpointSpec: { Mode, Ports: [{ Protocol: 'tcp', TargetPort: 80, PublishedPort, PublishMode }] },
+});
+const task = (container: object, more: object = {}): object => ({
+  TaskTemplate: { ContainerSpec: { Image: 'nginx:1.26', ...container }, ...more },
+});
+const File = { Name: 'file', UID: '0', GID: '0', Mode: 0o444 };
+
+/** Parts of a spec that no service may have. */
+const IMPOSSIBLE: Readonly<Record<string, object>> = {
+  'a port that is published': door('ingress'),
+  'a port of the host that is published': door('host'),
+  'a port in the mesh and no virtual IP': door('ingress', 'dnsrr', 8091),
+  'a secret that is not there': task({ Secrets: [{ SecretID: NO_ID, SecretName: 'gone', File }] }),
+  'a config that is not there': task({ Configs: [{ ConfigID: NO_ID, ConfigName: 'gone', File }] }),
+  'a network that is not there': task({}, { Networks: [{ Target: 'gone' }] }),
+  'a constraint that is none': task({}, { Placement: { Constraints: ['node.role'] } }),
+  'less memory than a container needs': task({}, { Resources: { Limits: { MemoryBytes: 1024 } } }),
+};
+
+function specOf(Name: string, change: object = {}): { Name: string } {
+  const usual = { ...task({}), Mode: { Replicated: { Replicas: 0 } } };
+  return { Name, ...usual, ...change };
+}
+
+function expectRefusal(run: Run, what: string, request: ApiRequest): void {
+  const { written } = run.history;
+  const status = ask(run, request)?.status;
+  if (status === undefined || status < 400 || run.history.written !== written)
+    throw new Violation('A7 what cannot be is refused', `${what} is answered with ${status}`);
+}
+
+/** Asks the leader's daemon, and runs until right after the answer; null if none comes within a second. */
+function ask(run: Run, request: ApiRequest): ApiResponse | null {
+  let answer: ApiResponse | null = null;
+  const leader = run.leader();
+  if (!leader) return null;
+  run.hand.request(leader.name, request, (response) => {
+    answer = response;
+  });
+  run.hand.deliver();
+  run.advance(run.cluster.now + SECOND, () => answer !== null);
+  return answer;
+}
