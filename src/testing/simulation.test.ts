@@ -85,6 +85,9 @@ describe('what has failed once does not fail again', () => {
     ['a leader cut off before the first look', 'elections', 13263],
     ['failures that count without a history', 'settings', 13405],
     ['a disaster beside a manager that was removed unawares', 'roles', 13646],
+    ['named resources that a node has lost take none of its others', 'settings', 20093],
+    ['a wait for a task that got its node later', 'settings', 20192],
+    ['a task kept in place of one that is reaped at once', 'settings', 20324],
   ] as const)('%s', { timeout: TIMEOUT }, (_, profile, seed) => {
     expect(runSeeds(seed, 1, profile).troubles).toEqual([]);
   });

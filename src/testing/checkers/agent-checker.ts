@@ -54,6 +54,8 @@ export class AgentChecker implements HistoryListener {
   private ending = new Map<string, Micros>();
   /** Of all secrets and configs that there have been. */
   private readonly fileData = new Map<string, string>();
+  /** Containers of tasks. */
+  private readonly everStarted = new Set<string>();
   /** Agents whose nodes have begun to leave. */
   private readonly leaving = new WeakSet<object>();
   private crashed = Number.NEGATIVE_INFINITY;
@@ -80,6 +82,7 @@ export class AgentChecker implements HistoryListener {
       if (event.kind === 'agent.task') this.trouble ??= this.stepped(event);
       if (event.kind === 'container.exited') this.trouble ??= this.exited(event);
       if (event.kind === 'container.started') this.trouble ??= this.started(event);
+      if (event.kind === 'endpoint.enabled') this.trouble ??= this.enabled(event);
       if (event.kind === 'volume.removed') this.trouble ??= lostVolume(event);
     });
   }
@@ -102,8 +105,22 @@ export class AgentChecker implements HistoryListener {
     const machine = this.cluster.machine(event.machine ?? '');
     const task = machine?.swarm.state.agent?.tasks[taskOf(event)]?.task;
     const container = task && machine.runtime.ofTask(task.id);
+    if (container && this.everStarted.has(container.id))
+      return broken('S1 task states', task, 'has ended, and its container is started again');
+    if (container) this.everStarted.add(container.id);
     const what = container && notAsAsked(task, container.config, machine.name, this.fileData);
     return what ? broken('S14 containers are as asked', task, what) : null;
+  }
+
+  /** Names and load balancers lead to a task only once it is healthy. */
+  private enabled(event: TraceEvent): Violation | null {
+    const container = this.cluster.machine(event.machine ?? '')?.runtime.ofTask(taskOf(event));
+    if (!container?.config.health || container.state === 'exited' || container.health.status === 'healthy') return null;
+    const { name } = container.config;
+    return new Violation(
+      'N4 only healthy tasks run',
+      `${name} gets requests, its health is ${container.health.status}`,
+    );
   }
 
   // ---- stopping
@@ -221,8 +238,9 @@ function wrongStep({ task, status: { state } }: TaskRun, before: number | null):
   return null;
 }
 
-function wrongContainer({ runtime, name }: Machine, { task, status: { state } }: TaskRun): Violation | null {
+function wrongContainer({ runtime, name }: Machine, { task, status }: TaskRun): Violation | null {
   if (task.spec.attachment) return null;
+  const { state } = status;
   const container = runtime.ofTask(task.id);
   const runs = container?.state === 'running';
   if (state === RUNNING && (!container || container.startedAt === null))
@@ -242,6 +260,8 @@ function wrongContainer({ runtime, name }: Machine, { task, status: { state } }:
     container.health.status !== 'unhealthy'
   )
     return broken('S14 agents tell what is', task, `is said to have failed on ${name}, and has ended well`);
+  if (state === FAILED && container?.state === 'exited' && status.container?.exitCode !== container.exitCode)
+    return broken('S14 agents tell what is', task, `has ended with ${container.exitCode}, which is not told`);
   const test = task.spec.container.health?.test ?? [];
   const isChecked = test.length > 0 && test[0] !== 'NONE';
   // One that has ended well while it was being started was running for a moment, as Docker sees it.

@@ -21,15 +21,42 @@ export function whyUnfit(
   node: Node,
   taken: Occupants = occupants,
 ): string | null {
-  return (
-    notReady(node) ??
-    unsatisfied(task.spec.placement.constraints, node) ??
-    wrongPlatform(task, node) ??
-    missingPlugin(history, task, node) ??
-    noRoom(history, task, node, taken) ??
-    hostPortTaken(history, task, node, taken) ??
-    tooMany(history, task, node)
-  );
+  for (const { why } of DEMANDS) {
+    const reason = why(history, task, node, taken);
+    if (reason !== null) return reason;
+  }
+  return null;
+}
+
+interface Demand {
+  readonly why: (history: CommittedHistory, task: Task, node: Node, taken: Occupants) => string | null;
+  /** What a task that waits is told of the nodes that fail here first: `1 node`, `2 nodes`. */
+  readonly says: (nodes: string) => string;
+}
+
+/** In the order in which a node is asked. */
+const DEMANDS: readonly Demand[] = [
+  { why: (_, __, node) => notReady(node), says: (nodes) => `${nodes} not available for new tasks` },
+  { why: noRoom, says: (nodes) => `insufficient resources on ${nodes}` },
+  { why: missingPlugin, says: (nodes) => `missing plugin on ${nodes}` },
+  {
+    why: (_, { spec }, node) => unsatisfied(spec.placement.constraints, node),
+    says: (nodes) => `scheduling constraints not satisfied on ${nodes}`,
+  },
+  { why: (_, task, node) => wrongPlatform(task, node), says: (nodes) => `unsupported platform on ${nodes}` },
+  { why: hostPortTaken, says: (nodes) => `host-mode port already in use on ${nodes}` },
+  { why: tooMany, says: () => 'max replicas per node limit exceed' },
+];
+
+/** Why none of these nodes takes the task, in docker's words, the most frequent reason first; null if one takes it. */
+export function explanationOf(history: CommittedHistory, task: Task, nodes: readonly Node[]): string | null {
+  const firsts = nodes.map((node) => DEMANDS.find(({ why }) => why(history, task, node, occupants) !== null));
+  if (firsts.includes(undefined)) return null;
+  return DEMANDS.map((demand) => ({ demand, count: firsts.filter((first) => first === demand).length }))
+    .filter(({ count }) => count > 0)
+    .sort((a, b) => b.count - a.count)
+    .map(({ demand, count }) => demand.says(count === 1 ? '1 node' : `${count} nodes`))
+    .join('; ');
 }
 
 export function notReady({ status, spec, description }: Node): string | null {
@@ -146,8 +173,22 @@ function missingPlugin({ tables }: CommittedHistory, task: Task, { description }
 
 /** What would be taken of the node together with this task, if that is more than it has. */
 function noRoom(history: CommittedHistory, task: Task, node: Node, taken: Occupants): string | null {
-  const wanted = [task.spec.reservations, ...[...taken(history, node.id, task.id)].map((one) => one.spec.reservations)];
-  return overbooked(wanted, node);
+  const others = [...taken(history, node.id, task.id)].map((one) => heldBy(one, node));
+  return overbooked([task.spec.reservations, ...others], node);
+}
+
+/** What a task takes of a node: not the named items that the node has lost since. */
+function heldBy({ spec: { reservations }, assignedGeneric }: Task, node: Node): Resources {
+  if (assignedGeneric.length === 0) return reservations;
+  return {
+    ...reservations,
+    generic: assignedGeneric.filter((one) => typeof one.value === 'number' || hasItem(node, one)),
+  };
+}
+
+/** Is this named item one of the node's. */
+export function hasItem({ description }: Node, { kind, value }: Resources['generic'][number]): boolean {
+  return description?.resources.generic.some((one) => one.kind === kind && one.value === value) ?? false;
 }
 
 /** Of generic resources only the kinds of the first reservation count: a node may come back with fewer than its tasks hold. */

@@ -37,6 +37,7 @@ const JUST_NOW = 5_000_000;
 export function unrest(cluster: Cluster, history: CommittedHistory): Violation | null {
   return (
     nodesAsWanted(cluster, history) ??
+    disksForget(cluster) ??
     servicesRun(history) ??
     nothingStuck(cluster, history) ??
     historyBounded(cluster, history) ??
@@ -69,6 +70,17 @@ function nodesAsWanted(cluster: Cluster, { tables }: CommittedHistory): Violatio
       return new Violation('N8 certificates', `node ${name} has a certificate as ${identity.role}`);
     if ((swarm.manager !== null) !== (node.role === 'manager'))
       return wrong(`is a ${node.role}, its manager ${swarm.manager ? 'runs' : 'does not run'}`);
+  }
+  return null;
+}
+
+/** Who has left does not come back by a restart, and a worker has nothing of the managers' log, in which all secrets are. */
+function disksForget({ machines }: Cluster): Violation | null {
+  for (const { name, swarm, hardwareState } of machines) {
+    const { identity } = swarm.state;
+    const foreign = identity === null ? ['swarm.', 'raft.'] : identity.role === 'worker' ? ['raft.'] : [];
+    const key = Object.keys(hardwareState.disk.durable).find((one) => foreign.some((start) => one.startsWith(start)));
+    if (key) return new Violation('N8 disks forget', `${name} is ${identity?.role ?? 'in no swarm'}, and keeps ${key}`);
   }
   return null;
 }

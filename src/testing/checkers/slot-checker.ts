@@ -30,6 +30,8 @@ export class SlotChecker implements HistoryListener {
   /** Restarts by service and slot, of the leader in power and the spec that is in force there. */
   private restarts = new Map<string, Restarts>();
   private term = 0;
+  /** Tasks that an update has found waiting, and kept in place of another one: they start when that one has stopped. */
+  private readonly kept = new Set<string>();
 
   constructor(history: CommittedHistory, ledger: SlotLedger) {
     this.history = history;
@@ -42,6 +44,9 @@ export class SlotChecker implements HistoryListener {
   }
 
   after(entry: CommittedEntry): void {
+    for (const { object } of entry.changes)
+      if (object.kind === 'task' && this.ledger.record(object.id)?.stopped?.index === entry.index)
+        this.noteKept(object);
     for (const { kind, action, object, old } of entry.changes) {
       if (kind !== 'task' || action === 'remove') continue;
       const task = object as Task;
@@ -159,7 +164,7 @@ export class SlotChecker implements HistoryListener {
     const record = this.ledger.record(task.id);
     if (!record) return;
     const now = { at: task.meta.updatedAt, truly };
-    if (!this.wasKept(service, task, record)) this.checkDelay(task, record, now);
+    if (!this.kept.has(task.id)) this.checkDelay(task, record, now);
     // A new leader does not know what its predecessor was waiting for.
     if (record.term !== this.term || (this.ledger.mayOverlap(service.id) && record.how !== 'restart')) return;
     // What had ended is not waited for; an outdated task may have been stopped in the same write.
@@ -179,15 +184,11 @@ export class SlotChecker implements HistoryListener {
       );
   }
 
-  /** An update has found the task waiting, and kept it in place of another one: then it starts when that one has stopped. */
-  private wasKept(service: Service, task: Task, record: TaskRecord): boolean {
-    for (const other of this.history.tasksOfSlot(service, task))
-      if (
-        other.id !== record.replaces?.id &&
-        (this.ledger.record(other.id)?.stopped?.index ?? 0) >= record.created.index
-      )
-        return true;
-    return false;
+  /** A task is told to stop: others of its slot that are held back, and not for its sake, may have been kept in its place. */
+  private noteKept(task: Task): void {
+    const service = this.history.tables.service.get(task.serviceId);
+    for (const { id, desiredState } of service ? this.history.tasksOfSlot(service, task) : [])
+      if (desiredState <= RUNNING && this.ledger.record(id)?.replaces?.id !== task.id) this.kept.add(id);
   }
 
   private checkDelay(

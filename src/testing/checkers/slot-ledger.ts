@@ -34,8 +34,8 @@ export interface TaskRecord {
   /** The node of that one was drained, or down: its replacement need not wait. */
   readonly fromDrained: boolean;
   readonly fromDown: boolean;
-  /** When it was told to stop, to start running, ran, and ended. */
-  stopped: Moment | null;
+  /** When it was told to stop, with the node that it had then; when it ran, and ended. */
+  stopped: (Moment & { readonly nodeId: string }) | null;
   ran: Moment | null;
   ended: Moment | null;
 }
@@ -149,7 +149,8 @@ export class SlotLedger implements HistoryListener {
     const record = this.records.get(task.id);
     if (!record) return;
     const moment = { index: entry.index, at: task.meta.updatedAt, truly: entry.at };
-    if (task.desiredState > COMPLETE && old.desiredState <= COMPLETE) record.stopped = moment;
+    if (task.desiredState > COMPLETE && old.desiredState <= COMPLETE)
+      record.stopped = { ...moment, nodeId: task.nodeId };
     if (task.status.state >= RUNNING) record.ran ??= moment;
     if (task.status.state > RUNNING) record.ended ??= moment;
   }

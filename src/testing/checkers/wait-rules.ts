@@ -38,7 +38,9 @@ export function waitToStart(history: CommittedHistory, ledger: SlotLedger, task:
     if (other.id === task.id || other.status.state > RUNNING) continue;
     const stopped = ledger.record(other.id)?.stopped;
     if (!stopped) return null;
-    const isThere = other.nodeId === '' || (history.tables.node.get(other.nodeId)?.status.state ?? 'down') !== 'down';
+    // Only the node that it had when it was told to stop is watched. `swarmkit: restart/restart.go DelayStart`
+    const { nodeId } = stopped;
+    const isThere = nodeId === '' || (history.tables.node.get(nodeId)?.status.state ?? 'down') !== 'down';
     if (isThere) givenUp = Math.max(givenUp, stopped.truly + LONGEST_WAIT);
   }
   const what = 'is held back, though no other task of its slot is to be waited for';

@@ -2,6 +2,7 @@
  * Questions to the API of a swarm at rest. What lists say is what was decided (I16); what cannot be is refused and changes nothing (A7).
  * Users who are drawn by dice ask for such things only when they are overtaken by one another, which is rare.
  */
+import type { StoreObject } from '../../engine/store/objects.ts';
 import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type * as api from '../../protocol/engine-api.ts';
 import { Violation } from '../checkers/violation.ts';
@@ -42,30 +43,33 @@ function checkList(what: string, told: readonly string[] | undefined, decided: r
   if (is !== wanted) throw new Violation('I16 lists show what was decided', `${what} are [${is}], not [${wanted}]`);
 }
 
-/** For a swarm that has been cleared; leaves two services without tasks. Throws `Violation`. */
+/** For a swarm that has been cleared; leaves a secret, and two services without tasks. Throws `Violation`. */
 export function probeRefusals(run: Run): void {
   run.onManager({ op: 'service create', wish: { spec: specOf('plain') } });
   run.onManager({ op: 'service create', wish: { spec: specOf('has-door', door('ingress')) } });
+  run.onManager({ op: 'file create', kind: 'secrets', name: 'kept', data: btoa('first') });
   run.advance(run.cluster.now + SECOND);
   const plain = serviceNamed(run, 'plain');
-  if (!plain) throw new Violation('settled: writes succeed', 'service plain was not created');
-  const update = (body: object): ApiRequest => ({
-    method: 'POST',
-    path: `/services/${plain.id}/update`,
-    query: { version: String(plain.meta.version) },
-    body,
-  });
+  const [secret] = run.history.tables.secret.values();
+  if (!plain || !secret) throw new Violation('settled: writes succeed', 'a service or a secret was not created');
   for (const [what, change] of Object.entries(IMPOSSIBLE)) {
-    expectRefusal(run, `a new service with ${what}`, {
-      method: 'POST',
-      path: '/services/create',
-      body: specOf('other', change),
-    });
-    expectRefusal(run, `an update to ${what}`, update(specOf('plain', change)));
+    expectRefusal(run, `a new service with ${what}`, create('services', specOf('other', change)));
+    expectRefusal(run, `an update to ${what}`, update(plain, specOf('plain', change)));
   }
-  expectRefusal(run, 'an update to another name', update(specOf('other')));
-  expectRefusal(run, 'an update to another mode', update(specOf('plain', { Mode: { Global: {} } })));
+  expectRefusal(run, 'an update to another name', update(plain, specOf('other')));
+  expectRefusal(run, 'an update to another mode', update(plain, specOf('plain', { Mode: { Global: {} } })));
+  expectRefusal(run, 'other data in a secret', update(secret, { Name: 'kept', Data: btoa('second') }));
+  expectRefusal(run, 'an empty secret', create('secrets', { Name: 'empty', Data: '' }));
+  expectRefusal(run, 'a second ingress network', create('networks', { Name: 'in', Driver: 'overlay', Ingress: true }));
   expectRefusal(run, 'the removal of the ingress network in use', { method: 'DELETE', path: '/networks/ingress' });
+}
+
+function create(kinds: string, body: object): ApiRequest {
+  return { method: 'POST', path: `/${kinds}/create`, body };
+}
+
+function update({ kind, id, meta }: StoreObject, body: object): ApiRequest {
+  return { method: 'POST', path: `/${kind}s/${id}/update`, query: { version: String(meta.version) }, body };
 }
 
 const door = (PublishMode: string, Mode = 'vip', PublishedPort = 8090): object => ({

@@ -5,7 +5,7 @@
  * Most of what must come of it the checkers know; outcomes that they cannot know are asked for here.
  */
 import type { Machine } from '../../engine/machine.ts';
-import type { Node } from '../../engine/store/objects.ts';
+import type { Node, Cluster as Swarm } from '../../engine/store/objects.ts';
 import { eligible } from '../checkers/rest-checker.ts';
 import { Violation } from '../checkers/violation.ts';
 import type { Run } from '../simulation.ts';
@@ -14,18 +14,19 @@ import { changeNode, isRunning, serviceNamed, tasksOf } from './named.ts';
 const SECOND = 1_000_000;
 const NANOS = 1_000_000_000;
 const RUNNING = 512;
-const REMOVE = 800;
 const WEB = 'nginx:1.26';
+const DONE_AT_ONCE = { Image: 'alpine:3.20', Command: ['true'] };
+const GLOBAL = { Mode: { Global: {} } };
 
 /** Throws `Violation`. Leaves its services to be cleared. */
 export function visitCorners(run: Run): void {
   const [node] = eligible(run.history);
   if (!node) return;
-  const Placement = { Constraints: ['node.labels.first==yes'] };
-  create(run, 'follows-label', { Image: WEB }, { Placement }, { Mode: { Global: {} } });
+  create(run, 'follows-label', { Image: WEB }, where('node.labels.first==yes'), GLOBAL);
   pass(run, 1);
   changeNode(run, node, { labels: { first: 'yes', second: 'yes' } });
   createAll(run);
+  spellConstraints(run, node);
   pass(run, 10);
   run.onManager({ op: 'service update', service: 'stubborn', change: { kind: 'image', image: WEB } });
   run.onManager({ op: 'service update', service: 'twice-bad', change: { kind: 'image', image: 'nosuch/image:2' } });
@@ -40,10 +41,10 @@ export function visitCorners(run: Run): void {
   if (state !== 'rollback_paused' && state !== 'rollback_completed')
     throw new Violation('S11 update status', `the rollback of twice-bad cannot succeed, and its status is ${state}`);
   updateOnDeadMachine(run);
-  removeAsLeadersGo(run);
+  leaveWorkHalfDone(run);
 }
 
-/** A worker leaves, and tries to come back with a token that was rotated meanwhile. */
+/** A worker leaves, and tries to come back with a token that was rotated meanwhile; then with the new one, drained. Throws `Violation`. */
 export function joinWithOldToken(run: Run): void {
   const [worker, leader] = [workerOf(run), run.leader()];
   const [swarm] = run.history.tables.cluster.values();
@@ -51,29 +52,54 @@ export function joinWithOldToken(run: Run): void {
   run.hand.command(worker.name, { op: 'swarm leave', machine: worker.name, force: false });
   run.onManager({ op: 'token rotate', role: 'Worker' });
   pass(run, 3);
-  const body = {
-    ListenAddr: '0.0.0.0:2377',
-    RemoteAddrs: [`${leader.hardwareState.address}:2377`],
-    JoinToken: swarm.joinTokens.worker,
+  const join = ({ joinTokens }: Swarm): void => {
+    const RemoteAddrs = [`${leader.hardwareState.address}:2377`];
+    const body = { ListenAddr: '0.0.0.0:2377', RemoteAddrs, JoinToken: joinTokens.worker, Availability: 'drain' };
+    run.hand.request(worker.name, { method: 'POST', path: '/swarm/join', body });
+    run.advance(run.cluster.now + 20 * SECOND, () => worker.swarm.state.localState !== 'pending');
+    pass(run, 1);
   };
-  run.hand.request(worker.name, { method: 'POST', path: '/swarm/join', body });
-  pass(run, 3);
+  join(swarm);
+  join(run.history.tables.cluster.get(swarm.id)!);
+  const availability = run.history.tables.node.get(worker.swarm.state.identity?.nodeId ?? '')?.spec.availability;
+  if (availability !== 'drain')
+    throw new Violation('S6 drained nodes are empty', `${worker.name} joins as drained, and is ${availability}`);
 }
 
 function createAll(run: Run): void {
-  const checked = (test: string, more: object = {}): object => ({
-    Image: WEB,
-    Healthcheck: { Test: ['CMD-SHELL', test], Interval: 3 * NANOS, Timeout: NANOS, Retries: 2, ...more },
-  });
   create(run, 'flaps', checked('if test -f /tmp/x; then rm /tmp/x; else touch /tmp/x; exit 1; fi'));
   create(run, 'hangs', checked('sleep 2'));
   create(run, 'starts-slowly', checked('exit 1', { StartPeriod: 12 * NANOS, Retries: 3 }));
   create(run, 'stubborn', { Image: 'alpine:3.20', Command: ['sleep', '1000'], StopGracePeriod: 80 * NANOS });
-  create(run, 'moves-on', { Image: WEB }, { Placement: { Constraints: ['node.labels.first==yes'] } });
+  create(run, 'moves-on', { Image: WEB }, where('node.labels.first==yes'));
   const turnsBack = { Parallelism: 1, FailureAction: 'rollback', Monitor: NANOS };
   const RestartPolicy = { Condition: 'any', Delay: 5 * NANOS };
   const configs = { UpdateConfig: turnsBack, RollbackConfig: turnsBack };
   create(run, 'twice-bad', { Image: 'nosuch/image:1' }, { RestartPolicy }, configs);
+}
+
+/** Every key, spelled as users may: one service for which all hold, and one for each that holds nowhere. */
+function spellConstraints(run: Run, { status, description }: Node): void {
+  const holding = [
+    `node.ip==${status.address}`,
+    'node.ip!=10.0.0.0/8',
+    `Node.Hostname == ${description!.hostname.toUpperCase()}`,
+    'node.platform.os==linux',
+    'node.platform.arch!=arm64',
+    'node.labels.absent!=x',
+  ];
+  create(run, 'all-hold', DONE_AT_ONCE, where(...holding), { Mode: { GlobalJob: {} } });
+  for (const [i, never] of ['node.unknown!=x', 'node.ip!=192.168.99.0/24', 'node.labels.FIRST==yes'].entries())
+    create(run, `never-${i}`, { Image: WEB }, where(never));
+}
+
+function checked(test: string, more: object = {}): object {
+  const Healthcheck = { Test: ['CMD-SHELL', test], Interval: 3 * NANOS, Timeout: NANOS, Retries: 2, ...more };
+  return { Image: WEB, Healthcheck };
+}
+
+function where(...Constraints: string[]): object {
+  return { Placement: { Constraints } };
 }
 
 /** One replica, which is not restarted unless `task` says so. */
@@ -96,31 +122,31 @@ function outliveConstraint(run: Run, node: Node): void {
   changeNode(run, node, { availability: 'active' });
 }
 
-/** The replacements of two updates wait for tasks on a machine without power: one from before its node is down, one from after. */
+/** The replacement waits for a task on a machine without power, until that node is down. */
 function updateOnDeadMachine(run: Run): void {
   const worker = workerOf(run);
   if (!worker) return;
-  const Placement = { Constraints: [`node.hostname==${worker.name}`] };
-  for (const name of ['before-down', 'after-down']) create(run, name, { Image: WEB }, { Placement });
+  create(run, 'stranded', { Image: WEB }, where(`node.hostname==${worker.name}`));
   pass(run, 5);
   run.hand.fault({ kind: 'power-off', machine: worker.name });
-  run.onManager({ op: 'service update', service: 'before-down', change: { kind: 'force' } });
-  pass(run, 18);
-  run.onManager({ op: 'service update', service: 'after-down', change: { kind: 'force' } });
-  pass(run, 8);
+  run.onManager({ op: 'service update', service: 'stranded', change: { kind: 'force' } });
+  pass(run, 24);
   run.hand.fault({ kind: 'power-on', machine: worker.name });
   pass(run, 10);
 }
 
-/** The leader's daemon is restarted in the very moment that a service is gone, and that a task is fit to be deleted: others have to finish. */
-function removeAsLeadersGo(run: Run): void {
-  const nowhere = { Placement: { Constraints: ['node.labels.first==never'] } };
-  for (const name of ['half-removed', 'half-scaled']) create(run, name, { Image: WEB }, nowhere);
-  pass(run, 1);
+/**
+ * The leader's daemon is restarted in the very moment that a service is gone, and that a job is there: others have to go on. A task on its
+ * machine is still waiting to be healthy.
+ */
+function leaveWorkHalfDone(run: Run): void {
+  create(run, 'half-removed', { Image: WEB }, where('node.labels.first==never'));
+  create(run, 'half-started', checked('true', { Interval: 600 * NANOS }), {}, GLOBAL);
+  pass(run, 3);
   run.onManager({ op: 'service rm', service: 'half-removed' });
   restartLeaderWhen(run, () => !serviceNamed(run, 'half-removed'));
-  run.onManager({ op: 'service update', service: 'half-scaled', change: { kind: 'replicas', replicas: 0 } });
-  restartLeaderWhen(run, () => tasksOf(run, 'half-scaled').some(({ desiredState }) => desiredState === REMOVE));
+  create(run, 'half-begun', DONE_AT_ONCE, {}, { Mode: { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 1 } } });
+  restartLeaderWhen(run, () => serviceNamed(run, 'half-begun') !== undefined);
 }
 
 /** And waits until the swarm has had a leader for a while. */
