@@ -523,6 +523,8 @@ export class SwarmNode {
       role: reply.role,
     });
     this.state.joinLife = '';
+    // First, so that the log is gone for good when the new role is on the disk.
+    if (reply.role === 'worker') this.stopManager();
     this.saveIdentity({
       ...identity,
       role: reply.role,
@@ -531,10 +533,7 @@ export class SwarmNode {
       unlockKey: reply.role === 'manager' ? identity.unlockKey : '',
     });
     if (reply.role === 'manager') this.joinRaft();
-    else {
-      this.stopManager();
-      this.agent?.reconnect();
-    }
+    else this.agent?.reconnect();
   }
 
   /** This member was taken out of the raft group: its manager stops; the certificate follows. */
@@ -700,10 +699,9 @@ export class SwarmNode {
     this.manager.start();
   }
 
-  /** The manager stops for good: what it kept on the disk goes, too. */
+  /** The manager stops for good: what it kept on the disk goes, too. Also where none runs: a power cut may have spared some of it. */
   private stopManager(): void {
-    if (!this.manager) return;
-    this.endManager();
+    if (this.manager) this.endManager();
     forgetRaft(this.hardware, this.machine);
   }
 

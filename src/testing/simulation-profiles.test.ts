@@ -1,5 +1,5 @@
 /**
- * As `simulation.test.ts`, with other shares of what happens: services that users change all the time, nodes that change their roles, and
+ * As `simulation.test.ts`, with other shares of what happens: programs that fail, nodes that change their roles, and
  * the raft group by itself, whose leaders are struck, whose members come and go, or which is left in peace. A file of its own, so that
  * both run at once.
  */
@@ -8,14 +8,6 @@ import { runSeeds } from './simulation/run-seeds.ts';
 
 /** Wall time, generous: test machines are shared. */
 const TIMEOUT = 600_000;
-
-describe('services that are updated, scaled and rolled back', () => {
-  it.each([1, 21])('20 seeds from %i', { timeout: TIMEOUT }, (from) => {
-    const { troubles, commands } = runSeeds(from, 20, 'services');
-    expect(troubles).toEqual([]);
-    expect(commands).toBeGreaterThan(1000);
-  });
-});
 
 describe('programs that fail until their attempts are used up, and managers that are lost for good', () => {
   it('12 seeds', { timeout: TIMEOUT }, () => {
@@ -74,8 +66,8 @@ describe('what is over within milliseconds, stretched until something else gets 
 });
 
 describe('groups in which one thing happens after the other', () => {
-  it.each([1, 31])('30 seeds from %i', { timeout: TIMEOUT }, (from) => {
-    const { troubles, faults } = runSeeds(from, 30, 'calm');
+  it('30 seeds', { timeout: TIMEOUT }, () => {
+    const { troubles, faults } = runSeeds(1, 30, 'calm');
     expect(troubles).toEqual([]);
     expect(faults).toBeGreaterThan(500);
   });

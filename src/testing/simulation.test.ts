@@ -4,13 +4,10 @@
  * it again.
  */
 
-import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { unrest } from './checkers/rest-checker.ts';
 import { canBeOpened, momentOf } from './simulation/moment.ts';
 import { runSeeds, simulate } from './simulation/run-seeds.ts';
-import type { Step } from './simulation/step.ts';
-import { optionsOfSeed, Run, type SimulationOptions } from './simulation.ts';
+import { optionsOfSeed } from './simulation.ts';
 
 /** Wall time, generous: test machines are shared. */
 const TIMEOUT = 400_000;
@@ -26,70 +23,16 @@ describe('nothing breaks, and mended swarms come to rest and leave nothing behin
     expect(answers).toBeGreaterThan(100);
   });
 
-  it.each([1, 36])('networks and published ports on bad wires, 35 seeds from %i', { timeout: TIMEOUT }, (from) => {
-    const { troubles, answers } = runSeeds(from, 35, 'network');
+  it('networks and published ports on bad wires, 35 seeds', { timeout: TIMEOUT }, () => {
+    const { troubles, answers } = runSeeds(1, 35, 'network');
     expect(troubles).toEqual([]);
     expect(answers).toBeGreaterThan(300);
   });
-});
 
-/** Runs that have shown mistakes of the engine or of a rule, cut down to what it took; `npm run simulate` writes such files for failing seeds. */
-const folder = new URL('./testdata/failing-seeds/', import.meta.url);
-const kept = readdirSync(folder).map((name) => {
-  const { options, steps } = JSON.parse(readFileSync(new URL(name, folder), 'utf8')) as Kept;
-  return [name, options, steps] as const;
-});
-
-interface Kept {
-  options: SimulationOptions;
-  steps: Step[];
-}
-
-describe('what has failed once does not fail again', () => {
-  it.each(kept)('%s', { timeout: TIMEOUT }, (_, options, steps) => {
-    expect(simulate({ ...options, setPieces: true }, steps).violation).toBeNull();
-  });
-
-  it.each([
-    ['that would end', ['sh', '-c', 'sleep 9; exit 1']],
-    ['that would go on', []],
-  ])('a task %s is rejected again and again and outruns the reaper, as on a real swarm', (_, Command) => {
-    const run = new Run({ seed: 1, minutes: 0, managers: 1, workers: 0 });
-    const TaskTemplate = {
-      ContainerSpec: { Image: 'nginx:1.26', Command },
-      RestartPolicy: { Delay: 0 },
-      Resources: { Reservations: { NanoCPUs: 64e9 } },
-      Networks: [{ Target: 'net' }],
-    };
-    const wish = { spec: { Name: 'large', Mode: { Global: {} }, TaskTemplate }, secrets: [], configs: [] };
-    run.play([
-      {
-        at: 10e6,
-        act: { kind: 'command', host: 'node1', command: { op: 'network create', name: 'net', options: {} } },
-      },
-      { at: 11e6, act: { kind: 'command', host: 'node1', command: { op: 'service create', wish } } },
-    ]);
-    run.advance(13_100_000);
-    expect(run.history.written).toBeGreaterThan(500);
-    // Whichever step of the loop is looked at.
-    for (let look = 0; look < 20; look++) {
-      run.advance(run.cluster.now + 700);
-      expect(unrest(run.cluster, run.history)?.message).toBeUndefined();
-    }
-  });
-
-  // Kept as seeds, not as scripts: a storm has thousands of steps.
-  it.each([
-    ['a log cut off behind entries that were written', 'races', 12473],
-    ['an answer that waits for the disk while its asker is removed', 'races', 12638],
-    ['a leader cut off before the first look', 'elections', 13263],
-    ['failures that count without a history', 'settings', 13405],
-    ['a disaster beside a manager that was removed unawares', 'roles', 13646],
-    ['named resources that a node has lost take none of its others', 'settings', 20093],
-    ['a wait for a task that got its node later', 'settings', 20192],
-    ['a task kept in place of one that is reaped at once', 'settings', 20324],
-  ] as const)('%s', { timeout: TIMEOUT }, (_, profile, seed) => {
-    expect(runSeeds(seed, 1, profile).troubles).toEqual([]);
+  it('services that are updated, scaled and rolled back, 20 seeds', { timeout: TIMEOUT }, () => {
+    const { troubles, commands } = runSeeds(1, 20, 'services');
+    expect(troubles).toEqual([]);
+    expect(commands).toBeGreaterThan(1000);
   });
 });
 

@@ -74,13 +74,12 @@ function nodesAsWanted(cluster: Cluster, { tables }: CommittedHistory): Violatio
   return null;
 }
 
-/** Who has left does not come back by a restart, and a worker has nothing of the managers' log, in which all secrets are. */
+/** A worker has nothing of the managers' log, in which all secrets are. */
 function disksForget({ machines }: Cluster): Violation | null {
   for (const { name, swarm, hardwareState } of machines) {
-    const { identity } = swarm.state;
-    const foreign = identity === null ? ['swarm.', 'raft.'] : identity.role === 'worker' ? ['raft.'] : [];
-    const key = Object.keys(hardwareState.disk.durable).find((one) => foreign.some((start) => one.startsWith(start)));
-    if (key) return new Violation('N8 disks forget', `${name} is ${identity?.role ?? 'in no swarm'}, and keeps ${key}`);
+    if (swarm.state.identity?.role !== 'worker') continue;
+    const key = Object.keys(hardwareState.disk.durable).find((one) => one.startsWith('raft.'));
+    if (key) return new Violation('N8 disks forget', `${name} is a worker, and keeps ${key}`);
   }
   return null;
 }

@@ -166,7 +166,9 @@ export class SlotChecker implements HistoryListener {
     const now = { at: task.meta.updatedAt, truly };
     if (!this.kept.has(task.id)) this.checkDelay(task, record, now);
     // A new leader does not know what its predecessor was waiting for.
-    if (record.term !== this.term || (this.ledger.mayOverlap(service.id) && record.how !== 'restart')) return;
+    if (record.term !== this.term) return;
+    // Beside a task that an update has started first, one that is kept waits for that one alone.
+    if (this.ledger.mayOverlap(service.id) && (record.how !== 'restart' || this.kept.has(task.id))) return;
     // What had ended is not waited for; an outdated task may have been stopped in the same write.
     if (record.how === 'restart' && record.replaces!.status.state > RUNNING) return;
     const others = [...this.history.tasksOfSlot(service, task)].filter(

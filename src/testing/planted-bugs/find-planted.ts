@@ -11,6 +11,7 @@ import { memberBugs } from './member-bugs.ts';
 import { placeBugs } from './place-bugs.ts';
 import { bundleWith, simulationWith } from './plant-bug.ts';
 import type { PlantedBug } from './planted-bug.ts';
+import { quietBugs } from './quiet-bugs.ts';
 import { raftBugs } from './raft-bugs.ts';
 import { settingBugs } from './setting-bugs.ts';
 import { slotBugs } from './slot-bugs.ts';
@@ -25,6 +26,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   ...placeBugs,
   ...memberBugs,
   ...settingBugs,
+  ...quietBugs,
 ];
 
 /** Seeds tried until a bug shows. */

@@ -44,7 +44,7 @@ export function visitCorners(run: Run): void {
   leaveWorkHalfDone(run);
 }
 
-/** A worker leaves, and tries to come back with a token that was rotated meanwhile; then with the new one, drained. Throws `Violation`. */
+/** A worker leaves, is restarted, and tries to come back with a token that was rotated meanwhile; then with the new one, drained. Throws `Violation`. */
 export function joinWithOldToken(run: Run): void {
   const [worker, leader] = [workerOf(run), run.leader()];
   const [swarm] = run.history.tables.cluster.values();
@@ -52,6 +52,10 @@ export function joinWithOldToken(run: Run): void {
   run.hand.command(worker.name, { op: 'swarm leave', machine: worker.name, force: false });
   run.onManager({ op: 'token rotate', role: 'Worker' });
   pass(run, 3);
+  run.hand.fault({ kind: 'daemon-restart', machine: worker.name });
+  pass(run, 5);
+  if (worker.swarm.state.identity)
+    throw new Violation('N8 disks forget', `${worker.name} has left, and is in the swarm again after a restart`);
   const join = ({ joinTokens }: Swarm): void => {
     const RemoteAddrs = [`${leader.hardwareState.address}:2377`];
     const body = { ListenAddr: '0.0.0.0:2377', RemoteAddrs, JoinToken: joinTokens.worker, Availability: 'drain' };
@@ -136,7 +140,7 @@ function updateOnDeadMachine(run: Run): void {
 }
 
 /**
- * The leader's daemon is restarted in the very moment that a service is gone, and that a job is there: others have to go on. A task on its
+ * The leader loses its power in the very moment that a service is gone, and that a job is there: others have to go on. A task on its
  * machine is still waiting to be healthy.
  */
 function leaveWorkHalfDone(run: Run): void {
@@ -153,7 +157,7 @@ function leaveWorkHalfDone(run: Run): void {
 function restartLeaderWhen(run: Run, isTime: () => boolean): void {
   run.advance(run.cluster.now + SECOND, isTime);
   const leader = run.leader();
-  if (leader) run.hand.fault({ kind: 'daemon-restart', machine: leader.name });
+  if (leader) for (const kind of ['power-off', 'power-on'] as const) run.hand.fault({ kind, machine: leader.name });
   run.advance(run.cluster.now + 120 * SECOND, () => run.leader() !== undefined);
   pass(run, 10);
 }
