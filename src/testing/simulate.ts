@@ -28,9 +28,9 @@ import {
 } from './simulation.ts';
 
 // The whole engine runs, no part of it for long: half of the processor's time went into optimising functions with all that they call
-// folded in. Smaller pieces, a little later, cost less than they save.
+// folded in. Smaller pieces cost less than they save.
 setFlagsFromString('--max-inlined-bytecode-size-cumulative=250');
-setFlagsFromString('--interrupt-budget=250000');
+setFlagsFromString('--interrupt-budget=50000');
 
 const USAGE = `usage: npm run simulate -- [--seeds N] [--from SEED] [--minutes M] [--managers K] [--workers W]
                            [--profile ${PROFILES.join('|')}] [--out DIR] [--whole]

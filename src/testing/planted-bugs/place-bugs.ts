@@ -46,14 +46,14 @@ export const placeBugs: readonly PlantedBug[] = [
     CONSTRAINT,
     "(value.toLowerCase() === actual.toLowerCase()) === (operator === '==')",
     "(value.toLowerCase() === actual.toLowerCase()) === (operator !== '' )",
-    [...FITS, 'S13 nothing is forgotten'],
+    [...FITS, 'S13 nothing is forgotten', 'S9 healthy tasks go on'],
   ),
   bug(
     'only the first constraint counts',
     CONSTRAINT,
     'return constraints.every((constraint) => satisfies(constraint, node));',
     'return constraints.slice(0, 0).every((constraint) => satisfies(constraint, node));',
-    [...FITS, 'S5 global services', 'S13 nothing is forgotten'],
+    [...FITS, 'S5 global services', 'S13 nothing is forgotten', 'S13 who waits is told why'],
   ),
   bug(
     'generic resources are not looked at',

@@ -16,6 +16,7 @@ const NODE_NETWORK = 'src/engine/network/node-network.ts';
 /** Rules that hold for everything: one of these may be broken before the one that a bug is about. */
 const GENERAL = [
   'S13 nothing is forgotten',
+  'S13 who waits is told why',
   'S8 the emptiest node is chosen',
   'S8 who goes first',
   'S11 update status',
