@@ -54,7 +54,7 @@ export function joinWithOldToken(run: Run): void {
   pass(run, 3);
   run.hand.fault({ kind: 'daemon-restart', machine: worker.name });
   pass(run, 5);
-  if (worker.swarm.state.identity)
+  if (nodeIdOf(worker) !== '')
     throw new Violation('N8 disks forget', `${worker.name} has left, and is in the swarm again after a restart`);
   const join = ({ joinTokens }: Swarm): void => {
     const RemoteAddrs = [`${leader.hardwareState.address}:2377`];
@@ -65,7 +65,7 @@ export function joinWithOldToken(run: Run): void {
   };
   join(swarm);
   join(run.history.tables.cluster.get(swarm.id)!);
-  const availability = run.history.tables.node.get(worker.swarm.state.identity?.nodeId ?? '')?.spec.availability;
+  const availability = run.history.tables.node.get(nodeIdOf(worker))?.spec.availability;
   if (availability !== 'drain')
     throw new Violation('S6 drained nodes are empty', `${worker.name} joins as drained, and is ${availability}`);
 }
@@ -165,7 +165,12 @@ function restartLeaderWhen(run: Run, isTime: () => boolean): void {
 /** The machine of a worker that takes tasks. */
 function workerOf({ cluster, history }: Run): Machine | undefined {
   const workers = eligible(history).filter(({ role }) => role === 'worker');
-  return cluster.machines.find(({ swarm }) => workers.some(({ id }) => id === swarm.state.identity?.nodeId));
+  return cluster.machines.find((machine) => workers.some(({ id }) => id === nodeIdOf(machine)));
+}
+
+/** Empty for a machine in no swarm. */
+function nodeIdOf({ swarm }: Machine): string {
+  return swarm.state.identity?.nodeId ?? '';
 }
 
 /** Whether its health check has put an end to the one task of a service. */
