@@ -536,7 +536,12 @@ export class SwarmNode {
     else this.agent?.reconnect();
   }
 
-  /** This member was taken out of the raft group: its manager stops; the certificate follows. */
+  /**
+   * This member was taken out of the raft group: its manager stops; the certificate follows.
+   *
+   * Simplified: one that was demoted while it was cut off is Ready only with the session that follows. A real one is Ready as soon as it
+   * can be reached, and may be Down once more before that session.
+   */
   removedFromRaft(): void {
     if (!this.manager || !this.state.identity) return;
     this.kernel.begin('manager.removed', this.machine, [`machine:${this.machine}`], {});

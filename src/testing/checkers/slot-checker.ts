@@ -186,7 +186,7 @@ export class SlotChecker implements HistoryListener {
       );
   }
 
-  /** A task is told to stop: others of its slot that are held back, and not for its sake, may have been kept in its place. */
+  /** A task is told to stop: the others of its slot, but for its own replacement, may have been kept in its place. */
   private noteKept(task: Task): void {
     const service = this.history.tables.service.get(task.serviceId);
     for (const { id, desiredState } of service ? this.history.tasksOfSlot(service, task) : [])

@@ -82,7 +82,7 @@ function createAll(run: Run): void {
   create(run, 'twice-bad', { Image: 'nosuch/image:1' }, { RestartPolicy }, configs);
 }
 
-/** Every key, spelled as users may: one service for which all hold, and one for each that holds nowhere. */
+/** Keys and spellings that are never drawn together: one service for which all hold, and one for each that holds nowhere. */
 function spellConstraints(run: Run, { status, description }: Node): void {
   const holding = [
     `node.ip==${status.address}`,
