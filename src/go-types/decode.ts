@@ -61,7 +61,7 @@ function readByItself(reader: (json: unknown) => Decoded, json: unknown): unknow
 
 function readStruct(type: GoStruct, json: Record<string, unknown>, at: Place): unknown {
   const struct = type.name.replace(/^.*\./, '');
-  const fields = fieldsOf(type);
+  const fields = knownFieldsOf(type);
   const given: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(json)) {
     const found = fields.find(({ name }) => name === key) ?? fields.find(({ name }) => sameFold(name, key));
@@ -171,4 +171,13 @@ function kindOf(json: unknown): string {
 
 function isObject(json: unknown): json is Record<string, unknown> {
   return typeof json === 'object' && json !== null && !Array.isArray(json);
+}
+
+const knownFields = new WeakMap<GoStruct, ReturnType<typeof fieldsOf>>();
+
+/** `fieldsOf`, worked out once for each type. */
+function knownFieldsOf(type: GoStruct): ReturnType<typeof fieldsOf> {
+  let fields = knownFields.get(type);
+  if (!fields) knownFields.set(type, (fields = fieldsOf(type)));
+  return fields;
 }

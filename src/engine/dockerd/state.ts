@@ -2,8 +2,10 @@
  * What a daemon remembers: plain data. Requests that wait for something are kept as data too (route, stage, what earlier
  * stages learned), so that a world can be cloned in the middle of one.
  */
+
 import type { ApiRequest } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
+import { extended } from '../kernel/extended.ts';
 import { hexId } from '../kernel/ids.ts';
 import type { Random } from '../kernel/random.ts';
 import type { Starting } from './container-start.ts';
@@ -132,17 +134,16 @@ export function newDockerdDisk(dice: Random, now: Micros): DockerdDisk {
   return {
     id,
     networks: [
-      {
-        ...predefined,
+      extended(predefined, {
         id: hexId(dice),
         name: 'bridge',
         driver: 'bridge',
         subnet: '172.17.0.0/16',
         gateway: '172.17.0.1',
         options: BRIDGE_OPTIONS,
-      },
-      { ...predefined, id: hexId(dice), name: 'host', driver: 'host', subnet: '', gateway: '', options: {} },
-      { ...predefined, id: hexId(dice), name: 'none', driver: 'null', subnet: '', gateway: '', options: {} },
+      }),
+      extended(predefined, { id: hexId(dice), name: 'host', driver: 'host', subnet: '', gateway: '', options: {} }),
+      extended(predefined, { id: hexId(dice), name: 'none', driver: 'null', subnet: '', gateway: '', options: {} }),
     ],
   };
 }

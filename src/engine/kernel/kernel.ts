@@ -73,6 +73,8 @@ export class Kernel {
   readonly state: KernelState;
   /** The event that everything done right now is caused by. */
   cause: EventId = 0;
+  /** Kind of the event that ran last: for those who look on. */
+  lastKind = '';
   private readonly handlers = new Map<string, Handler>();
   private readonly streams = new Map<string, Random>();
   private readonly listeners: ((event: TraceEvent) => void)[] = [];
@@ -247,6 +249,7 @@ export class Kernel {
     const handler = this.handlers.get(next.kind);
     if (!handler) throw new Error(`kernel: no handler for ${next.kind}`);
     this.cause = next.cause;
+    this.lastKind = next.kind;
     handler(next);
     this.cause = 0;
     return true;

@@ -32,6 +32,7 @@ import {
   type Relayed,
   type RemoteManager,
 } from './messages.ts';
+import { Present } from './present.ts';
 import { DEFAULT_LOG_SETTINGS, type LogSettings, RaftNode, type RaftNodeState } from './raft-node.ts';
 import { sizeOfStore } from './snapshot-size.ts';
 import type { LeaderContext, RaftMember, Subsystem } from './subsystem.ts';
@@ -709,22 +710,13 @@ export class Manager {
 
   private context(): ManagerContext {
     const { kernel, hardware, machine, raftNode, membership, leaderOwner } = this;
-    return {
+    return Object.assign(new Present(kernel, hardware, machine), {
       store: this.store,
       machine,
       nodeId: this.nodeId,
       raftId: raftNode.state.raftId,
       tickLength: raftNode.tickLength,
       silenceOf: (host) => this.hardware.silenceBetween(host, machine),
-      get now(): Micros {
-        return hardware.monotonicClock(machine);
-      },
-      get wallClock(): Micros {
-        return hardware.wallClock(machine);
-      },
-      get cause(): EventId {
-        return kernel.cause;
-      },
       requestWrite: (name, data) => this.requestWrite(name, data),
       schedule: (name: string, delay: Micros, kind: string, data?: unknown): number =>
         kernel.schedule(delay, 'manager.timer', leaderOwner, { machine, name, kind, data }),
@@ -748,7 +740,7 @@ export class Manager {
       transferLeadership: () => {
         raftNode.transferLeadership();
       },
-    };
+    } satisfies Omit<ManagerContext, keyof Present>);
   }
 }
 

@@ -8,10 +8,12 @@
  * A member whose disk takes no more can promise nothing: it stops, as SwarmKit's does (`failed to save entries to storage`).
  * Simplified: SwarmKit's log goes on for a while in a file of 64 MB laid out beforehand, and rarely cannot be read again afterwards.
  */
+
 import type { Micros } from '../../protocol/events.ts';
 import type { TimingProfile } from '../../protocol/start.ts';
 import { diskAppend, diskSet } from '../hardware/disk.ts';
 import type { Envelope, Hardware, MessageLabel } from '../hardware/hardware.ts';
+import { extended } from '../kernel/extended.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
 import { forceNewCluster } from '../raft/force-new-cluster.ts';
@@ -298,14 +300,13 @@ export class RaftNode {
     const elections = `election.${machine}`;
     const timing = RAFT_TIMING[state.profile];
     this.raft = new Raft(
-      {
-        ...SWARMKIT_RAFT_DEFAULTS,
+      extended(SWARMKIT_RAFT_DEFAULTS, {
         id: state.raftId,
         electionTicks: timing.electionTicks,
         heartbeatTicks: timing.heartbeatTicks,
         preVote: owner.preVote,
-        random: (n) => kernel.random(elections).int(n),
-      },
+        random: (n: number) => kernel.random(elections).int(n),
+      }),
       state.raft,
     );
   }

@@ -160,13 +160,7 @@ export class Processes {
     const later = (delay: number, kind: string): void => {
       kernel.schedule(delay, 'runtime.timer', machine, { machine, id, run, kind: `${process.number}/${kind}` });
     };
-    return {
-      get config() {
-        const { env, folder, user } = process;
-        if (env.length === 0 && !folder && !user) return container.config;
-        const own = { ...(folder && { workingDir: folder }), ...(user && { user }) };
-        return { ...container.config, ...own, env: [...container.config.env, ...env] };
-      },
+    return Object.assign(new Surroundings(container, process, network, host), {
       containerId: id,
       hostname: container.config.hostname,
       image: host.image(container),
@@ -186,23 +180,11 @@ export class Processes {
         later(delay, `${EXIT}/${code}`);
       },
       sockets: this.sockets(container, process),
-      get network() {
-        return network.facts(container);
-      },
       random: (purpose) => kernel.random(purpose),
       storage: (path) => host.storage(container, path),
-      get pushed() {
-        return host.pushed();
-      },
-      get files() {
-        return host.files({ ...container, config: this.config });
-      },
-      enter(path) {
-        process.folder = this.files.resolve(path);
-      },
       writeAsMain: (stream, text) => host.written(container, container.processes[0] ?? process, stream, text),
       signalMain: (signal) => this.signal(container, signal),
-    };
+    } satisfies Omit<ProgramContext, keyof Surroundings>);
   }
 
   /** Tokens carry life and process, so that an answer finds who asked. */
@@ -230,6 +212,44 @@ export class Processes {
       send: (connection, token, request) => network.sockets(container).send(connection, own(token), request),
       resolve: (token, name) => network.sockets(container).resolve(own(token), name),
     };
+  }
+}
+
+/** What of a `ProgramContext` is looked up when it is asked for. A class: a context is made for each step, and getters in a literal cost much. */
+class Surroundings {
+  private readonly container: Container;
+  private readonly process: ProcessState;
+  private readonly wires: ProcessNetwork;
+  private readonly host: ProcessesHost;
+
+  constructor(container: Container, process: ProcessState, wires: ProcessNetwork, host: ProcessesHost) {
+    this.container = container;
+    this.process = process;
+    this.wires = wires;
+    this.host = host;
+  }
+
+  get config(): ProgramContext['config'] {
+    const { config } = this.container;
+    const { env, folder, user } = this.process;
+    if (env.length === 0 && !folder && !user) return config;
+    return { ...config, ...(folder && { workingDir: folder }), ...(user && { user }), env: [...config.env, ...env] };
+  }
+
+  get network(): ProgramContext['network'] {
+    return this.wires.facts(this.container);
+  }
+
+  get pushed(): readonly string[] {
+    return this.host.pushed();
+  }
+
+  get files(): ContainerFiles {
+    return this.host.files({ ...this.container, config: this.config });
+  }
+
+  enter(path: string): void {
+    this.process.folder = this.files.resolve(path);
   }
 }
 

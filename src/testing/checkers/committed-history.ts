@@ -67,7 +67,8 @@ export class CommittedHistory {
   private readonly reapedBare = new Set<string>();
   private readonly byService = new Map<string, Map<string, Task>>();
   private readonly byNode = new Map<string, Map<string, Task>>();
-  private readonly listeners: HistoryListener[] = [];
+  private readonly befores: ((entry: CommittedEntry) => void)[] = [];
+  private readonly afters: ((entry: CommittedEntry) => void)[] = [];
   private readonly cluster: Cluster;
   private readonly roster: Roster;
   private readonly committed: ReadonlyMap<number, { readonly entry: Entry }>;
@@ -86,7 +87,8 @@ export class CommittedHistory {
 
   /** To be heard of from the first write on, before `observe` is called. */
   listen(listener: HistoryListener): void {
-    this.listeners.push(listener);
+    if (listener.before) this.befores.push(listener.before.bind(listener));
+    if (listener.after) this.afters.push(listener.after.bind(listener));
   }
 
   /** Takes up what has been committed since the last call. */
@@ -170,13 +172,13 @@ export class CommittedHistory {
     const { changes, writer } = committed.data as StoreEntry;
     const { now: at } = this.cluster;
     const entry = { index, term, writer, at, changes: changes.map((change) => this.read(change, index)) };
-    for (const listener of this.listeners) listener.before?.(entry);
+    for (const before of this.befores) before(entry);
     for (const { action, object } of entry.changes) {
       if (action === 'remove') this.drop(object);
       else this.put(object);
     }
     this.written = index;
-    for (const listener of this.listeners) listener.after?.(entry);
+    for (const after of this.afters) after(entry);
   }
 
   private read(change: StoreEntry['changes'][number], index: number): Change {

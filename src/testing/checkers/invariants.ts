@@ -24,7 +24,7 @@ import { RaftChecker } from './raft-checker.ts';
 import { ReasonChecker } from './reason-checker.ts';
 import { ReplicaChecker } from './replica-checker.ts';
 import { ReuseChecker } from './reuse-checker.ts';
-import { Roster } from './roster.ts';
+import { isGossip, Roster } from './roster.ts';
 import { SlotChecker } from './slot-checker.ts';
 import { SlotLedger } from './slot-ledger.ts';
 import { TaskChecker } from './task-checker.ts';
@@ -56,6 +56,7 @@ export class Invariants {
   constructor(cluster: Cluster, options: { ignoreDisks?: boolean; ignoreSteps?: boolean; raftOnly?: boolean } = {}) {
     this.cluster = cluster;
     this.raftOnly = options.raftOnly ?? false;
+    const unwatched = cluster.hardware.onMessage;
     this.roster = new Roster(cluster);
     this.raft = new RaftChecker(cluster, this.roster, options.ignoreSteps);
     this.disks = options.ignoreDisks ? null : new DurabilityChecker(cluster, this.roster);
@@ -101,6 +102,12 @@ export class Invariants {
       this.api,
     ])
       history.listen(rule);
+    const watched = cluster.hardware.onMessage;
+    cluster.hardware.onMessage = (envelope) => {
+      if (!isGossip(envelope)) return watched(envelope);
+      this.roster.gossipArrives();
+      unwatched(envelope);
+    };
   }
 
   /** To be told of what users ask. */
@@ -117,6 +124,10 @@ export class Invariants {
   /** To be called after every event. Throws `Violation`. */
   observe(): void {
     this.roster.observe();
+    if (this.roster.wasIdleGossip) {
+      if (!this.raftOnly && !this.raft.record.hasForked) this.gossip.observe();
+      return;
+    }
     this.raft.observe();
     this.disks?.observe();
     if (this.raft.record.hasForked) return;

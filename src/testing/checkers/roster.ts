@@ -5,6 +5,7 @@
 import type { Cluster } from '../../engine/cluster.ts';
 import type { Envelope } from '../../engine/hardware/hardware.ts';
 import type { Manager } from '../../engine/manager/manager.ts';
+import { GOSSIP_PORT } from '../../engine/network/gossip/messages.ts';
 import type { RaftState } from '../../engine/raft/state.ts';
 
 export interface RunningManager {
@@ -17,11 +18,18 @@ export interface RunningManager {
 export class Roster {
   /** In the order of the machines. */
   running: readonly RunningManager[] = [];
-  /** Messages that have left since the last look, oldest first. */
+  /** Messages that have left since the last look, oldest first; not those of gossip. */
   sent: readonly Envelope[] = NONE;
   /** Those of them that go between members of the raft group. */
   sentByRaft: readonly Envelope[] = NONE;
+  /**
+   * Since the last look there was nothing but gossip that told nobody anything new: one of its timers or packets, which sent no other
+   * message and left nothing in the trace. Half of all events are so, and they do not reach managers or agents.
+   */
+  wasIdleGossip = false;
   private readonly cluster: Cluster;
+  private lastTraced = 0;
+  private hasGossipArrived = false;
   private nextMessage: number;
 
   constructor(cluster: Cluster) {
@@ -30,11 +38,26 @@ export class Roster {
     this.look();
   }
 
+  /** To be told when a packet of gossip arrives. */
+  gossipArrives(): void {
+    this.hasGossipArrived = true;
+  }
+
   /** To be called after every event, before the checkers. */
   observe(): void {
-    if (this.hasChanged()) this.look();
-    this.sent = this.nextMessage < this.cluster.hardware.state.nextMessage ? this.takeSent() : NONE;
+    const { kernel, hardware } = this.cluster;
+    this.sent = this.nextMessage < hardware.state.nextMessage ? this.takeSent() : NONE;
     this.sentByRaft = this.sent === NONE ? NONE : this.sent.filter(isRaft);
+    const { lastId } = kernel.state.trace;
+    const wasGossip =
+      this.hasGossipArrived ||
+      kernel.lastKind === 'gossip.probe' ||
+      kernel.lastKind === 'gossip.tick' ||
+      kernel.lastKind === 'gossip.probe-timeout';
+    this.wasIdleGossip = wasGossip && this.sent === NONE && lastId === this.lastTraced;
+    this.hasGossipArrived = false;
+    this.lastTraced = lastId;
+    if (!this.wasIdleGossip && this.hasChanged()) this.look();
   }
 
   private hasChanged(): boolean {
@@ -56,17 +79,18 @@ export class Roster {
     this.running = running;
   }
 
-  private takeSent(): Envelope[] {
+  private takeSent(): readonly Envelope[] {
     const { inFlight, nextMessage } = this.cluster.hardware.state;
-    const sent: Envelope[] = [];
+    let sent: Envelope[] | null = null;
     for (; this.nextMessage < nextMessage; this.nextMessage++) {
       const envelope = inFlight.get(this.nextMessage);
-      if (envelope) sent.push(envelope);
+      if (envelope && !isGossip(envelope)) (sent ??= []).push(envelope);
     }
-    return sent;
+    return sent ?? NONE;
   }
 }
 
 const NONE: readonly Envelope[] = [];
 
+export const isGossip = ({ port, quiet }: Envelope): boolean => quiet && port === GOSSIP_PORT;
 const isRaft = ({ kind }: Envelope): boolean => kind.startsWith('raft.');

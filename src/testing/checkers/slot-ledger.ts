@@ -150,7 +150,7 @@ export class SlotLedger implements HistoryListener {
     if (!record) return;
     const moment = { index: entry.index, at: task.meta.updatedAt, truly: entry.at };
     if (task.desiredState > COMPLETE && old.desiredState <= COMPLETE)
-      record.stopped = { ...moment, nodeId: task.nodeId };
+      record.stopped = { nodeId: task.nodeId, ...moment };
     if (task.status.state >= RUNNING) record.ran ??= moment;
     if (task.status.state > RUNNING) record.ended ??= moment;
   }

@@ -32,6 +32,8 @@ export class WireChecker {
   /** What each join token stands for, or once did; the swarm as it was when that was last looked up. */
   private readonly tokens = new Map<string, string>();
   private swarm: Swarm | undefined;
+  /** The entry after which `swarm` was looked up. */
+  private written = -1;
   /** Tokens by which machines have asked to join, until they have. */
   private readonly asked = new Map<string, Set<string>>();
   /** Tasks that daemons found on their disks when they started: files are not kept there, and come after the first report. */
@@ -50,12 +52,16 @@ export class WireChecker {
 
   /** To be called after every event. */
   observe(): void {
-    const [swarm] = this.history.tables.cluster.values();
-    if (swarm !== this.swarm) {
-      this.swarm = swarm;
-      for (const [role, token] of Object.entries(swarm?.joinTokens ?? {})) this.tokens.set(token, role);
-    }
+    if (this.written !== this.history.written) this.noteTokens();
     for (const envelope of this.roster.sent) this.look(envelope);
+  }
+
+  private noteTokens(): void {
+    this.written = this.history.written;
+    const [swarm] = this.history.tables.cluster.values();
+    if (swarm === this.swarm) return;
+    this.swarm = swarm;
+    for (const [role, token] of Object.entries(swarm?.joinTokens ?? {})) this.tokens.set(token, role);
   }
 
   private look({ kind, from, to, payload }: Envelope): void {

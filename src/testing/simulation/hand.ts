@@ -2,7 +2,9 @@
  * The hand that does things to a world: puts in what steps say, carries on the conversations that commands are, and writes down
  * everything that went in, as a session that the page can play.
  */
+
 import type { Cluster } from '../../engine/cluster.ts';
+import { extended } from '../../engine/kernel/extended.ts';
 import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
@@ -91,7 +93,7 @@ export class Hand {
   ): void {
     const call: ConnectCall = {
       kind: 'connect',
-      target: { ...target, protocol },
+      target: extended(target, { protocol }),
       request: { protocol: 'http', method: 'GET', path, host: target.host, headers: {}, body: '' },
       timeoutMs: TIMEOUT_MS,
     };

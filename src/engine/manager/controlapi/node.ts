@@ -2,6 +2,7 @@
  * Nodes: list with their place in the raft group, change of role, availability and labels, removal.
  * `swarmkit: manager/controlapi/node.go`. A node's role here is what is wanted; the role manager brings it about.
  */
+import { extended } from '../../kernel/extended.ts';
 import { type Node, type NodeSpec, type Task, TaskState } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
 import type { LeaderContext } from '../subsystem.ts';
@@ -67,7 +68,7 @@ export function updateNode(context: WriteContext, { ref, version, spec }: Update
     hostname: node.description?.hostname ?? '',
     ...changes(node.spec, spec),
   });
-  tx.update({ ...node, spec: { ...spec, membership: 'pending' } });
+  tx.update({ ...node, spec: extended(spec, { membership: 'pending' }) });
   return { ok: true, value: null };
 }
 

@@ -9,9 +9,11 @@
  * Simplified: TCP is one packet for a question and one for the answer; a lost one is sent again after a second (later packets
  * of a connection: 200 ms), doubling; who gets no answer gives up at its own time-out.
  */
+
 import type { Micros } from '../../../protocol/events.ts';
 import type { DropReason, FlowView, Hop, LoadView, PacketHeader, Room } from '../../../protocol/network-view.ts';
 import type { Envelope, Hardware } from '../../hardware/hardware.ts';
+import { extended } from '../../kernel/extended.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Random } from '../../kernel/random.ts';
 import type { Container } from '../../runtime/container.ts';
@@ -818,12 +820,12 @@ export class Fabric implements FabricApi, Ground {
       'packet.hop',
       machine === '' ? undefined : machine,
       this.refs(flow, hop),
-      { ...hop },
+      hop,
       walk.cause,
     );
     walk.cause = event;
     flow.event = event;
-    if (flow.hops.length < HOPS_KEPT) flow.hops.push({ ...hop, event });
+    if (flow.hops.length < HOPS_KEPT) flow.hops.push(extended(hop, { event }));
   }
 
   vanish(flow: Flow, walk: Walk, path: Path, room: Room, rule: string, reason: DropReason, detail: string): Go {

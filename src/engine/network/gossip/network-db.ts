@@ -699,7 +699,7 @@ export class NetworkDb {
     }
   }
 
-  private schedule(delay: Micros, kind: string, data: Readonly<Record<string, unknown>>): number {
-    return this.kernel.schedule(delay, kind, this.owner, { machine: this.machine, ...data });
+  private schedule(delay: Micros, kind: string, { name, incarnation, seq }: Omit<GossipTimer, 'machine'>): number {
+    return this.kernel.schedule(delay, kind, this.owner, { machine: this.machine, name, incarnation, seq });
   }
 }

@@ -44,7 +44,7 @@ export function waitingProgram(catalogue: Catalogue): Program<WaitState> {
   ): void => {
     let ended: number | null = null;
     const exit = state.isOver ? context.exit : (code: number) => void (ended ??= code);
-    act(catalogue.named(state.inner.name), { ...context, exit }, state.inner.state);
+    act(catalogue.named(state.inner.name), Object.assign(Object.create(context), { exit }), state.inner.state);
     if (ended !== null) goOn(context, state, ended);
   };
 

@@ -79,6 +79,7 @@ function compare(raft: Raft, message: Message, expected: Picture, sent: number):
   }
   if (answers !== (expected.answer ? 1 : 0)) throw wrong(raft, `gives ${answers} answers to ${inWords(message)}`);
   const found = pictureOf(state, expected.answer);
+  if (isSame(expected, found)) return;
   // A leader's own commit index goes by what all have acknowledged.
   for (const key of KEYS)
     if (expected[key] !== found[key] && !(key === 'commit' && found.role === 'leader'))
@@ -86,6 +87,12 @@ function compare(raft: Raft, message: Message, expected: Picture, sent: number):
 }
 
 const KEYS = ['term', 'role', 'vote', 'leader', 'patience', 'last', 'commit'] as const satisfies (keyof Picture)[];
+
+/** In all of `KEYS`: by name it takes a fraction of the time, and this is asked after every message. */
+function isSame(a: Picture, b: Picture): boolean {
+  const isSamePlace = a.term === b.term && a.role === b.role && a.vote === b.vote && a.leader === b.leader;
+  return isSamePlace && a.patience === b.patience && a.last === b.last && a.commit === b.commit;
+}
 
 function checkContent(raft: Raft, message: Message): void {
   if (message.from !== raft.config.id || message.to === raft.config.id || !isTrue(raft, message))
