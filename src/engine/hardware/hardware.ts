@@ -417,9 +417,9 @@ export class Hardware {
     if (isOvertaken) travel += dice.int(OVERTAKING.delays * (link.delay + link.jitter) + OVERTAKING.extra);
     envelope.arrives += travel;
     if (protocol === 'tcp' && !isOvertaken) {
-      const last = this.state.lastArrival.get(from)?.get(to) ?? 0;
-      envelope.arrives = Math.max(envelope.arrives, last + 1);
-      if (!reason && !link.clogged) this.noteArrival(envelope);
+      const last = rowOf(this.state.lastArrival, from);
+      envelope.arrives = Math.max(envelope.arrives, (last.get(to) ?? 0) + 1);
+      if (!reason && !link.clogged) last.set(to, envelope.arrives);
     }
     if (reason) this.drop(envelope, reason, departs + Math.round(travel / 2));
     else if (link.clogged && from !== to) this.wait(envelope);
@@ -487,7 +487,8 @@ export class Hardware {
     const envelope = this.state.inFlight.get(id);
     if (!envelope) return;
     const { from, to } = envelope;
-    const reason = this.blocked(from, to, envelope.port, envelope.protocol);
+    const receiver = this.machine(to);
+    const reason = obstacle(this.machine(from), this.link(from, to), receiver, envelope.port, envelope.protocol);
     if (reason) {
       this.drop(envelope, reason, this.kernel.now);
       return;
@@ -498,12 +499,12 @@ export class Hardware {
     // The system's buffers keep for a process that is held still what is meant for it; packets between containers pass it by.
     if (this.kernel.isFrozen(to) && !envelope.kind.startsWith('packet.'))
       this.kernel.schedule(0, 'net.deliver', to, envelope);
-    else this.deliver(envelope);
+    else this.deliver(envelope, receiver);
   }
 
-  private deliver(envelope: Envelope): void {
+  private deliver(envelope: Envelope, receiver = this.machine(envelope.to)): void {
     const { from, to } = envelope;
-    if (this.machine(to).listening) this.onMessage(envelope);
+    if (receiver.listening) this.onMessage(envelope);
     else this.kernel.schedule(this.link(to, from).delay, 'net.refused', from, envelope);
   }
 

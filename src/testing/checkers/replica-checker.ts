@@ -61,12 +61,7 @@ export class ReplicaChecker implements HistoryListener {
 
   /** I15. To be called after every event. */
   observe(): void {
-    if (this.listed !== this.roster.running) {
-      this.listed = this.roster.running;
-      this.followed = this.listed.map(
-        (one) => this.followed.find(({ running }) => running.manager === one.manager) ?? follow(one),
-      );
-    }
+    if (this.listed !== this.roster.running) this.followRunning();
     for (const seen of this.followed) {
       const { name, manager } = seen.running;
       const { store, raftNode } = manager.state;
@@ -80,6 +75,13 @@ export class ReplicaChecker implements HistoryListener {
         seen.unseen = false;
       }
     }
+  }
+
+  private followRunning(): void {
+    this.listed = this.roster.running;
+    this.followed = this.listed.map(
+      (one) => this.followed.find(({ running }) => running.manager === one.manager) ?? follow(one),
+    );
   }
 
   /** Everything on every manager that has caught up. */

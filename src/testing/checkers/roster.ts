@@ -47,13 +47,9 @@ export class Roster {
   observe(): void {
     const { kernel, hardware } = this.cluster;
     this.sent = this.nextMessage < hardware.state.nextMessage ? this.takeSent() : NONE;
-    this.sentByRaft = this.sent === NONE ? NONE : this.sent.filter(isRaft);
+    this.sentByRaft = this.sent.every(isRaft) ? this.sent : this.sent.filter(isRaft);
     const { lastId } = kernel.state.trace;
-    const wasGossip =
-      this.hasGossipArrived ||
-      kernel.lastKind === 'gossip.probe' ||
-      kernel.lastKind === 'gossip.tick' ||
-      kernel.lastKind === 'gossip.probe-timeout';
+    const wasGossip = this.hasGossipArrived || kernel.lastKind.startsWith('gossip.');
     this.wasIdleGossip = wasGossip && this.sent === NONE && lastId === this.lastTraced;
     this.hasGossipArrived = false;
     this.lastTraced = lastId;

@@ -680,6 +680,7 @@ export class NetworkDb {
   private pick(members: readonly Member[], count: number): Member[] {
     if (members.length <= count) return [...members];
     const dice = this.kernel.random('gossip');
+    if (count === 1) return [members[dice.int(members.length)]!];
     // The first few cards of a shuffled pack: only those that have moved are kept in mind.
     const moved = new Map<number, Member>();
     const chosen: Member[] = [];

@@ -104,9 +104,10 @@ export class LogRules {
   newlyCommitted({ id, state: { log, term } }: Member, seen: SeenMember): Entry[] {
     const { record } = this;
     const fresh: Entry[] = [];
-    const cutOff = this.cutOff(log.offset, log.offsetTerm);
-    for (let index = Math.max(seen.commit, record.highestCommitted - 1) + 1; index <= log.offset; index++) {
-      const entry = cutOff.get(index);
+    const first = Math.max(seen.commit, record.highestCommitted - 1) + 1;
+    const cutOff = first <= log.offset ? this.cutOff(log.offset, log.offsetTerm) : null;
+    for (let index = first; index <= log.offset; index++) {
+      const entry = cutOff?.get(index);
       if (!entry) continue;
       record.committed.set(index, { entry, inTerm: term });
       record.highestCommitted = Math.max(record.highestCommitted, index);

@@ -11,6 +11,21 @@ import { isDurable, type KnownConfiguration, type Member, majority, type RaftRec
 interface SeenLeader {
   term: number;
   readonly match: Map<RaftId, number>;
+  /** The members that it had, and `match` once more in their order: most events change nothing, which is seen without a lookup. */
+  configuration: number;
+  matches: readonly number[];
+}
+
+/** Nobody is further than before, and no majority is beyond what is committed. */
+function standsStill({ configuration, matches }: SeenLeader, state: RaftState): boolean {
+  if (configuration !== state.configuration.index || matches.length !== state.progress.size) return false;
+  let place = 0;
+  let ahead = 0;
+  for (const { match, next } of state.progress.values()) {
+    if (match !== matches[place++] || next <= match) return false;
+    if (match > state.log.commit) ahead++;
+  }
+  return ahead < majority(place);
 }
 
 export class ReplicationRules {
@@ -58,9 +73,12 @@ export class ReplicationRules {
   checkLeader({ id, state }: Member): void {
     let seen = this.leaders.get(id);
     if (!seen || seen.term !== state.term) {
-      seen = { term: state.term, match: new Map() };
+      seen = { term: state.term, match: new Map(), configuration: -1, matches: [] };
       this.leaders.set(id, seen);
     }
+    if (standsStill(seen, state)) return;
+    seen.configuration = state.configuration.index;
+    seen.matches = [...state.progress.values()].map(({ match }) => match);
     let ahead = 0;
     for (const [peer, { match, next }] of state.progress) {
       const before = seen.match.get(peer);
