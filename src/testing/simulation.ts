@@ -40,6 +40,7 @@ import { drawFault, drawPartition, healing } from './simulation/draw-fault.ts';
 import { drawRefit, SETTINGS_DRAWS, unlock } from './simulation/draw-settings.ts';
 import { drawRequest } from './simulation/draw-traffic.ts';
 import { Hand } from './simulation/hand.ts';
+import { probeLogs } from './simulation/log-probes.ts';
 import {
   type FaultProfile,
   hasSetPieces,
@@ -49,18 +50,12 @@ import {
   startOf,
   timingOf,
 } from './simulation/options.ts';
-import {
-  probeLeaving,
-  probeMesh,
-  probeNames,
-  probeRenewal,
-  probeRoleChanges,
-  probeSpread,
-  probeSuccession,
-} from './simulation/probes.ts';
+import { probeLeaving, probeMesh, probeNames, probeSpread, probeSuccession } from './simulation/probes.ts';
 import { bringAboutRarities } from './simulation/rarities.ts';
 import { probeRecovery } from './simulation/recovery.ts';
 import type { Act, Step } from './simulation/step.ts';
+import { probeAbsence, probeHeldUpDemotion, probeRenewal, probeRoleChanges } from './simulation/trust-probes.ts';
+import { probeVolumes } from './simulation/volume-probes.ts';
 import { type StormGround, strandedManager } from './storm-ground.ts';
 
 export {
@@ -74,6 +69,7 @@ export {
 export interface SimulationResult {
   seed: number;
   violation: { invariant: string; message: string; at: number; event: number } | null;
+  /** Without those in which a scene has only waited for hours to pass: they cost next to nothing, and would flatter the speed. */
   virtualSeconds: number;
   events: number;
   faults: number;
@@ -137,7 +133,7 @@ export function simulate(options: SimulationOptions, script?: readonly Step[]): 
   return {
     seed: options.seed,
     violation,
-    virtualSeconds: (run?.cluster.now ?? 0) / SECOND,
+    virtualSeconds: run ? (run.cluster.now - run.waited) / SECOND : 0,
     events: run?.cluster.executed ?? 0,
     faults: run?.hand.faults ?? 0,
     commands: run?.commands ?? 0,
@@ -195,6 +191,8 @@ export class Run {
   readonly steps: Step[] = [];
   commands = 0;
   elections = 0;
+  /** Time of the scenes that last for hours. */
+  waited: Micros = 0;
   private readonly profile: FaultProfile;
   private readonly timing: string;
   private readonly progress: Float64Array | undefined;
@@ -202,6 +200,8 @@ export class Run {
   private readonly hasWrongClocks: boolean;
   /** In the smallest swarms of `settings`: it takes most of an hour. */
   private readonly waitsForRenewal: boolean;
+  /** In every other one of those. */
+  private readonly waitsForADay: boolean;
   /** In every other seed of `roles` and `failures`. */
   private readonly meetsDisaster: boolean;
   private readonly hasSetPieces: boolean;
@@ -217,6 +217,7 @@ export class Run {
     this.progress = options.progress;
     this.hasWrongClocks = this.profile === 'mixed' && options.seed % 4 === 0;
     this.waitsForRenewal = this.profile === 'settings' && options.managers + options.workers === 2;
+    this.waitsForADay = this.waitsForRenewal && options.seed % 4 === 3;
     this.meetsDisaster = (this.profile === 'roles' || this.profile === 'failures') && options.seed % 2 === 0;
     this.hasSetPieces = hasSetPieces(options);
     this.timing = timingOf(options.seed, this.profile);
@@ -419,14 +420,25 @@ export class Run {
     probeLeaving(this);
     if (this.profile === 'services') probeLists(this);
     clear(this);
-    if (this.profile === 'services') probeRefusals(this);
+    if (this.profile === 'services') {
+      probeLogs(this);
+      clear(this);
+      probeRefusals(this);
+    }
+    if (this.profile === 'crowded') probeVolumes(this);
     if (this.profile === 'failures') {
       visitCorners(this);
       clear(this);
       joinWithOldToken(this);
     }
-    if (this.profile === 'roles') probeRoleChanges(this);
+    if (this.profile === 'roles') {
+      probeRoleChanges(this);
+      probeHeldUpDemotion(this);
+    }
+    const { now } = this.cluster;
     if (this.waitsForRenewal) probeRenewal(this);
+    if (this.waitsForADay) probeAbsence(this);
+    this.waited = this.cluster.now - now;
     this.invariants.compare();
   }
 

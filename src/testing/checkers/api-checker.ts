@@ -150,7 +150,7 @@ export class ApiChecker implements HistoryListener {
     const asked = this.open.get(id);
     this.open.delete(id);
     this.order++;
-    if (!asked || !response) return;
+    if (!asked || !response || response.streaming) return;
     const { method, path } = asked.request;
     if (method === 'GET') this.readAnswered(asked, response);
     else if (response.status >= 400) return;

@@ -38,6 +38,7 @@ export function unrest(cluster: Cluster, history: CommittedHistory): Violation |
   return (
     nodesAsWanted(cluster, history) ??
     disksForget(cluster) ??
+    disksRemember(cluster) ??
     servicesRun(history) ??
     nothingStuck(cluster, history) ??
     historyBounded(cluster, history) ??
@@ -80,6 +81,16 @@ function disksForget({ machines }: Cluster): Violation | null {
     if (swarm.state.identity?.role !== 'worker') continue;
     const key = Object.keys(hardwareState.disk.durable).find((one) => one.startsWith('raft.'));
     if (key) return new Violation('N8 disks forget', `${name} is a worker, and keeps ${key}`);
+  }
+  return null;
+}
+
+/** N8: who a node is, whom it trusts and where it finds managers would all outlast a power cut. */
+function disksRemember({ machines }: Cluster): Violation | null {
+  for (const { name, swarm, hardwareState } of machines) {
+    const kept = hardwareState.disk.durable['swarm.identity'] ?? null;
+    if (swarm.state.identity !== kept)
+      return new Violation('N8 disks remember', `${name} is somebody else on its disk than in its memory`);
   }
   return null;
 }

@@ -96,6 +96,35 @@ describe('docker service logs', () => {
     expect(screen).toMatch(/^tick\.\S+@node4 {4}\| tick$/);
   });
 
+  // Both as seen on a real swarm.
+  test('-f goes on with a machine that is back before anybody has missed it, and has its old lines once more', async () => {
+    const user = await ticking();
+    const old = await user.ok('node1', 'docker service ps -q --filter node=node5 tick');
+    const following = user.start('node1', 'docker service logs -f --tail 1 tick');
+    await user.wait(1);
+    user.powerOff('node5');
+    user.powerOn('node5');
+    await user.wait(30);
+    const fresh = await user.ok(
+      'node1',
+      'docker service ps -q --filter node=node5 --filter desired-state=running tick',
+    );
+    const { screen } = await following.stop();
+    expect(fresh).not.toBe(old);
+    expect(screen).toContain(`tick.0.${fresh.slice(0, 12)}@node5`);
+    expect(screen.split(`tick.0.${old.slice(0, 12)}@node5`).length - 1).toBeGreaterThanOrEqual(2);
+  });
+
+  test('that are waited for end when the machine is back, without its lines', async () => {
+    const user = await ticking();
+    user.powerOff('node5');
+    const waiting = user.start('node1', 'docker service logs --tail 1 tick');
+    await user.wait(2);
+    user.powerOn('node5');
+    await user.wait(30);
+    expect((await waiting.stop()).screen).toMatch(/node \w+ disconnected unexpectedly/);
+  });
+
   test('of a task that has no node yet', async () => {
     const user = swarmOf(1, 0);
     await user.ok('node1', 'docker service create -d --name stuck --constraint node.labels.a==b nginx');

@@ -4,12 +4,11 @@
  * change under a task that stays, updates on a dead machine, leaders that go with work half done.
  * Most of what must come of it the checkers know; outcomes that they cannot know are asked for here.
  */
-import type { Machine } from '../../engine/machine.ts';
 import type { Node, Cluster as Swarm } from '../../engine/store/objects.ts';
 import { eligible } from '../checkers/rest-checker.ts';
 import { Violation } from '../checkers/violation.ts';
 import type { Run } from '../simulation.ts';
-import { changeNode, isRunning, serviceNamed, tasksOf } from './named.ts';
+import { changeNode, create, isRunning, nodeIdOf, pass, serviceNamed, tasksOf, where, workerOf } from './named.ts';
 
 const SECOND = 1_000_000;
 const NANOS = 1_000_000_000;
@@ -102,17 +101,6 @@ function checked(test: string, more: object = {}): object {
   return { Image: WEB, Healthcheck };
 }
 
-function where(...Constraints: string[]): object {
-  return { Placement: { Constraints } };
-}
-
-/** One replica, which is not restarted unless `task` says so. */
-function create(run: Run, Name: string, ContainerSpec: object, task: object = {}, more: object = {}): void {
-  const TaskTemplate = { ContainerSpec, RestartPolicy: { Condition: 'none' }, ...task };
-  const spec = { Name, TaskTemplate, Mode: { Replicated: { Replicas: 1 } }, ...more };
-  run.onManager({ op: 'service create', wish: { spec } });
-}
-
 /** A task stays when its service asks for another label that its node has, and goes by that one from then on, but not while it is paused. */
 function outliveConstraint(run: Run, node: Node): void {
   const change = { kind: 'constraints', constraints: ['node.labels.second==yes'] } as const;
@@ -162,24 +150,9 @@ function restartLeaderWhen(run: Run, isTime: () => boolean): void {
   pass(run, 10);
 }
 
-/** The machine of a worker that takes tasks. */
-function workerOf({ cluster, history }: Run): Machine | undefined {
-  const workers = eligible(history).filter(({ role }) => role === 'worker');
-  return cluster.machines.find((machine) => workers.some(({ id }) => id === nodeIdOf(machine)));
-}
-
-/** Empty for a machine in no swarm. */
-function nodeIdOf({ swarm }: Machine): string {
-  return swarm.state.identity?.nodeId ?? '';
-}
-
 /** Whether its health check has put an end to the one task of a service. */
 function expectEnded(run: Run, name: string, hasEnded: boolean): void {
   const state = tasksOf(run, name)[0]?.status.state;
   if (state === undefined || state > RUNNING !== hasEnded)
     throw new Violation('H1 health is what probes say', `the task of ${name} is in state ${state}`);
-}
-
-function pass(run: Run, seconds: number): void {
-  run.advance(run.cluster.now + seconds * SECOND);
 }

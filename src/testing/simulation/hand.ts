@@ -27,6 +27,16 @@ interface Pending {
   told: ((response: ApiResponse | null) => void) | null;
 }
 
+/** An answer that streams, as far as it has come. */
+export interface Heard {
+  /** Lines of output in the order of their coming, each behind the name of its stream. */
+  readonly lines: string[];
+  /** Null while more may come. */
+  end: { error: string | null } | null;
+  /** Whoever listens goes away. */
+  hangUp(): void;
+}
+
 const TIMEOUT_MS = 4000;
 
 export class Hand {
@@ -42,6 +52,7 @@ export class Hand {
   private readonly pending = new Map<number, Pending>();
   /** What users will ask who take their time, earliest first. */
   private readonly later: { at: Micros; send(): void }[] = [];
+  private readonly streams = new Map<number, Heard>();
   private readonly calls = new Map<number, (result: CallResult) => void>();
 
   constructor(cluster: Cluster, witness: ApiWitness | null) {
@@ -83,6 +94,18 @@ export class Hand {
     this.send(host, request, { conversation: null, host, told });
   }
 
+  /** One request whose answer streams. */
+  listen(host: string, request: ApiRequest): Heard {
+    const id = this.send(host, request, { conversation: null, host, told: null });
+    const hangUp = (): void => {
+      this.cluster.cancelRequest(id);
+      this.note({ kind: 'cancel', id });
+    };
+    const heard: Heard = { lines: [], end: null, hangUp };
+    this.streams.set(id, heard);
+    return heard;
+  }
+
   /** One connection with its question; `told` hears how it ended. */
   ask(
     origin: CallOrigin,
@@ -117,6 +140,10 @@ export class Hand {
       this.calls.delete(reply.id);
       return;
     }
+    const heard = this.streams.get(reply.id);
+    if (heard && reply.type === 'chunk' && 'text' in reply.chunk)
+      heard.lines.push(`${reply.chunk.stream} ${reply.chunk.text.trimEnd()}`);
+    if (heard && reply.type === 'end') heard.end = { error: reply.error ?? null };
     const pending = this.pending.get(reply.id);
     if (!pending) return;
     if (reply.type === 'response') this.answer(reply.id, pending, reply.response);
@@ -132,7 +159,7 @@ export class Hand {
 
   private carryOn(conversation: Conversation, host: string, { done, value }: ReturnType<Conversation['next']>): void {
     if (done || !value) return;
-    const send = (): void => this.send(value.host ?? host, value.request, { conversation, host, told: null });
+    const send = (): void => void this.send(value.host ?? host, value.request, { conversation, host, told: null });
     if (value.after === undefined) return send();
     this.later.push({ at: this.cluster.now + value.after, send });
     this.later.sort((a, b) => a.at - b.at);
@@ -148,11 +175,12 @@ export class Hand {
     while (this.due <= this.cluster.now) this.later.shift()!.send();
   }
 
-  private send(host: string, request: ApiRequest, pending: Pending): void {
+  private send(host: string, request: ApiRequest, pending: Pending): number {
     const id = this.cluster.request(host, request);
     this.note({ kind: 'request', id, host, request });
     this.pending.set(id, pending);
     this.witness?.asked(id, host, request);
+    return id;
   }
 
   private note(input: SessionInput): void {

@@ -1,8 +1,11 @@
-/** What scenes share: services and their tasks by name, as they were decided, and changes of a node that are seen through. */
+/** What scenes share: services and their tasks by name, as they were decided, changes of a node that are seen through, and small services. */
+import type { Machine } from '../../engine/machine.ts';
 import type { Node, Service, Task } from '../../engine/store/objects.ts';
+import { eligible } from '../checkers/rest-checker.ts';
 import type { Run } from '../simulation.ts';
 import type { NodeChange } from './commands.ts';
 
+const SECOND = 1_000_000;
 const RUNNING = 512;
 const COMPLETE = 576;
 /** Until a write is decided. */
@@ -34,4 +37,30 @@ export function changeNode(run: Run, { id }: Node, change: Omit<NodeChange, 'rol
     run.onManager({ op: 'node update', node: id, change });
     run.advance(run.cluster.now + MOMENT);
   }
+}
+
+export function where(...Constraints: string[]): object {
+  return { Placement: { Constraints } };
+}
+
+/** One replica, which is not restarted unless `task` says so. */
+export function create(run: Run, Name: string, ContainerSpec: object, task: object = {}, more: object = {}): void {
+  const TaskTemplate = { ContainerSpec, RestartPolicy: { Condition: 'none' }, ...task };
+  const spec = { Name, TaskTemplate, Mode: { Replicated: { Replicas: 1 } }, ...more };
+  run.onManager({ op: 'service create', wish: { spec } });
+}
+
+/** The machine of a worker that takes tasks. */
+export function workerOf({ cluster, history }: Run): Machine | undefined {
+  const workers = eligible(history).filter(({ role }) => role === 'worker');
+  return cluster.machines.find((machine) => workers.some(({ id }) => id === nodeIdOf(machine)));
+}
+
+/** Empty for a machine in no swarm. */
+export function nodeIdOf({ swarm }: Machine): string {
+  return swarm.state.identity?.nodeId ?? '';
+}
+
+export function pass(run: Run, seconds: number): void {
+  run.advance(run.cluster.now + seconds * SECOND);
 }

@@ -234,44 +234,6 @@ export function probeSuccession(run: Run): void {
   expectToRun(run, 'waits-for-address', 2);
 }
 
-/**
- * N8 in the moments between the wish for another role and its end: a manager renews its certificate just as it is demoted, and is removed
- * just as it becomes a member again. What must come of it the checkers know.
- */
-export function probeRoleChanges(run: Run): void {
-  const { manager, state } = run.leader()?.swarm ?? {};
-  const node = [...run.history.tables.node.keys()].find((id) => id !== state?.identity?.nodeId);
-  if (!manager || node === undefined) return;
-  const make = (role: 'manager' | 'worker', stop?: () => boolean): void => {
-    run.onManager({ op: 'node update', node, change: { role } });
-    run.advance(run.cluster.now + 10 * SECOND, stop);
-  };
-  make('manager');
-  run.onManager({ op: 'root rotate' });
-  run.advance(run.cluster.now + 0.4 * SECOND);
-  make('worker');
-  const { log } = manager.raftNode.raft.state;
-  make('manager', () => log.entries.at(-1)?.type === 'conf');
-  run.onManager({ op: 'node rm', node, force: true });
-  run.settle();
-}
-
-/** N8: all nodes get certificates for an hour; each renews its own between half and four fifths of that, by itself. */
-export function probeRenewal(run: Run): void {
-  const { tables } = run.history;
-  const hour = 3600 * SECOND;
-  run.onManager({ op: 'swarm set', part: 'CAConfig', fields: { NodeCertExpiry: hour * 1000, ForceRotate: 1000 } });
-  run.advance(run.cluster.now + 60 * SECOND);
-  const nodes = [...tables.node.values()].filter(({ status }) => status.state === 'ready');
-  run.advance(run.cluster.now + 0.8 * hour);
-  for (const { id, description, certificate } of nodes) {
-    const after = tables.node.get(id)!.certificate.issuedAt - certificate.issuedAt;
-    if (after >= 0.5 * hour && after <= 0.8 * hour) continue;
-    const when = after === 0 ? 'not in time' : `after ${after / SECOND} s`;
-    throw new Violation('N8 renewal', `${description?.hostname} renews a certificate for an hour ${when}`);
-  }
-}
-
 /** A network with five places: one is its node's, three are taken, and the last task of two has to wait. */
 function fillNetwork(run: Run, node: string): void {
   const IPAM = { Config: [{ Subnet: '10.78.0.0/29' }] };

@@ -140,13 +140,18 @@ export class LogBroker implements Subsystem<LogBrokerState>, MessageReceiver {
 
   // ---- what changes meanwhile
 
-  /** A node that is gone will hand in nothing; one that has come back is told again. */
+  /**
+   * A node that is gone will hand in nothing, nor will one that has a new session: its stream ended with the old one. Of who follows a new
+   * session is told again. `broker.go ListenSubscriptions`
+   */
   private nodeChanged(subscription: Subscription, node: Node, old: Node | undefined): void {
     const state = subscription.nodes[node.id];
-    if (state === undefined || !old || old.status.state === node.status.state) return;
-    if (node.status.state === 'ready') {
-      if (subscription.request.options.follow) this.tell(subscription, node.id);
-    } else if (state === 'waiting' && node.status.state === 'down' && !this.context.leftOpen(node.id))
+    if (state === undefined || !old) return;
+    // Each registration brings a description of its own; the node need not have been missed.
+    const hasRegistered = node.description !== old.description;
+    const isGone = node.status.state === 'down' && old.status.state !== 'down' && !this.context.leftOpen(node.id);
+    if (hasRegistered && subscription.request.options.follow) this.tell(subscription, node.id);
+    else if (state === 'waiting' && (hasRegistered || isGone))
       this.done(subscription, node.id, `node ${node.id} disconnected unexpectedly`);
   }
 

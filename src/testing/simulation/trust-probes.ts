@@ -1,0 +1,101 @@
+/** Scenes about who a node is and for how long: roles that change, certificates that run out, keys that are replaced. */
+import { Violation } from '../checkers/violation.ts';
+import type { Run } from '../simulation.ts';
+import { create, nodeIdOf, pass, tasksOf, where, workerOf } from './named.ts';
+
+const SECOND = 1_000_000;
+const HOUR = 3600;
+const ORPHANED = 832;
+
+/**
+ * N8 in the moments between the wish for another role and its end: a manager renews its certificate just as it is demoted, and is removed
+ * just as it becomes a member again. What must come of it the checkers know.
+ */
+export function probeRoleChanges(run: Run): void {
+  const { manager, state } = run.leader()?.swarm ?? {};
+  const node = [...run.history.tables.node.keys()].find((id) => id !== state?.identity?.nodeId);
+  if (!manager || node === undefined) return;
+  const make = (role: 'manager' | 'worker', stop?: () => boolean): void => {
+    run.onManager({ op: 'node update', node, change: { role } });
+    run.advance(run.cluster.now + 10 * SECOND, stop);
+  };
+  make('manager');
+  run.onManager({ op: 'root rotate' });
+  run.advance(run.cluster.now + 0.4 * SECOND);
+  make('worker');
+  const { log } = manager.raftNode.raft.state;
+  make('manager', () => log.entries.at(-1)?.type === 'conf');
+  run.onManager({ op: 'node rm', node, force: true });
+  run.settle();
+}
+
+/** N8: all nodes get certificates for an hour; each renews its own between half and four fifths of that, by itself. */
+export function probeRenewal(run: Run): void {
+  const { tables } = run.history;
+  const hour = HOUR * SECOND;
+  run.onManager({ op: 'swarm set', part: 'CAConfig', fields: { NodeCertExpiry: hour * 1000, ForceRotate: 1000 } });
+  run.advance(run.cluster.now + 60 * SECOND);
+  const nodes = [...tables.node.values()].filter(({ status }) => status.state === 'ready');
+  run.advance(run.cluster.now + 0.8 * hour);
+  for (const { id, description, certificate } of nodes) {
+    const after = tables.node.get(id)!.certificate.issuedAt - certificate.issuedAt;
+    if (after >= 0.5 * hour && after <= 0.8 * hour) continue;
+    const when = after === 0 ? 'not in time' : `after ${after / SECOND} s`;
+    throw new Violation('N8 renewal', `${description?.hostname} renews a certificate for an hour ${when}`);
+  }
+}
+
+/**
+ * The leader of three is demoted just as another manager has lost its power. The next leader cannot take it out without losing the
+ * majority, and has to try again by itself when the third is back. `swarmkit: role_manager.go`
+ */
+export function probeHeldUpDemotion(run: Run): void {
+  const nodes = [...run.history.tables.node.values()].filter(({ status }) => status.state === 'ready');
+  if (nodes.length < 3 || !run.leader()) return;
+  for (const { id } of nodes.toSorted((a, b) => a.role.localeCompare(b.role)).slice(0, 3))
+    run.onManager({ op: 'node update', node: id, change: { role: 'manager' } });
+  if (!run.settle()) return;
+  const leader = run.leader()!;
+  const others = run.cluster.machines.filter((machine) => machine.swarm.manager && machine !== leader);
+  if (others.length !== 2) return;
+  const machine = others[0]!.name;
+  run.hand.fault({ kind: 'power-off', machine });
+  run.onManager({ op: 'node update', node: nodeIdOf(leader), change: { role: 'worker' } });
+  pass(run, 25);
+  run.hand.fault({ kind: 'power-on', machine });
+  pass(run, 45);
+  const { role, spec } = run.history.tables.node.get(nodeIdOf(leader))!;
+  if (role !== spec.desiredRole)
+    throw new Violation('nodes come to rest', `${leader.name} could be demoted since ${machine} is back, and is not`);
+}
+
+/**
+ * For a swarm whose certificates last an hour. A worker is cut off for a day: the keys of the networks are replaced twice meanwhile, its
+ * task is given up, and when it is back its certificate opens no door. `swarmkit: keymanager.go, dispatcher.go moveTasksToOrphaned`
+ */
+export function probeAbsence(run: Run): void {
+  const worker = workerOf(run);
+  if (!worker) return;
+  const { tables } = run.history;
+  const keys = () => [...tables.cluster.values()][0]!.networkBootstrapKeys ?? [];
+  create(run, 'left-behind', { Image: 'nginx:1.26' }, where(`node.id==${nodeIdOf(worker)}`));
+  pass(run, 10);
+  const before = keys();
+  run.hand.fault({ kind: 'cable-cut', machine: worker.name });
+  for (let hours = 1; hours <= 24; hours++) {
+    pass(run, HOUR);
+    if (JSON.stringify(run.leader()?.swarm.state.agent?.networkKeys) !== JSON.stringify(keys()))
+      throw new Violation('S14 agents are told all', 'the leader has not heard which keys its networks have');
+  }
+  pass(run, 60);
+  const kept = keys().filter(({ key }) => before.some((old) => old.key === key));
+  if (kept.length !== 2 || keys().length !== 6)
+    throw new Violation('N8 keys are replaced', `after a day ${kept.length} of ${keys().length} keys are the old ones`);
+  if (tasksOf(run, 'left-behind').some(({ status }) => status.state !== ORPHANED))
+    throw new Violation('S13 nothing is forgotten', `${worker.name} is down for a day, and its task is still its own`);
+  run.hand.fault({ kind: 'cable-mend', machine: worker.name });
+  pass(run, HOUR + 60);
+  const { status, certificate } = tables.node.get(nodeIdOf(worker))!;
+  if (status.state !== 'down' || certificate.expiresAt > run.cluster.now)
+    throw new Violation('N8 expired is expired', `${worker.name} is let in with a certificate that has run out`);
+}
