@@ -136,14 +136,14 @@ test('an update is paused', async ({ swarm }) => {
 test('a node has its address; a virtual address has no backends', async ({ swarm }) => {
   await swarm.open();
   await select(swarm, 'machine:node5');
-  await ask(swarm, /^Why has node5 the address 10\.0\.0\.6\?$/);
+  await ask(swarm, /^Why does node5 have the address 10\.0\.0\.6\?$/);
   await expectChain(swarm, /You let node5 join the swarm/, /node5 gets an address. 10\.0\.0\.6\/24/);
   await swarm.page.evaluate(() => window.swarmscope.time.look('now'));
   await swarm.run('node1', 'docker service scale -d web=0');
   await swarm.advance(15);
   const { services } = await swarm.snapshot();
   await select(swarm, `service:${services[0]!.id}`);
-  await expect(question(swarm)).toHaveText('Why has the VIP of web no backends?');
+  await expect(question(swarm)).toHaveText('Why does the VIP of web have no backends?');
   await expect(swarm.inspector).toContainText('10.0.0.7 has no backend on any machine');
   await expectChain(swarm, /You change web/);
 });

@@ -322,6 +322,7 @@ export class SnapshotBuilder {
         .tasksOfService(service.id)
         .filter((task) => !job || task.jobIteration === service.jobIteration);
       const left = slotsLeft(tasks);
+      const unfit = tasks.filter(fitsNowhere).length;
       yield {
         id: service.id,
         name: service.spec.annotations.name,
@@ -336,6 +337,7 @@ export class SnapshotBuilder {
         ).length,
         ...(job && { completed: tasks.filter((task) => task.status.state === TaskState.complete).length }),
         ...(left > 0 && { left }),
+        ...(unfit > 0 && { unfit }),
         ports: (service.endpoint?.ports ?? []).map(({ publishedPort, targetPort, protocol, publishMode }) => ({
           published: publishedPort,
           target: targetPort,
@@ -447,6 +449,10 @@ export class SnapshotBuilder {
     if (node.description) return node.description.hostname;
     return this.machinesThere.find(({ swarm }) => swarm.state.identity?.nodeId === node.id)?.name ?? null;
   }
+}
+
+function fitsNowhere({ status, desiredState }: Task): boolean {
+  return status.state === TaskState.pending && status.err !== '' && desiredState <= TaskState.complete;
 }
 
 function engineFacts({ description }: Node): Pick<NodeView, 'engineLabels' | 'genericResources'> {

@@ -164,6 +164,8 @@ export interface ServiceView {
   completed?: number;
   /** Slots whose task has ended and is not started again, because the restart policy allows no more. Absent: none. */
   left?: number;
+  /** Tasks that are wanted, and for which the scheduler has found no node. Absent: none. */
+  unfit?: number;
   ports: { published: number; target: number; protocol: 'tcp' | 'udp' | 'sctp'; mode: 'ingress' | 'host' }[];
   updateStatus: { state: string; message: string } | null;
   /** Order of creation, from 0: the page draws hues from it, so that a service keeps its hue. */

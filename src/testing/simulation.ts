@@ -54,7 +54,7 @@ import { probeLeaving, probeMesh, probeNames, probeSpread, probeSuccession } fro
 import { bringAboutRarities } from './simulation/rarities.ts';
 import { probeRecovery } from './simulation/recovery.ts';
 import type { Act, Step } from './simulation/step.ts';
-import { probeAbsence, probeHeldUpDemotion, probeRenewal, probeRoleChanges } from './simulation/trust-probes.ts';
+import { probeAbsence, probeMembers, probeRenewal, probeRoleChanges } from './simulation/trust-probes.ts';
 import { probeVolumes } from './simulation/volume-probes.ts';
 import { type StormGround, strandedManager } from './storm-ground.ts';
 
@@ -433,7 +433,7 @@ export class Run {
     }
     if (this.profile === 'roles') {
       probeRoleChanges(this);
-      probeHeldUpDemotion(this);
+      probeMembers(this);
     }
     const { now } = this.cluster;
     if (this.waitsForRenewal) probeRenewal(this);

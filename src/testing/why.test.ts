@@ -76,7 +76,7 @@ describe('why', () => {
     const [lost] = world.snapshot().tasks.filter((task) => task.machine === 'node4');
     world.fault({ kind: 'power-off', machine: 'node4' });
     expect(await why(world, 'machine:node4')).toEqual([
-      'Why has node4 no power?',
+      'Why is node4 without power?',
       'You cut the power of node4.',
       'node4 has no power.',
     ]);
@@ -208,7 +208,7 @@ describe('why', () => {
   test('a node and a service have their addresses', async () => {
     const world = swarm();
     expect(await why(world, 'machine:node5', /address/)).toEqual([
-      'Why has node5 the address 10.0.0.6?',
+      'Why does node5 have the address 10.0.0.6?',
       'You let node5 join the swarm.',
       'node5 asks to join the swarm.',
       'node5 joins as a worker.',
@@ -217,7 +217,7 @@ describe('why', () => {
     ]);
     const service = world.snapshot().services[0]!;
     expect(await why(world, `service:${service.id}`, /address/)).toEqual([
-      'Why has web the address 10.0.0.7?',
+      'Why does web have the address 10.0.0.7?',
       'You create a service.',
       'web is created. 6 tasks are wanted.',
       'web gets its ports and addresses.',
@@ -239,7 +239,7 @@ describe('why', () => {
     const service = world.snapshot().services[0]!;
     expect(service.running).toBe(0);
     const told = await why(world, `service:${service.id}`, /VIP/);
-    expect(told[0]).toBe('Why has the VIP of web no backends?');
+    expect(told[0]).toBe('Why does the VIP of web have no backends?');
     expect(told[1]).toMatch(/^You crash a container on node\d\.$/);
     expect(told.at(-1)).toBe('10.0.0.7 has no backend on any machine: 0 of 6 tasks run. Requests to it are refused.');
   });

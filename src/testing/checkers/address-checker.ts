@@ -87,6 +87,9 @@ export class AddressChecker implements HistoryListener {
     const given = new Set((service.endpoint?.virtualIps ?? []).map(({ networkId }) => networkId));
     for (const id of wanted) if (!given.has(id)) throw wrong(`has no virtual IP on ${id}`);
     for (const id of given) if (!wanted.has(id)) throw wrong(`has a virtual IP on ${id}, and asks for none`);
+    for (const { networkId, address } of old?.endpoint?.virtualIps ?? [])
+      if (wanted.has(networkId) && !service.endpoint!.virtualIps.some((vip) => vip.address === address))
+        throw wrong(`loses its virtual IP ${address} on a network that it stays on`);
     const ports = service.spec.endpoint?.ports ?? [];
     if (!areAsAsked(service.endpoint?.ports ?? [], ports)) throw wrong('has other ports than it asks for');
     const known = new Set([...ports, ...(old?.endpoint?.ports ?? [])].map(({ publishedPort }) => publishedPort));
@@ -117,8 +120,15 @@ export class AddressChecker implements HistoryListener {
     const own = service.get(task.serviceId);
     if (task.status.state !== PENDING) return;
     if (own) this.checkEndpoint(own, undefined);
-    const asked = new Set(task.spec.networks.map(({ target }) => target));
-    for (const { networkId } of task.networks) {
+    if (own?.endpoint && JSON.stringify(task.endpoint) !== JSON.stringify(own.endpoint))
+      throw new Violation('N4 addresses as asked for', `task ${task.id} does not get the endpoint of its service`);
+    const asked = new Map(task.spec.networks.map(({ target, aliases }) => [target, aliases]));
+    for (const { networkId, aliases } of task.networks) {
+      if (String(aliases) !== String(asked.get(networkId) ?? []))
+        throw new Violation(
+          'N4 addresses as asked for',
+          `task ${task.id} has the aliases [${aliases}] on ${networkId}`,
+        );
       const isIngress = network.get(networkId)?.spec.ingress ?? false;
       if (
         isIngress

@@ -479,6 +479,8 @@ function membersAreManagers({ machines }: Cluster, { tables }: CommittedHistory)
   for (const context of leader.raftNode.raft.state.configuration.members.values())
     members.add((context as { nodeId: string }).nodeId);
   const wrong = (what: string): Violation => new Violation('N8 roles', what);
+  if (members.size < leader.raftNode.raft.state.configuration.members.size)
+    return wrong('one node is a member of the raft group twice');
   for (const id of members)
     if (tables.node.get(id)?.role !== 'manager') return wrong(`${id} is a member of the raft group, and no manager`);
   for (const { id, role, description, status } of tables.node.values())

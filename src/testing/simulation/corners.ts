@@ -4,6 +4,7 @@
  * change under a task that stays, updates on a dead machine, leaders that go with work half done.
  * Most of what must come of it the checkers know; outcomes that they cannot know are asked for here.
  */
+import type { Machine } from '../../engine/machine.ts';
 import type { Node, Cluster as Swarm } from '../../engine/store/objects.ts';
 import { eligible } from '../checkers/rest-checker.ts';
 import { Violation } from '../checkers/violation.ts';
@@ -55,6 +56,9 @@ export function joinWithOldToken(run: Run): void {
   pass(run, 5);
   if (nodeIdOf(worker) !== '')
     throw new Violation('N8 disks forget', `${worker.name} has left, and is in the swarm again after a restart`);
+  if (worker.hardwareState.disk.durable['agent.tasks'])
+    throw new Violation('N8 disks forget', `${worker.name} has left, and keeps its tasks`);
+  joinNobody(run, worker, swarm);
   const join = ({ joinTokens }: Swarm): void => {
     const RemoteAddrs = [`${leader.hardwareState.address}:2377`];
     const body = { ListenAddr: '0.0.0.0:2377', RemoteAddrs, JoinToken: joinTokens.worker, Availability: 'drain' };
@@ -67,6 +71,20 @@ export function joinWithOldToken(run: Run): void {
   const availability = run.history.tables.node.get(nodeIdOf(worker))?.spec.availability;
   if (availability !== 'drain')
     throw new Violation('S6 drained nodes are empty', `${worker.name} joins as drained, and is ${availability}`);
+}
+
+/** Who asks where nothing answers is told so after 20 s. `moby: daemon/cluster/swarm.go swarmConnectTimeout` */
+function joinNobody(run: Run, { name }: Machine, { joinTokens }: Swarm): void {
+  const body = { ListenAddr: '0.0.0.0:2377', RemoteAddrs: ['192.168.99.250:2377'], JoinToken: joinTokens.worker };
+  let status: number | undefined;
+  run.hand.request(name, { method: 'POST', path: '/swarm/join', body }, (response) => {
+    status = response?.status;
+  });
+  pass(run, 21);
+  if (status === undefined || status < 400)
+    throw new Violation('A7 what cannot be is refused', `a join where nobody is gets the answer ${status}`);
+  run.hand.command(name, { op: 'swarm leave', machine: name, force: true });
+  pass(run, 2);
 }
 
 function createAll(run: Run): void {
@@ -137,6 +155,9 @@ function leaveWorkHalfDone(run: Run): void {
   pass(run, 3);
   run.onManager({ op: 'service rm', service: 'half-removed' });
   restartLeaderWhen(run, () => !serviceNamed(run, 'half-removed'));
+  const door = { EndpointSpec: { Ports: [{ Protocol: 'tcp', TargetPort: 80, PublishedPort: 8095 }] } };
+  create(run, 'half-allocated', { Image: WEB }, {}, { ...door, Mode: { Replicated: { Replicas: 0 } } });
+  restartLeaderWhen(run, () => serviceNamed(run, 'half-allocated') !== undefined);
   create(run, 'half-begun', DONE_AT_ONCE, {}, { Mode: { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 1 } } });
   restartLeaderWhen(run, () => serviceNamed(run, 'half-begun') !== undefined);
 }

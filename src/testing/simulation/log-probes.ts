@@ -124,12 +124,11 @@ function missNode(run: Run): void {
 /** Who follows by another manager is told when the leader is gone. */
 function outliveLeader(run: Run): void {
   const leader = run.leader();
-  if (!leader || run.cluster.machines.filter(({ swarm }) => swarm.manager).length < 3) return;
+  if (!leader || run.cluster.machines.filter(({ swarm }) => swarm.manager).length < 2) return;
   const heard = listen(run, '/services/brief/logs', { ...BOTH, follow: '1' });
   pass(run, 3);
   run.hand.fault({ kind: 'power-off', machine: leader.name });
-  run.advance(run.cluster.now + 120_000_000, () => run.leader() !== undefined);
-  pass(run, 3);
+  pass(run, 25);
   expectEnd(heard, 'context canceled');
   run.hand.fault({ kind: 'power-on', machine: leader.name });
   run.settle();

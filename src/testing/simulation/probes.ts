@@ -246,7 +246,7 @@ function fillNetwork(run: Run, node: string): void {
     const TaskTemplate = {
       ContainerSpec: { Image: 'traefik/whoami:v1.10' },
       Placement: { Constraints: [`node.id==${node}`] },
-      Networks: [{ Target: 'narrow' }],
+      Networks: [{ Target: 'narrow', Aliases: [`also-${Name}`] }],
     };
     const spec = { Name, TaskTemplate, Mode: { Replicated: { Replicas } }, EndpointSpec: { Mode: 'dnsrr' } };
     run.onManager({ op: 'service create', wish: { spec } });

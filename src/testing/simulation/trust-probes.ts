@@ -1,4 +1,5 @@
 /** Scenes about who a node is and for how long: roles that change, certificates that run out, keys that are replaced. */
+import type { Machine } from '../../engine/machine.ts';
 import { Violation } from '../checkers/violation.ts';
 import type { Run } from '../simulation.ts';
 import { create, nodeIdOf, pass, tasksOf, where, workerOf } from './named.ts';
@@ -35,6 +36,9 @@ export function probeRenewal(run: Run): void {
   const hour = HOUR * SECOND;
   run.onManager({ op: 'swarm set', part: 'CAConfig', fields: { NodeCertExpiry: hour * 1000, ForceRotate: 1000 } });
   run.advance(run.cluster.now + 60 * SECOND);
+  // One has to know by its disk when it is time.
+  const worker = workerOf(run);
+  if (worker) run.hand.fault({ kind: 'daemon-restart', machine: worker.name });
   const nodes = [...tables.node.values()].filter(({ status }) => status.state === 'ready');
   run.advance(run.cluster.now + 0.8 * hour);
   for (const { id, description, certificate } of nodes) {
@@ -43,30 +47,75 @@ export function probeRenewal(run: Run): void {
     const when = after === 0 ? 'not in time' : `after ${after / SECOND} s`;
     throw new Violation('N8 renewal', `${description?.hostname} renews a certificate for an hour ${when}`);
   }
+  run.settle();
+}
+
+/** Changes of the raft group that cannot be made at once, on a swarm that is given three managers first. Throws `Violation`. */
+export function probeMembers(run: Run): void {
+  const nodes = [...run.history.tables.node.values()].filter(({ status }) => status.state === 'ready');
+  if (nodes.length < 3 || !run.leader()) return;
+  const own = nodeIdOf(run.leader()!);
+  const others = nodes.filter(({ id }) => id !== own).toSorted((a, b) => a.role.localeCompare(b.role));
+  for (const { id } of others.slice(2)) setRole(run, id, 'worker');
+  setRole(run, others[0]!.id, 'manager');
+  if (others[1]!.role === 'worker') promoteBehindFirewall(run, machineOf(run, others[1]!.id));
+  if (!run.settle()) return;
+  const [follower] = followers(run);
+  if (followers(run).length !== 2) return;
+  for (const fault of [{ kind: 'disk-lost', what: 'raft' }, { kind: 'power-on' }] as const)
+    run.hand.fault({ ...fault, machine: follower!.name });
+  if (run.settle() && followers(run).length === 2) holdUpDemotion(run);
+}
+
+/** Who cannot be reached is not made a member: it would count, and never answer. `swarmkit: raft.go Join, checkHealth` */
+function promoteBehindFirewall(run: Run, node: Machine): void {
+  const door = { machine: node.name, port: 2377, protocol: 'tcp' } as const;
+  run.hand.fault({ kind: 'port-close', ...door });
+  setRole(run, nodeIdOf(node), 'manager');
+  pass(run, 12);
+  if (
+    run
+      .leader()
+      ?.swarm.manager?.raftNode.members()
+      .some(({ nodeId }) => nodeId === nodeIdOf(node))
+  )
+    throw new Violation('N8 roles', `${node.name} is made a member, and its port is closed`);
+  run.hand.fault({ kind: 'port-open', ...door });
 }
 
 /**
  * The leader of three is demoted just as another manager has lost its power. The next leader cannot take it out without losing the
- * majority, and has to try again by itself when the third is back. `swarmkit: role_manager.go`
+ * majority, and has to try again by itself when the third is back; every other time the node is removed meanwhile. `swarmkit: role_manager.go`
  */
-export function probeHeldUpDemotion(run: Run): void {
-  const nodes = [...run.history.tables.node.values()].filter(({ status }) => status.state === 'ready');
-  if (nodes.length < 3 || !run.leader()) return;
-  for (const { id } of nodes.toSorted((a, b) => a.role.localeCompare(b.role)).slice(0, 3))
-    run.onManager({ op: 'node update', node: id, change: { role: 'manager' } });
-  if (!run.settle()) return;
-  const leader = run.leader()!;
-  const others = run.cluster.machines.filter((machine) => machine.swarm.manager && machine !== leader);
-  if (others.length !== 2) return;
-  const machine = others[0]!.name;
+function holdUpDemotion(run: Run): void {
+  const [leader, machine] = [run.leader()!, followers(run)[0]!.name];
+  const id = nodeIdOf(leader);
   run.hand.fault({ kind: 'power-off', machine });
-  run.onManager({ op: 'node update', node: nodeIdOf(leader), change: { role: 'worker' } });
-  pass(run, 25);
+  setRole(run, id, 'worker');
+  pass(run, 20);
+  if (run.cluster.start.seed % 2 === 0) run.onManager({ op: 'node rm', node: id, force: true });
+  pass(run, 5);
   run.hand.fault({ kind: 'power-on', machine });
   pass(run, 45);
-  const { role, spec } = run.history.tables.node.get(nodeIdOf(leader))!;
-  if (role !== spec.desiredRole)
-    throw new Violation('nodes come to rest', `${leader.name} could be demoted since ${machine} is back, and is not`);
+  const isMember = run
+    .leader()
+    ?.swarm.manager?.raftNode.members()
+    .some(({ nodeId }) => nodeId === id);
+  if (isMember && run.history.tables.node.get(id)?.spec.desiredRole !== 'manager')
+    throw new Violation('nodes come to rest', `${leader.name} could be taken out since ${machine} is back, and is not`);
+}
+
+function setRole(run: Run, node: string, role: 'manager' | 'worker'): void {
+  run.onManager({ op: 'node update', node, change: { role } });
+  pass(run, 3);
+}
+
+function followers({ cluster }: Run): Machine[] {
+  return cluster.machines.filter(({ swarm }) => swarm.manager && !swarm.manager.isLeading);
+}
+
+function machineOf({ cluster }: Run, nodeId: string): Machine {
+  return cluster.machines.find((machine) => nodeIdOf(machine) === nodeId)!;
 }
 
 /**
@@ -82,12 +131,15 @@ export function probeAbsence(run: Run): void {
   pass(run, 10);
   const before = keys();
   run.hand.fault({ kind: 'cable-cut', machine: worker.name });
-  for (let hours = 1; hours <= 24; hours++) {
-    pass(run, HOUR);
+  const end = run.cluster.now + (24 * HOUR + 60) * SECOND;
+  while (run.cluster.now < end) {
+    const known = keys();
+    pass(run, 30);
+    if (keys() === known) continue;
+    pass(run, 1);
     if (JSON.stringify(run.leader()?.swarm.state.agent?.networkKeys) !== JSON.stringify(keys()))
-      throw new Violation('S14 agents are told all', 'the leader has not heard which keys its networks have');
+      throw new Violation('S14 agents are told all', 'the leader has not heard which keys its networks have now');
   }
-  pass(run, 60);
   const kept = keys().filter(({ key }) => before.some((old) => old.key === key));
   if (kept.length !== 2 || keys().length !== 6)
     throw new Violation('N8 keys are replaced', `after a day ${kept.length} of ${keys().length} keys are the old ones`);
@@ -98,4 +150,8 @@ export function probeAbsence(run: Run): void {
   const { status, certificate } = tables.node.get(nodeIdOf(worker))!;
   if (status.state !== 'down' || certificate.expiresAt > run.cluster.now)
     throw new Violation('N8 expired is expired', `${worker.name} is let in with a certificate that has run out`);
+  run.hand.fault({ kind: 'daemon-restart', machine: worker.name });
+  pass(run, 15);
+  if (worker.swarm.state.localState !== 'error')
+    throw new Violation('N8 expired is expired', `${worker.name} starts with a certificate that has run out`);
 }

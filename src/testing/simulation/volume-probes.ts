@@ -1,5 +1,5 @@
 /**
- * V1: a named volume stays on its machine, with what is in it, whatever becomes of tasks; anonymous volumes, tmpfs and a container's own
+ * V2: a named volume stays on its machine, with what is in it, whatever becomes of tasks; anonymous volumes, tmpfs and a container's own
  * layer begin empty with each task, and go with it. Played on a swarm that has been cleared. `moby: daemon/cluster/executor/container`
  */
 import type { Node } from '../../engine/store/objects.ts';
@@ -9,7 +9,7 @@ import type { Run } from '../simulation.ts';
 import { clear } from './clearance.ts';
 import { create, isRunning, nodeIdOf, pass, tasksOf, where } from './named.ts';
 
-const RULE = 'V1 volumes stay where they are';
+const RULE = 'V2 volumes belong to machines';
 const REJECTED = 768;
 
 const MOUNTS = [

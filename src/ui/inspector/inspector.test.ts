@@ -56,7 +56,7 @@ describe('what the question about a thing is, and which event answers it', () =>
   ];
   it.each([
     [{ ...machine, power: false }, { ...node, state: 'down' as const }, 'Why is node4 Down?', 5],
-    [{ ...machine, power: false }, node, 'Why has node4 no power?', 3],
+    [{ ...machine, power: false }, node, 'Why is node4 without power?', 3],
     [{ ...machine, isLeader: true }, node, 'Why does node4 lead?', 2],
     [machine, node, 'What happened last to node4?', 5],
   ])('machine %#', (row, of, question, id) => {

@@ -199,7 +199,7 @@ function addresses({ name }: MachineView, nodeId: string | undefined, known: Kno
   const address = Array.isArray(list) ? String(list[0] ?? '').replace(/\/\d+$/, '') : '';
   if (!attached || address === '') return [];
   return [
-    asked(known, `Why has ${name} the address ${address}?`, attached, [
+    asked(known, `Why does ${name} have the address ${address}?`, attached, [
       `${address} is its own endpoint in the network ingress: requests from a published port go on from there.`,
     ]),
   ];
@@ -259,7 +259,7 @@ function noBackends(service: ServiceView, known: Known): Question[] {
   const event = lastLossOfBackend(known.events, Number.POSITIVE_INFINITY, service.id);
   if (!event) return [];
   return [
-    asked(known, `Why has the VIP of ${service.name} no backends?`, event, [
+    asked(known, `Why does the VIP of ${service.name} have no backends?`, event, [
       `${address} has no backend on any machine: ${service.running} of ${service.desired} tasks run. Requests to it are refused.`,
     ]),
   ];
@@ -275,5 +275,5 @@ function vipOf(known: Known): string {
 function virtualAddress(service: ServiceView, known: Known): Question[] {
   const event = vipEvent(known);
   const address = vipOf(known);
-  return event && address ? [asked(known, `Why has ${service.name} the address ${address}?`, event)] : [];
+  return event && address ? [asked(known, `Why does ${service.name} have the address ${address}?`, event)] : [];
 }

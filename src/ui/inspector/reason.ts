@@ -72,7 +72,7 @@ function machineReason(machine: MachineView, node: NodeView | undefined, own: re
           ofNode(({ kind, data }) => kind === 'node.state' && data?.state === 'down'),
         )
       : null) ??
-    (machine.power ? null : found(`Why has ${name} no power?`, ofKind('machine.power-off'))) ??
+    (machine.power ? null : found(`Why is ${name} without power?`, ofKind('machine.power-off'))) ??
     (machine.cable ? null : found(`Why is ${name} cut off?`, ofNode(isCableCut))) ??
     (machine.swarm === 'locked' ? found(`Why is ${name} locked?`, ofKind('swarm.locked')) : null) ??
     (machine.swarm === 'error' ? found(`Why can ${name} not come back?`, ofKind('swarm.expired')) : null) ??

@@ -69,6 +69,8 @@ function drawPips(brush: Brush, item: LegendItem, fill: string, edge: string): v
   brush.setLineDash([]);
 }
 
+const WIDE_TRAY = 36;
+
 /** An open box with the waiting squares; the count tells how many more there are. */
 export function drawTray(
   brush: Brush,
@@ -99,12 +101,9 @@ export function drawTray(
     drawTask(brush, task, x, y, look);
   }
   brush.globalAlpha = 1;
-  const text = tray.more > 0 ? `${tray.total} wait` : tray.total === 1 ? 'waits' : 'wait';
-  drawText(brush, text, x + w / 2, y - 3, {
-    size: 12,
-    weight: 650,
-    color: palette.t1,
-    align: 'center',
-    halo: palette.stage,
-  });
+  const style = { size: 12, weight: 650, color: palette.t1, align: 'center', halo: palette.stage } as const;
+  // Over a narrow tray the gap has room for one word: the number stands above it.
+  const isInLine = tray.more > 0 && w >= WIDE_TRAY;
+  drawText(brush, isInLine ? `${tray.total} wait` : tray.total === 1 ? 'waits' : 'wait', x + w / 2, y - 3, style);
+  if (tray.more > 0 && !isInLine) drawText(brush, String(tray.total), x + w / 2, y - 16, style);
 }

@@ -306,7 +306,9 @@ function layTray(
   // Between two hexagons the gap widens towards the foot: there the squares stand, one over the other.
   const pitch = side + 4;
   const room = gap + 2 * slope * 0.7;
-  const shown = Math.max(1, Math.min(waiting.length, Math.floor((home.box.h * zoom * 0.42) / pitch)));
+  // On a phone only the very foot of the gap is wide enough.
+  const high = home.box.h * zoom * (room < side + 12 ? 0.2 : 0.42);
+  const shown = Math.max(1, Math.min(waiting.length, Math.floor(high / pitch)));
   const centreX = (isLast ? home.box.x - gap / zoom / 2 : home.box.x + home.box.w + gap / zoom / 2) * zoom;
   const w = Math.min(Math.max(side + 8, 40), Math.max(side + 4, room));
   const h = shown * pitch + 4;

@@ -1,7 +1,7 @@
 /** How a service's tasks are counted wherever it is named: running of wanted, or for a job completed of all. */
 import type { ServiceView } from '../../protocol/snapshot.ts';
 
-type Counted = Pick<ServiceView, 'running' | 'desired' | 'completed' | 'left'>;
+type Counted = Pick<ServiceView, 'running' | 'desired' | 'completed' | 'left' | 'unfit'>;
 
 /** Tasks that are as they should be: running, or for a job completed. */
 export const achieved = ({ running, completed }: Counted): number => completed ?? running;
@@ -18,8 +18,9 @@ export function countWords(service: Counted): string {
 
 /** What is still to come, in a word or two; empty when all is as wanted. */
 export function comingWords(service: Counted & Pick<ServiceView, 'updateStatus'>): string {
-  const { running, desired, completed, left = 0, updateStatus } = service;
+  const { running, desired, completed, left = 0, unfit = 0, updateStatus } = service;
   if (updateStatus && updateStatus.state !== 'completed') return updateStatus.state.replaceAll('_', ' ');
+  if (unfit > 0) return unfit === 1 ? '1 fits nowhere' : `${unfit} fit nowhere`;
   if (completed !== undefined) {
     if (completed >= desired) return 'done';
     if (running > 0) return `${running} running`;

@@ -71,6 +71,12 @@ export class LogBroker implements Subsystem<LogBrokerState>, MessageReceiver {
     }
   }
 
+  timer(_kind: string, data: unknown): void {
+    const { id, nodeId } = data as { id: string; nodeId: string };
+    const subscription = this.state.subscriptions[id];
+    if (subscription) this.tell(subscription, nodeId);
+  }
+
   // ---- subscriptions
 
   private subscribe(request: SubscribeLogsRequest): void {
@@ -150,7 +156,9 @@ export class LogBroker implements Subsystem<LogBrokerState>, MessageReceiver {
     // Each registration brings a description of its own; the node need not have been missed.
     const hasRegistered = node.description !== old.description;
     const isGone = node.status.state === 'down' && old.status.state !== 'down' && !this.context.leftOpen(node.id);
-    if (hasRegistered && subscription.request.options.follow) this.tell(subscription, node.id);
+    const { id, options } = subscription.request;
+    // Not before the dispatcher has told the node of its session.
+    if (hasRegistered && options.follow) this.context.schedule(this.name, 0, 'tell', { id, nodeId: node.id });
     else if (state === 'waiting' && (hasRegistered || isGone))
       this.done(subscription, node.id, `node ${node.id} disconnected unexpectedly`);
   }
