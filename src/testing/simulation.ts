@@ -41,6 +41,7 @@ import { drawRefit, SETTINGS_DRAWS, unlock } from './simulation/draw-settings.ts
 import { drawRequest } from './simulation/draw-traffic.ts';
 import { Hand } from './simulation/hand.ts';
 import { probeLogs } from './simulation/log-probes.ts';
+import { probeMembers } from './simulation/member-probes.ts';
 import {
   type FaultProfile,
   hasSetPieces,
@@ -54,7 +55,7 @@ import { probeLeaving, probeMesh, probeNames, probeSpread, probeSuccession } fro
 import { bringAboutRarities } from './simulation/rarities.ts';
 import { probeRecovery } from './simulation/recovery.ts';
 import type { Act, Step } from './simulation/step.ts';
-import { probeAbsence, probeMembers, probeRenewal, probeRoleChanges } from './simulation/trust-probes.ts';
+import { probeAbsence, probeRenewal, probeRoleChanges } from './simulation/trust-probes.ts';
 import { probeVolumes } from './simulation/volume-probes.ts';
 import { type StormGround, strandedManager } from './storm-ground.ts';
 
@@ -204,6 +205,8 @@ export class Run {
   private readonly waitsForADay: boolean;
   /** In every other seed of `roles` and `failures`. */
   private readonly meetsDisaster: boolean;
+  /** In those of `roles` that do not. */
+  private readonly changesMembers: boolean;
   private readonly hasSetPieces: boolean;
   private readonly end: Micros;
   private readonly dice: Random;
@@ -219,6 +222,7 @@ export class Run {
     this.waitsForRenewal = this.profile === 'settings' && options.managers + options.workers === 2;
     this.waitsForADay = this.waitsForRenewal && options.seed % 4 === 3;
     this.meetsDisaster = (this.profile === 'roles' || this.profile === 'failures') && options.seed % 2 === 0;
+    this.changesMembers = this.profile === 'roles' && !this.meetsDisaster;
     this.hasSetPieces = hasSetPieces(options);
     this.timing = timingOf(options.seed, this.profile);
     this.end = options.minutes * 60 * SECOND - EPILOGUE[this.timing]!;
@@ -361,7 +365,7 @@ export class Run {
   }
 
   /** Locked machines get their keys; those in no swarm, or in one that has removed them, join; nodes that no machine is any more are removed. */
-  private tidy(): void {
+  tidy(): void {
     if (isRaftProfile(this.profile)) return;
     const managers = this.cluster.machines.filter(({ swarm }) => swarm.manager !== null);
     for (const machine of this.cluster.machines) {
@@ -431,10 +435,8 @@ export class Run {
       clear(this);
       joinWithOldToken(this);
     }
-    if (this.profile === 'roles') {
-      probeRoleChanges(this);
-      probeMembers(this);
-    }
+    if (this.profile === 'roles') probeRoleChanges(this);
+    if (this.changesMembers) probeMembers(this);
     const { now } = this.cluster;
     if (this.waitsForRenewal) probeRenewal(this);
     if (this.waitsForADay) probeAbsence(this);

@@ -27,6 +27,7 @@ import { ReuseChecker } from './reuse-checker.ts';
 import { isGossip, Roster } from './roster.ts';
 import { SlotChecker } from './slot-checker.ts';
 import { SlotLedger } from './slot-ledger.ts';
+import { SnapshotChecker } from './snapshot-checker.ts';
 import { TaskChecker } from './task-checker.ts';
 import { UpdateChecker } from './update-checker.ts';
 import { VerdictChecker } from './verdict-checker.ts';
@@ -41,6 +42,7 @@ export class Invariants {
   private readonly keys: KeyChecker;
   private readonly roster: Roster;
   private readonly replicas: ReplicaChecker;
+  private readonly snapshots: SnapshotChecker;
   private readonly wire: WireChecker;
   private readonly agents: AgentChecker;
   private readonly health: HealthChecker;
@@ -64,6 +66,7 @@ export class Invariants {
     this.history = history;
     this.addresses = new AddressChecker(cluster, history);
     this.replicas = new ReplicaChecker(cluster, this.roster, history);
+    this.snapshots = new SnapshotChecker(cluster, this.roster);
     this.api = new ApiChecker(cluster, this.roster, history);
     this.packets = new PacketChecker(cluster, history);
     this.wire = new WireChecker(cluster, this.roster, history);
@@ -134,6 +137,7 @@ export class Invariants {
     this.history.observe();
     this.replicas.observe();
     this.api.observe();
+    this.snapshots.observe();
     if (this.raftOnly) return;
     this.wire.observe();
     this.agents.observe();

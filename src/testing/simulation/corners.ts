@@ -40,6 +40,7 @@ export function visitCorners(run: Run): void {
   // It has nothing to do if the task that failed was restarted by the spec before.
   if (state !== 'rollback_paused' && state !== 'rollback_completed')
     throw new Violation('S11 update status', `the rollback of twice-bad cannot succeed, and its status is ${state}`);
+  loseAssignment(run);
   updateOnDeadMachine(run);
   leaveWorkHalfDone(run);
 }
@@ -130,6 +131,19 @@ function outliveConstraint(run: Run, node: Node): void {
   if (!tasksOf(run, 'moves-on').some(isRunning))
     throw new Violation('S9 healthy tasks go on', 'moves-on had no reason to stop, and does not run');
   changeNode(run, node, { availability: 'active' });
+}
+
+/** A worker's cable is out for a moment, just when it is told of a task: no heartbeat is missed, and the task runs all the same. */
+function loseAssignment(run: Run): void {
+  const worker = workerOf(run);
+  if (!worker) return;
+  run.hand.fault({ kind: 'cable-cut', machine: worker.name });
+  create(run, 'unheard', { Image: WEB }, where(`node.hostname==${worker.name}`));
+  pass(run, 0.5);
+  run.hand.fault({ kind: 'cable-mend', machine: worker.name });
+  pass(run, 20);
+  if (!tasksOf(run, 'unheard').some(isRunning))
+    throw new Violation('S14 agents are told all', `${worker.name} has missed a task, and is not told again`);
 }
 
 /** The replacement waits for a task on a machine without power, until that node is down. */

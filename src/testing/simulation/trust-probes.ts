@@ -1,5 +1,4 @@
 /** Scenes about who a node is and for how long: roles that change, certificates that run out, keys that are replaced. */
-import type { Machine } from '../../engine/machine.ts';
 import { Violation } from '../checkers/violation.ts';
 import type { Run } from '../simulation.ts';
 import { create, nodeIdOf, pass, tasksOf, where, workerOf } from './named.ts';
@@ -48,74 +47,6 @@ export function probeRenewal(run: Run): void {
     throw new Violation('N8 renewal', `${description?.hostname} renews a certificate for an hour ${when}`);
   }
   run.settle();
-}
-
-/** Changes of the raft group that cannot be made at once, on a swarm that is given three managers first. Throws `Violation`. */
-export function probeMembers(run: Run): void {
-  const nodes = [...run.history.tables.node.values()].filter(({ status }) => status.state === 'ready');
-  if (nodes.length < 3 || !run.leader()) return;
-  const own = nodeIdOf(run.leader()!);
-  const others = nodes.filter(({ id }) => id !== own).toSorted((a, b) => a.role.localeCompare(b.role));
-  for (const { id } of others.slice(2)) setRole(run, id, 'worker');
-  setRole(run, others[0]!.id, 'manager');
-  if (others[1]!.role === 'worker') promoteBehindFirewall(run, machineOf(run, others[1]!.id));
-  if (!run.settle()) return;
-  const [follower] = followers(run);
-  if (followers(run).length !== 2) return;
-  for (const fault of [{ kind: 'disk-lost', what: 'raft' }, { kind: 'power-on' }] as const)
-    run.hand.fault({ ...fault, machine: follower!.name });
-  if (run.settle() && followers(run).length === 2) holdUpDemotion(run);
-}
-
-/** Who cannot be reached is not made a member: it would count, and never answer. `swarmkit: raft.go Join, checkHealth` */
-function promoteBehindFirewall(run: Run, node: Machine): void {
-  const door = { machine: node.name, port: 2377, protocol: 'tcp' } as const;
-  run.hand.fault({ kind: 'port-close', ...door });
-  setRole(run, nodeIdOf(node), 'manager');
-  pass(run, 12);
-  if (
-    run
-      .leader()
-      ?.swarm.manager?.raftNode.members()
-      .some(({ nodeId }) => nodeId === nodeIdOf(node))
-  )
-    throw new Violation('N8 roles', `${node.name} is made a member, and its port is closed`);
-  run.hand.fault({ kind: 'port-open', ...door });
-}
-
-/**
- * The leader of three is demoted just as another manager has lost its power. The next leader cannot take it out without losing the
- * majority, and has to try again by itself when the third is back; every other time the node is removed meanwhile. `swarmkit: role_manager.go`
- */
-function holdUpDemotion(run: Run): void {
-  const [leader, machine] = [run.leader()!, followers(run)[0]!.name];
-  const id = nodeIdOf(leader);
-  run.hand.fault({ kind: 'power-off', machine });
-  setRole(run, id, 'worker');
-  pass(run, 20);
-  if (run.cluster.start.seed % 2 === 0) run.onManager({ op: 'node rm', node: id, force: true });
-  pass(run, 5);
-  run.hand.fault({ kind: 'power-on', machine });
-  pass(run, 45);
-  const isMember = run
-    .leader()
-    ?.swarm.manager?.raftNode.members()
-    .some(({ nodeId }) => nodeId === id);
-  if (isMember && run.history.tables.node.get(id)?.spec.desiredRole !== 'manager')
-    throw new Violation('nodes come to rest', `${leader.name} could be taken out since ${machine} is back, and is not`);
-}
-
-function setRole(run: Run, node: string, role: 'manager' | 'worker'): void {
-  run.onManager({ op: 'node update', node, change: { role } });
-  pass(run, 3);
-}
-
-function followers({ cluster }: Run): Machine[] {
-  return cluster.machines.filter(({ swarm }) => swarm.manager && !swarm.manager.isLeading);
-}
-
-function machineOf({ cluster }: Run, nodeId: string): Machine {
-  return cluster.machines.find((machine) => nodeIdOf(machine) === nodeId)!;
 }
 
 /**
