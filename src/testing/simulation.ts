@@ -24,6 +24,7 @@ import { stormRaces } from './race-storm.ts';
 import { probeLists, probeRefusals } from './simulation/api-probes.ts';
 import { clear, wrongBooks } from './simulation/clearance.ts';
 import type { Command } from './simulation/commands.ts';
+import { probePlaces, probeTemplates } from './simulation/content-probes.ts';
 import { joinWithOldToken, visitCorners } from './simulation/corners.ts';
 import {
   drawCommand,
@@ -429,7 +430,12 @@ export class Run {
       clear(this);
       probeRefusals(this);
     }
-    if (this.profile === 'crowded') probeVolumes(this);
+    if (this.profile === 'crowded') {
+      probeVolumes(this);
+      probeTemplates(this);
+      probePlaces(this);
+      clear(this);
+    }
     if (this.profile === 'failures') {
       visitCorners(this);
       clear(this);

@@ -53,7 +53,7 @@ export class AgentChecker implements HistoryListener {
   /** Since when agents know of running containers that are to end. */
   private ending = new Map<string, Micros>();
   /** Of all secrets and configs that there have been. */
-  private readonly fileData = new Map<string, string>();
+  private readonly fileData = new Map<string, string | null>();
   /** Containers of tasks. */
   private readonly everStarted = new Set<string>();
   /** Agents whose nodes have begun to leave. */
@@ -89,7 +89,8 @@ export class AgentChecker implements HistoryListener {
 
   after({ changes }: CommittedEntry): void {
     for (const { object } of changes)
-      if (object.kind === 'secret' || object.kind === 'config') this.fileData.set(object.id, object.spec.data);
+      if (object.kind === 'secret' || object.kind === 'config')
+        this.fileData.set(object.id, object.spec.templating ? null : object.spec.data);
   }
 
   /** To be called after every event. */

@@ -152,6 +152,8 @@ export class ApiChecker implements HistoryListener {
     this.order++;
     if (!asked || !response || response.streaming) return;
     const { method, path } = asked.request;
+    // A machine's own, of which the swarm decides nothing.
+    if (/^\/(containers|images)\//.test(path)) return;
     if (method === 'GET') this.readAnswered(asked, response);
     else if (response.status >= 400) return;
     else if (method === 'DELETE') this.deletionAnswered(asked.request);

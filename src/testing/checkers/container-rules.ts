@@ -9,8 +9,8 @@ import type { FileReference, Task } from '../../engine/store/objects.ts';
 
 const DEFAULT_GRACE = 10_000_000;
 
-/** What is in secrets and configs, by id, in base64. */
-export type FileData = ReadonlyMap<string, string>;
+/** What is in secrets and configs, by id, in base64; null for a template. */
+export type FileData = ReadonlyMap<string, string | null>;
 
 /** What is not as asked, or null. To be asked when it starts. */
 export function notAsAsked(task: Task, config: ContainerConfig, machine: string, data: FileData): string | null {
@@ -24,6 +24,7 @@ export function notAsAsked(task: Task, config: ContainerConfig, machine: string,
   const { health } = spec;
   const isChecked = health !== null && health.test.length > 0 && health.test[0] !== 'NONE';
   const hostPorts = (task.endpoint?.ports ?? []).filter(({ publishMode }) => publishMode === 'host');
+  const files = [...filesOf(spec.secrets, '/run/secrets/', data), ...filesOf(spec.configs, '/', data)];
   const pairs: Readonly<Record<string, readonly [is: unknown, asked: unknown]>> = {
     image: [config.image, spec.image],
     command: [
@@ -50,8 +51,14 @@ export function notAsAsked(task: Task, config: ContainerConfig, machine: string,
     'time to stop': [config.stopGrace, spec.stopGracePeriod ?? DEFAULT_GRACE],
     'health check': [config.health, isChecked ? health : null],
     files: [
-      (config.files ?? []).map(({ path, text, mode, uid, gid }) => [path, text, mode, uid, gid]),
-      [...filesOf(spec.secrets, '/run/secrets/', data), ...filesOf(spec.configs, '/', data)],
+      (config.files ?? []).map(({ path, text, mode, uid, gid }, i) => [
+        path,
+        files[i]?.[1] === null ? null : text,
+        mode,
+        uid,
+        gid,
+      ]),
+      files,
     ],
     ports: [
       config.ports.map(({ target, published, protocol }) => [target, published, protocol]),
@@ -84,10 +91,11 @@ function resourcesOf({ spec, assignedGeneric }: Task): string[] {
   );
 }
 
-/** Where they lie, what is in them, and whose they are. */
-function filesOf(references: readonly FileReference[], folder: string, data: FileData): unknown[] {
+/** Where they lie, what is in them (null for a template), and whose they are. */
+function filesOf(references: readonly FileReference[], folder: string, data: FileData): unknown[][] {
   return references.map(({ id, target, mode, uid, gid }) => {
     const path = target.startsWith('/') ? target : `${folder}${target}`;
-    return [path, Buffer.from(data.get(id) ?? '', 'base64').toString(), mode, uid, gid];
+    const text = data.get(id) === null ? null : Buffer.from(data.get(id) ?? '', 'base64').toString();
+    return [path, text, mode, uid, gid];
   });
 }

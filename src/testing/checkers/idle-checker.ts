@@ -130,6 +130,8 @@ export class IdleChecker {
   }
 
   private dutyToTask(task: Task, service: Service | undefined): string | null {
+    // The place of a user's container belongs to no service.
+    if (task.spec.attachment) return null;
     const { state } = task.status;
     if (task.desiredState === REMOVE && (state < ASSIGNED || state > RUNNING))
       return 'is to be removed, and is still there';

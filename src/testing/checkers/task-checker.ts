@@ -54,6 +54,7 @@ export class TaskChecker implements HistoryListener {
     if (this.known.has(id)) throw new Violation('S2 tasks are unique', `there was a task ${id} before`);
     this.known.add(id);
     if (status.state !== NEW) throw broken('S1 task states', task, `begins in state ${status.state}`);
+    if (writer === 'resourceapi' && task.spec.attachment) return;
     const service = this.history.tables.service.get(serviceId);
     if (!service) throw broken('S2 tasks have a service', task, `is made by ${writer} for a service that is not there`);
     const own = ORCHESTRATOR_OF[service.spec.mode.kind];
@@ -62,6 +63,7 @@ export class TaskChecker implements HistoryListener {
 
   /** The reaper deletes what has stopped, or has never been given to a node. */
   private checkRemoval({ writer }: CommittedEntry, task: Task): void {
+    if (writer === 'resourceapi' && task.spec.attachment) return;
     if (writer !== 'task-reaper' && !ORCHESTRATORS.includes(writer))
       throw broken('S1 task states', task, `is deleted by ${writer}`);
     const { state } = task.status;

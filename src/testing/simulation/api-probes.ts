@@ -61,11 +61,25 @@ export function probeRefusals(run: Run): void {
   expectRefusal(run, 'other data in a secret', update(secret, { Name: 'kept', Data: btoa('second') }));
   expectRefusal(run, 'an empty secret', create('secrets', { Name: 'empty', Data: '' }));
   expectRefusal(run, 'a second ingress network', create('networks', { Name: 'in', Driver: 'overlay', Ingress: true }));
+  expectRefusal(run, 'the removal of a predefined network', { method: 'DELETE', path: '/networks/host' });
+  expectRefusal(run, 'certificates for a minute', setting(run, { CAConfig: { NodeCertExpiry: 60e9 } }));
+  expectRefusal(run, 'beats of less than no time', setting(run, { Dispatcher: { HeartbeatPeriod: -1e9 } }));
+  expectRefusal(run, 'another name for the swarm', setting(run, { Name: 'other' }));
   expectRefusal(run, 'the removal of the ingress network in use', { method: 'DELETE', path: '/networks/ingress' });
 }
 
 function create(kinds: string, body: object): ApiRequest {
   return { method: 'POST', path: `/${kinds}/create`, body };
+}
+
+function setting(run: Run, change: object): ApiRequest {
+  const { Spec, Version } = ask(run, { method: 'GET', path: '/swarm' })!.body as api.Swarm;
+  return {
+    method: 'POST',
+    path: '/swarm/update',
+    query: { version: String(Version.Index) },
+    body: { ...Spec, ...change },
+  };
 }
 
 function update({ kind, id, meta }: StoreObject, body: object): ApiRequest {

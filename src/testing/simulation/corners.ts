@@ -30,9 +30,12 @@ export function visitCorners(run: Run): void {
   pass(run, 10);
   run.onManager({ op: 'service update', service: 'stubborn', change: { kind: 'image', image: WEB } });
   run.onManager({ op: 'service update', service: 'twice-bad', change: { kind: 'image', image: 'nosuch/image:2' } });
+  run.onManager({ op: 'service update', service: 'never-0', change: { kind: 'force' } });
   outliveConstraint(run, node);
   // Until the task that does not stop is waited for no longer.
   pass(run, 62);
+  if (tasksOf(run, 'never-0').filter(({ status }) => status.state < RUNNING).length !== 1)
+    throw new Violation('S13 nothing is stuck', 'a task that never had a node was replaced, and waits still');
   expectEnded(run, 'flaps', false);
   expectEnded(run, 'hangs', true);
   expectEnded(run, 'starts-slowly', true);

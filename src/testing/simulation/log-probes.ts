@@ -8,7 +8,7 @@ import { eligible } from '../checkers/rest-checker.ts';
 import { Violation } from '../checkers/violation.ts';
 import type { Run } from '../simulation.ts';
 import type { Heard } from './hand.ts';
-import { create, isRunning, nodeIdOf, pass, serviceNamed, tasksOf, where, workerOf } from './named.ts';
+import { containerOf, create, isRunning, nodeIdOf, pass, serviceNamed, tasksOf, where, workerOf } from './named.ts';
 
 const RULE = 'L1 logs are whole';
 const BOTH = { stdout: '1', stderr: '1' };
@@ -146,11 +146,10 @@ function expectLines(run: Run, heard: Heard, name: string, choice: Choice): void
   const service = serviceNamed(run, name)?.id;
   let count = 0;
   for (const { id, nodeId } of tasksOf(run, name)) {
-    const containers = run.cluster.machines.flatMap(({ runtime }) => [...runtime.state.containers.values()]);
     const origin = Object.entries({ node: nodeId, service, task: id })
       .map(([key, value]) => `com.docker.swarm.${key}.id=${value}`)
       .join(',');
-    const written = containers.find(({ taskId }) => taskId === id)?.logs ?? [];
+    const written = containerOf(run, id)?.logs ?? [];
     const wanted = choice(written, id).map(({ stream, text }) => `${stream} ${origin} ${text}`);
     const got = heard.lines.filter((line) => line.includes(id));
     if (got.join('\n') !== wanted.join('\n'))

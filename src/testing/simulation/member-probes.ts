@@ -1,10 +1,11 @@
 /** Scenes about the raft group as users meet it: changes of members that cannot be made at once, and a majority that is lost. */
 import type { Machine } from '../../engine/machine.ts';
+import type { Node } from '../../engine/store/objects.ts';
 import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type * as api from '../../protocol/engine-api.ts';
 import { Violation } from '../checkers/violation.ts';
 import type { Run } from '../simulation.ts';
-import { nodeIdOf, pass } from './named.ts';
+import { machineOf, nodeIdOf, pass } from './named.ts';
 
 const SECOND = 1_000_000;
 const QUORUM = 'Q1 users are told of the majority';
@@ -12,9 +13,13 @@ const NODES: ApiRequest = { method: 'GET', path: '/nodes' };
 
 /** Gives the swarm three managers first, if it has the machines. Throws `Violation`. */
 export function probeMembers(run: Run): void {
-  run.tidy();
-  pass(run, 5);
-  const nodes = [...run.history.tables.node.values()].filter(({ status }) => status.state === 'ready');
+  const ready = (): Node[] => [...run.history.tables.node.values()].filter(({ status }) => status.state === 'ready');
+  // Who was removed has to leave before it can join.
+  for (let rounds = 0; rounds < 4 && ready().length < 3; rounds++) {
+    run.tidy();
+    pass(run, 12);
+  }
+  const nodes = ready();
   if (nodes.length < 3 || !run.leader()) return;
   const own = nodeIdOf(run.leader()!);
   const others = nodes.filter(({ id }) => id !== own).toSorted((a, b) => a.role.localeCompare(b.role));
@@ -161,8 +166,4 @@ function setRole(run: Run, node: string, role: 'manager' | 'worker'): void {
 
 function followers({ cluster }: Run): Machine[] {
   return cluster.machines.filter(({ swarm }) => swarm.manager && !swarm.manager.isLeading);
-}
-
-function machineOf({ cluster }: Run, nodeId: string): Machine {
-  return cluster.machines.find((machine) => nodeIdOf(machine) === nodeId)!;
 }

@@ -1,5 +1,6 @@
 /** What scenes share: services and their tasks by name, as they were decided, changes of a node that are seen through, and small services. */
 import type { Machine } from '../../engine/machine.ts';
+import type { Container } from '../../engine/runtime/container.ts';
 import type { Node, Service, Task } from '../../engine/store/objects.ts';
 import { eligible } from '../checkers/rest-checker.ts';
 import type { Run } from '../simulation.ts';
@@ -63,4 +64,14 @@ export function nodeIdOf({ swarm }: Machine): string {
 
 export function pass(run: Run, seconds: number): void {
   run.advance(run.cluster.now + seconds * SECOND);
+}
+
+export function machineOf({ cluster }: Run, nodeId: string): Machine {
+  return cluster.machines.find((machine) => nodeIdOf(machine) === nodeId)!;
+}
+
+/** The container of a task, on whichever machine. */
+export function containerOf({ cluster }: Run, task: string | undefined): Container | undefined {
+  const containers = cluster.machines.flatMap(({ runtime }) => [...runtime.state.containers.values()]);
+  return containers.find(({ taskId }) => taskId === task);
 }

@@ -7,7 +7,7 @@ import { eligible } from '../checkers/rest-checker.ts';
 import { Violation } from '../checkers/violation.ts';
 import type { Run } from '../simulation.ts';
 import { clear } from './clearance.ts';
-import { create, isRunning, nodeIdOf, pass, tasksOf, where } from './named.ts';
+import { containerOf, create, isRunning, nodeIdOf, pass, tasksOf, where } from './named.ts';
 
 const RULE = 'V2 volumes belong to machines';
 const REJECTED = 768;
@@ -60,8 +60,7 @@ function moveTo(run: Run, { id }: Node): void {
 function expectMarks(run: Run, marks: number): void {
   pass(run, 10);
   const task = tasksOf(run, 'counts').find(isRunning);
-  const containers = run.cluster.machines.flatMap(({ runtime }) => [...runtime.state.containers.values()]);
-  const lines = containers.find(({ taskId }) => taskId === task?.id)?.logs ?? [];
+  const lines = containerOf(run, task?.id)?.logs ?? [];
   const said = lines.flatMap(({ stream, text }) => (stream === 'stdout' ? text.trim() : [])).join(' ');
   const wanted = [marks, marks, marks, 1, 1, 1].join(' ');
   if (said !== wanted) throw new Violation(RULE, `a task counts [${said}] marks, not [${wanted}]`);
