@@ -31,17 +31,15 @@ import {
   type RemoteManager,
   type ResourceReply,
 } from './manager/messages.ts';
+import { HEALTH, hostOf, portOf } from './manager/raft-node.ts';
 import {
   forgetRaft,
   foundingMember,
-  HEALTH,
   hasRaftLog,
-  hostOf,
   joiningMember,
-  portOf,
   returningMember,
   rewriteAsOnlyMember,
-} from './manager/raft-node.ts';
+} from './manager/raft-node-state.ts';
 import { backoff, certificateOf, type OwnCertificate, renewalDelay } from './node-certificate.ts';
 import { CLUSTER_NAME, type Node, type NodeDescription, type RootCertificate, type TlsFacts } from './store/objects.ts';
 import { initialStore, type StoreEvent, type StoreState } from './store/store.ts';

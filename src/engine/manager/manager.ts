@@ -33,7 +33,8 @@ import {
   type RemoteManager,
 } from './messages.ts';
 import { Present } from './present.ts';
-import { DEFAULT_LOG_SETTINGS, type LogSettings, RaftNode, type RaftNodeState } from './raft-node.ts';
+import { DEFAULT_LOG_SETTINGS, type LogSettings, RaftNode } from './raft-node.ts';
+import type { RaftNodeState } from './raft-node-state.ts';
 import { sizeOfStore } from './snapshot-size.ts';
 import type { LeaderContext, RaftMember, Subsystem } from './subsystem.ts';
 import { traceChanges } from './trace-changes.ts';

@@ -12,7 +12,8 @@ import { swarmId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { ConfChange, ConfEntry } from '../raft/types.ts';
 import type { RaftJoinOutcome, RaftJoinRequest, Relayed } from './messages.ts';
-import type { MemberContext, RaftNode } from './raft-node.ts';
+import type { RaftNode } from './raft-node.ts';
+import type { MemberContext } from './raft-node-state.ts';
 
 /** `swarmkit: manager/state/raft/raft.go ErrCannotRemoveMember` */
 const WOULD_LOSE_QUORUM = 'raft: member cannot be removed, because removing it may result in loss of quorum';

@@ -13,6 +13,7 @@ import { bundleWith, simulationWith } from './plant-bug.ts';
 import type { PlantedBug } from './planted-bug.ts';
 import { quietBugs } from './quiet-bugs.ts';
 import { raftBugs } from './raft-bugs.ts';
+import { sceneBugs } from './scene-bugs.ts';
 import { settingBugs } from './setting-bugs.ts';
 import { slotBugs } from './slot-bugs.ts';
 import { swarmBugs } from './swarm-bugs.ts';
@@ -27,6 +28,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   ...memberBugs,
   ...settingBugs,
   ...quietBugs,
+  ...sceneBugs,
 ];
 
 /** Seeds tried until a bug shows. */

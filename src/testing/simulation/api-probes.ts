@@ -43,10 +43,13 @@ function checkList(what: string, told: readonly string[] | undefined, decided: r
   if (is !== wanted) throw new Violation('I16 lists show what was decided', `${what} are [${is}], not [${wanted}]`);
 }
 
-/** For a swarm that has been cleared; leaves a secret, and two services without tasks. Throws `Violation`. */
+/** For a swarm that has been cleared; leaves a secret, a network, and three services without tasks. Throws `Violation`. */
 export function probeRefusals(run: Run): void {
   run.onManager({ op: 'service create', wish: { spec: specOf('plain') } });
   run.onManager({ op: 'service create', wish: { spec: specOf('has-door', door('ingress')) } });
+  run.onManager({ op: 'network create', name: 'used', options: {} });
+  run.advance(run.cluster.now + SECOND);
+  run.onManager({ op: 'service create', wish: { spec: specOf('uses', task({}, { Networks: [{ Target: 'used' }] })) } });
   run.onManager({ op: 'file create', kind: 'secrets', name: 'kept', data: btoa('first') });
   run.advance(run.cluster.now + SECOND);
   const plain = serviceNamed(run, 'plain');
@@ -61,6 +64,9 @@ export function probeRefusals(run: Run): void {
   expectRefusal(run, 'other data in a secret', update(secret, { Name: 'kept', Data: btoa('second') }));
   expectRefusal(run, 'an empty secret', create('secrets', { Name: 'empty', Data: '' }));
   expectRefusal(run, 'a second ingress network', create('networks', { Name: 'in', Driver: 'overlay', Ingress: true }));
+  expectRefusal(run, 'a second network of one name', create('networks', { Name: 'USED', Driver: 'overlay' }));
+  expectRefusal(run, 'the removal of a network in use', { method: 'DELETE', path: '/networks/used' });
+  expectRefusal(run, 'settings by an old version', { ...setting(run, {}), query: { version: '1' } });
   expectRefusal(run, 'the removal of a predefined network', { method: 'DELETE', path: '/networks/host' });
   expectRefusal(run, 'certificates for a minute', setting(run, { CAConfig: { NodeCertExpiry: 60e9 } }));
   expectRefusal(run, 'beats of less than no time', setting(run, { Dispatcher: { HeartbeatPeriod: -1e9 } }));

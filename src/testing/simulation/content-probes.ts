@@ -67,6 +67,9 @@ export function probePlaces(run: Run): void {
   const given = place.networks[0]?.addresses[0];
   if (!interfaces.some(({ address }) => given?.startsWith(`${address}/`)))
     throw new Violation(PLACES, `a container is given ${given}, and has ${interfaces.map(({ address }) => address)}`);
+  // Refused: the checkers know.
+  run.onManager({ op: 'network rm', name: 'open' });
+  pass(run, 1);
   for (const name of ['closed', 'open'])
     ask(run, machine, { method: 'DELETE', path: `/containers/${name}`, query: { force: '1' } });
   if (places().length > 0) throw new Violation(PLACES, 'a container is gone, and keeps its place');

@@ -14,6 +14,7 @@ import { changeNode, create, isRunning, nodeIdOf, pass, serviceNamed, tasksOf, w
 const SECOND = 1_000_000;
 const NANOS = 1_000_000_000;
 const RUNNING = 512;
+const COMPLETE = 576;
 const WEB = 'nginx:1.26';
 const DONE_AT_ONCE = { Image: 'alpine:3.20', Command: ['true'] };
 const GLOBAL = { Mode: { Global: {} } };
@@ -46,6 +47,7 @@ export function visitCorners(run: Run): void {
   loseAssignment(run);
   updateOnDeadMachine(run);
   leaveWorkHalfDone(run);
+  runJobAgain(run);
 }
 
 /** A worker leaves, is restarted, and tries to come back with a token that was rotated meanwhile; then with the new one, drained. Throws `Violation`. */
@@ -177,6 +179,15 @@ function leaveWorkHalfDone(run: Run): void {
   restartLeaderWhen(run, () => serviceNamed(run, 'half-allocated') !== undefined);
   create(run, 'half-begun', DONE_AT_ONCE, {}, { Mode: { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 1 } } });
   restartLeaderWhen(run, () => serviceNamed(run, 'half-begun') !== undefined);
+}
+
+/** What a replicated job has done stays in its history when it is run again. */
+function runJobAgain(run: Run): void {
+  const done = tasksOf(run, 'half-begun').find(({ status }) => status.state === COMPLETE);
+  run.onManager({ op: 'service update', service: 'half-begun', change: { kind: 'force' } });
+  pass(run, 3);
+  if (done && !run.history.tables.task.has(done.id))
+    throw new Violation('S10 history', 'a job is run again, and what it had completed is forgotten');
 }
 
 /** And waits until the swarm has had a leader for a while. */
