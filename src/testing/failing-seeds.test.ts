@@ -65,6 +65,7 @@ describe('what has failed once does not fail again', () => {
     ['a task kept in place of one that is reaped at once', 'settings', 20324],
     ['a piece of a log that a power cut has spared', 'roles', 21049],
     ['a restart that a rollback keeps in place of a task that started first', 'failures', 21179],
+    ['managers that a full disk could not take', 'crowded', 50087],
   ] as const)('%s', { timeout: TIMEOUT }, (_, profile, seed) => {
     expect(runSeeds(seed, 1, profile).troubles).toEqual([]);
   });

@@ -55,6 +55,8 @@ export class CommittedHistory {
   private looked = 0;
   /** Whether all clocks have always been right: what one machine writes can be compared with what another one writes. */
   hasTrueClocks = true;
+  /** Machines whose disks have been full at some time. */
+  readonly everFull = new Set<string>();
   /** When some clock was last set, or began to run at another rate. */
   clocksChangedAt: Micros = Number.NEGATIVE_INFINITY;
   /** When the limit of task histories was last changed, by the leader's clock. */
@@ -79,6 +81,7 @@ export class CommittedHistory {
     this.roster = roster;
     this.committed = committed;
     cluster.kernel.onEvent(({ kind, data }) => {
+      if (kind === 'input.fault' && data?.kind === 'disk-full') this.everFull.add(String(data.machine));
       if (kind === 'input.fault' && (data?.kind === 'clock-rate' || data?.kind === 'clock-jump'))
         this.hasTrueClocks = false;
       if (kind === 'input.fault' && String(data?.kind).startsWith('clock-')) this.clocksChangedAt = cluster.now;

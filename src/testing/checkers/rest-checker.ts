@@ -38,7 +38,7 @@ export function unrest(cluster: Cluster, history: CommittedHistory): Violation |
   return (
     nodesAsWanted(cluster, history) ??
     disksForget(cluster) ??
-    disksRemember(cluster) ??
+    disksRemember(cluster, history) ??
     servicesRun(history) ??
     nothingStuck(cluster, history) ??
     historyBounded(cluster, history) ??
@@ -85,11 +85,14 @@ function disksForget({ machines }: Cluster): Violation | null {
   return null;
 }
 
-/** N8: who a node is, whom it trusts and where it finds managers would all outlast a power cut. */
-function disksRemember({ machines }: Cluster): Violation | null {
+/**
+ * N8: who a node is, whom it trusts and where it finds managers would all outlast a power cut. Not where a disk was full: what could not
+ * be written is not tried again. `swarmkit: node/node.go persistentRemotes.save`
+ */
+function disksRemember({ machines }: Cluster, { everFull }: CommittedHistory): Violation | null {
   for (const { name, swarm, hardwareState } of machines) {
     const kept = hardwareState.disk.durable['swarm.identity'] ?? null;
-    if (swarm.state.identity !== kept)
+    if (swarm.state.identity !== kept && !everFull.has(name))
       return new Violation('N8 disks remember', `${name} is somebody else on its disk than in its memory`);
   }
   return null;
