@@ -201,7 +201,7 @@ export const memberBugs: readonly PlantedBug[] = [
     `${MANAGER}/role-manager.ts`,
     "const stranger = node ? node.role === 'worker' && node.spec.desiredRole === 'worker' : true;",
     "const stranger = node ? node.role === 'worker' && node.spec.desiredRole === 'worker' : false;",
-    ['N8 roles', 'converges'],
+    ['N8 roles', 'converges', 'nodes come to rest'],
     { profile: 'roles' },
   ),
   bug(
