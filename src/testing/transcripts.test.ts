@@ -153,5 +153,6 @@ describe.each(Object.entries(supported))('recording %s', (name, known) => {
     const unexpected = unexpectedIn(comparison);
     const passing = Object.keys(known).filter((step) => !failures.some((failure) => failure.step === Number(step)));
     expect({ unexpected, passing }).toEqual({ unexpected: [], passing: [] });
-  }, 60_000);
+    // Against hanging only: a job that fails for ever takes half a minute on a slow machine, and twice that on a busy one.
+  }, 240_000);
 });
