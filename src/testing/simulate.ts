@@ -31,6 +31,10 @@ import {
 // folded in. Smaller pieces cost less than they save.
 setFlagsFromString('--max-inlined-bytecode-size-cumulative=250');
 setFlagsFromString('--interrupt-budget=50000');
+// Nearly all of a world is gone with its seed, and need never leave the young heap (which `package.json` makes large); the code of rare
+// scenes is needed again some seeds later.
+setFlagsFromString('--no-allocation-site-pretenuring');
+setFlagsFromString('--no-flush-bytecode');
 
 const USAGE = `usage: npm run simulate -- [--seeds N] [--from SEED] [--minutes M] [--managers K] [--workers W]
                            [--profile ${PROFILES.join('|')}] [--out DIR] [--whole]

@@ -47,7 +47,8 @@ export class SnapshotChecker {
     }
   }
 
-  private check({ running: { name, manager, raft }, ...before }: Seen): void {
+  private check(before: Seen): void {
+    const { name, manager, raft } = before.running;
     const [swarm] = manager.state.store.tables.cluster.values();
     if (!swarm || raft.log.pendingSnapshot !== null || this.cluster.hardware.machine(name).disk.full) return;
     const { snapshotInterval: interval, logEntriesForSlowFollowers: kept } = swarm.spec.raft;
