@@ -25,7 +25,7 @@ import { peersOf, servicesOn } from './network/network-view.ts';
 import { type LocalNetworkFacts, NodeNetwork } from './network/node-network.ts';
 import { initialNodeNetwork, type NodeNetworkState } from './network/node-state.ts';
 import { processNetwork } from './network/process-sockets.ts';
-import type { Container, LogLine } from './runtime/container.ts';
+import { type Container, isUp, type LogLine } from './runtime/container.ts';
 import { initialLogPublisher, LogPublisher, type LogPublisherState } from './runtime/log-publisher.ts';
 import { initialRuntime, Runtime, type RuntimeState } from './runtime/runtime.ts';
 import type { RuntimeResult } from './runtime/runtime-host.ts';
@@ -386,9 +386,14 @@ export class Machine {
     if (this.dockerd.awaits(token)) this.later('machine.runtime-done', { token, ended });
   }
 
+  /**
+   * The agent removes those that have ended, with their anonymous volumes; the daemon kills the others, and leaves their volumes.
+   * `swarmkit: agent/agent.go Leave`, `moby: daemon/cluster/swarm.go Leave`
+   * Simplified: the daemon always wins the race for those that run; a real agent may get some that stop at once.
+   */
   private removeTaskContainers(): void {
     for (const container of [...this.runtime.state.containers.values()]) {
-      if (container.taskId) this.runtime.remove(container.id, true, 'leave');
+      if (container.taskId) this.runtime.remove(container.id, true, 'leave', !isUp(container));
     }
     Object.assign(this.state.executor, initialTaskExecutor());
   }
@@ -490,7 +495,8 @@ export class Machine {
         return swarm.state.localState;
       },
       get nodeId() {
-        return swarm.state.identity?.nodeId ?? '';
+        // It stands in the certificate, which a locked node has not opened.
+        return swarm.state.localState === 'locked' ? '' : (swarm.state.identity?.nodeId ?? '');
       },
       get nodeAddress() {
         const advertise = swarm.state.identity?.advertise ?? '';

@@ -131,6 +131,20 @@ const supported: Record<string, Record<number, string>> = {
     40: 'the same',
   },
   '83-flags-taken-back': {},
+  '84-what-leaving-leaves': {
+    24: 'simplified: the recorded agent removed two running containers, and their volumes, before its daemon did',
+    27: 'the same',
+    43: 'the same, with one',
+  },
+  '85-one-manager-restarts': {},
+  '86-enforced-and-reserved': {},
+  '87-addresses-run-out': { 26: 'the first overlay on a recorded host took it 10 s: its kernel has no IPVS' },
+  '88-displays-under-trouble': {
+    10: 'which of two new tasks is drawn first',
+    20: 'it waits for ever, here and there: the recording ends it after 100 s',
+    29: 'the same',
+  },
+  '89-four-managers-and-locks': {},
 };
 
 // What `docker stack` loads when it is used: here it is loaded in real time, and virtual time would not wait for it.

@@ -119,6 +119,15 @@ describe('volumes', () => {
     expect(await user.ok('node1', 'docker volume ls -q')).toBe('');
   });
 
+  test('without a name go with the tasks that have ended when their node leaves', async () => {
+    const user = swarmOf(1, 0);
+    await user.ok('node1', 'docker service create -q --name app --mount type=volume,target=/anon nginx');
+    await user.ok('node1', 'docker service update -q --force app');
+    expect(await user.ok('node1', 'docker volume ls -q | wc -l')).toBe('2');
+    await user.ok('node1', 'docker swarm leave --force');
+    expect(await user.ok('node1', 'docker volume ls -q | wc -l')).toBe('1');
+  });
+
   test('that an image declares are made for it', async () => {
     const user = swarmOf(1, 0);
     await user.ok('node1', 'docker service create -q --name db --env POSTGRES_PASSWORD=x postgres');
