@@ -499,7 +499,7 @@ export class Machine {
         return swarm.state.localState === 'locked' ? '' : (swarm.state.identity?.nodeId ?? '');
       },
       get nodeAddress() {
-        const advertise = swarm.state.identity?.advertise ?? '';
+        const advertise = (swarm.state.identity ?? swarm.state.joining)?.advertise ?? '';
         return advertise.slice(0, Math.max(0, advertise.lastIndexOf(':')));
       },
       get isManager() {
@@ -512,7 +512,8 @@ export class Machine {
         return swarm.state.error;
       },
       get remoteManagers() {
-        return swarm.manager?.remotes() ?? swarm.state.agent?.managers ?? [];
+        const asked = swarm.state.joining?.addresses.map((address) => ({ nodeId: '', address }));
+        return swarm.manager?.remotes() ?? swarm.state.agent?.managers ?? asked ?? [];
       },
       get networks() {
         return [...network.state.present.values()].map(({ told }) => told);

@@ -145,6 +145,10 @@ const supported: Record<string, Record<number, string>> = {
     29: 'the same',
   },
   '89-four-managers-and-locks': {},
+  '90-info-in-every-state': {},
+  '91-updates-meet-nodes': {},
+  '92-tasks-as-objects': {},
+  '93-roots-while-away': {},
 };
 
 // What `docker stack` loads when it is used: here it is loaded in real time, and virtual time would not wait for it.

@@ -1,6 +1,13 @@
 /** Tasks as Docker's JSON. `moby: daemon/cluster/convert/task.go`, `api/types/swarm/task.go` */
 import type * as api from '../../../protocol/engine-api.ts';
-import { type Network, type Task, type TaskSpec, type TaskStatus, taskStateName } from '../../store/objects.ts';
+import {
+  type Network,
+  type Task,
+  type TaskSpec,
+  TaskState,
+  type TaskStatus,
+  taskStateName,
+} from '../../store/objects.ts';
 import { filled, list, struct } from './go-json.ts';
 import { keptJson } from './kept-json.ts';
 import { annotationsJson, head } from './meta.ts';
@@ -60,8 +67,14 @@ function writeTask(task: Task, networks: readonly (Network | undefined)[], epoch
   });
 }
 
+/** Agents tell of a container from Starting on, and then always: an empty one if there is none. `swarmkit: agent/exec/controller.go Do` */
+function containerTold({ state, container, appliedAt }: TaskStatus): TaskStatus['container'] {
+  if (state < TaskState.starting) return null;
+  return container ?? (appliedAt === null ? null : { id: '', pid: 0, exitCode: 0 });
+}
+
 function statusJson(status: TaskStatus, epochMs: EpochMs): api.TaskStatus {
-  const { container } = status;
+  const container = containerTold(status);
   return struct({
     Timestamp: rfc3339(epochMs, status.timestamp),
     State: taskStateName(status.state),
