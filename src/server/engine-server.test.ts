@@ -130,13 +130,17 @@ describe('a plain request', () => {
     expect([response.status, await response.json()]).toEqual([status, { message }]);
   });
 
-  test('a body that is no JSON is refused', async () => {
+  test.each([
+    ['{', 'invalid JSON: unexpected EOF'],
+    [' ', 'invalid JSON: got EOF while reading request body'],
+    ['{} x', 'unexpected content after JSON'],
+  ])('a body that is no JSON is refused: %j', async (body, message) => {
     const response = await fetch(url('/secrets/create'), {
       method: 'POST',
       headers: { 'Content-Type': 'application/json' },
-      body: '{',
+      body,
     });
-    expect(response.status).toBe(400);
+    expect([response.status, await response.json()]).toEqual([400, { message }]);
   });
 
   test('of a daemon that dies breaks off', async () => {

@@ -3,6 +3,7 @@
  * here clients that are too old or too new are turned away in docker's words. Source: `moby: daemon/server/middleware/version.go`.
  */
 import type { IncomingHttpHeaders } from 'node:http';
+import { syntaxError } from '../go-types/json-syntax.ts';
 import type { ApiMethod, ApiRequest } from '../protocol/api.ts';
 import { decodeTar } from './tar.ts';
 
@@ -81,11 +82,18 @@ function parseBody(path: string, contentType: string | undefined, body: Buffer):
   }
   if (!/^application\/json\b|^text\/plain\b/.test(contentType ?? 'application/json'))
     return { ok: true, value: undefined };
+  const text = body.toString('utf8');
   try {
-    return { ok: true, value: JSON.parse(body.toString('utf8')) };
+    return { ok: true, value: JSON.parse(text) };
   } catch {
-    return { ok: false, message: 'invalid JSON in the request body' };
+    return { ok: false, message: whyNoJson(text) };
   }
+}
+
+/** `moby: daemon/server/httputils/httputils.go ReadJSON` */
+function whyNoJson(text: string): string {
+  const error = text.trim() === '' ? 'got EOF while reading request body' : syntaxError(text);
+  return error === null ? 'unexpected content after JSON' : `invalid JSON: ${error}`;
 }
 
 /** Go's `FormValue` takes the first of several. */

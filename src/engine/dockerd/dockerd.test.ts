@@ -267,6 +267,79 @@ describe('/services', () => {
   });
 });
 
+describe('what only a client of its own can get wrong', () => {
+  const INVALID = '400 rpc error: code = InvalidArgument desc =';
+  const ofContainer = (more: object) => ({ ContainerSpec: { Image: 'nginx', ...more } });
+  const withAccount = (CredentialSpec: object) => ofContainer({ Privileges: { CredentialSpec } });
+
+  it.each([
+    [{ RestartPolicy: { Delay: -1 } }, `${INVALID} TaskSpec: restart-delay cannot be negative`],
+    [
+      ofContainer({ Healthcheck: { Interval: 1 } }),
+      `${INVALID} ContainerSpec: Interval in HealthConfig cannot be less than 1ms`,
+    ],
+    [
+      ofContainer({ Healthcheck: { Timeout: 999_999 } }),
+      `${INVALID} ContainerSpec: Timeout in HealthConfig cannot be less than 1ms`,
+    ],
+    [
+      ofContainer({ Secrets: [{ SecretID: 'x', SecretName: 'x' }] }),
+      `${INVALID} malformed secret reference, no target provided`,
+    ],
+    [ofContainer({ Configs: [{ ConfigID: 'x', ConfigName: 'x', Runtime: {} }] }), `${INVALID} config not found: x`],
+    [
+      withAccount({}),
+      '400 invalid CredentialSpec: must either provide "file", "registry", or "config" for credential spec',
+    ],
+    [
+      withAccount({ File: 'a', Registry: 'b' }),
+      '400 invalid CredentialSpec: cannot specify both "file" and "registry" credential specs',
+    ],
+    [
+      withAccount({ File: 'a', Registry: 'b', Config: 'c' }),
+      '400 invalid CredentialSpec: cannot specify both "config", "file", and "registry" credential specs',
+    ],
+    [
+      withAccount({ Config: 'c' }),
+      `${INVALID} CredentialSpec references config 'c', but that config isn't in config references with RuntimeTarget`,
+    ],
+    [{ Runtime: 'plugin' }, '400 mismatched Runtime and *Spec fields'],
+  ])('in a task template: %j', (template, words) => {
+    expect(host.refusal('POST', '/services/create', serviceBody({}, template))).toBe(words);
+  });
+
+  it('words of a kind may be written large; an isolation that is not known is the default', () => {
+    const Mounts = [{ Type: 'BIND', Source: '/a', Target: '/a', BindOptions: { Propagation: 'SHARED' } }];
+    const EndpointSpec = { Ports: [{ TargetPort: 1, PublishMode: 'HOST' }] };
+    host.ask('POST', '/services/create', serviceBody({ EndpointSpec }, ofContainer({ Mounts, Isolation: 'x' })));
+    expect(host.get<api.Service>('/services/web').Spec).toMatchObject({
+      TaskTemplate: {
+        ContainerSpec: { Mounts: [{ Type: 'bind', BindOptions: { Propagation: 'shared' } }], Isolation: 'default' },
+      },
+      EndpointSpec: { Ports: [{ PublishMode: 'host' }] },
+    });
+  });
+
+  it.each([
+    ['GET', '/services?status=x', '400 invalid value for status: x: strconv.ParseBool: parsing "x": invalid syntax'],
+    [
+      'GET',
+      '/services/web?insertDefaults=x',
+      '400 invalid value for insertDefaults: x: strconv.ParseBool: parsing "x": invalid syntax',
+    ],
+    ['POST', '/services/web/update?version=1&registryAuthFrom=x', '500 unsupported registryAuthFrom value'],
+    ['POST', '/swarm/update?version=1&rotateWorkerToken=x', '400 invalid value for rotateWorkerToken: x'],
+    [
+      'GET',
+      '/services/web/logs?stdout=1&since=x',
+      '500 could not parse since timestamp: strconv.ParseInt: parsing "x": invalid syntax',
+    ],
+  ] as const)('in a query: %s %s', (method, path, words) => {
+    host.ask('POST', '/services/create', serviceBody());
+    expect(host.refusal(method, path, method === 'POST' ? {} : undefined)).toBe(words);
+  });
+});
+
 describe('/nodes', () => {
   it('shows a manager as docker does', () => {
     const [node] = host.get<api.Node[]>('/nodes');

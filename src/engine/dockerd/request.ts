@@ -1,4 +1,5 @@
 /** Reading requests: bodies, and what a query parameter says. */
+import { parseBool } from '../../go-template/go-strconv.ts';
 import type { ApiRequest } from '../../protocol/api.ts';
 
 /** The body as an object; anything else counts as empty, as an absent body does. */
@@ -16,4 +17,9 @@ export function parseUint(text: string | undefined): number | null {
 export function badVersion(kind: string, text: string | undefined): string {
   const given = text ?? '';
   return `invalid ${kind} version '${given}': strconv.ParseUint: parsing ${JSON.stringify(given)}: invalid syntax`;
+}
+
+/** Is a parameter there, and neither true nor false by `strconv.ParseBool`. */
+export function isNoBool(text: string | undefined): boolean {
+  return !!text && !parseBool(text).ok;
 }

@@ -33,9 +33,6 @@ const ATTACHMENT_POLL: Micros = milliseconds(100);
 const ATTACHMENT_TIMEOUT: Micros = seconds(30);
 const NO_ATTACHMENT = 'node is missing network attachments, ip addresses may be exhausted';
 
-/** What is told of a container that the daemon has refused to make. */
-const NEVER_MADE: TaskStatus['container'] = { id: '', pid: 0, exitCode: 0 };
-
 /** What is being done for a task, and since when. */
 interface Operation {
   operation: TaskOperation;
@@ -236,10 +233,10 @@ export class TaskExecutor implements Executor {
     if (conflict !== null) return this.end(taskId, failure(conflict, null));
     const config = this.configOf(current.task);
     if (!config.ok) return this.end(taskId, failure(config.message, null));
-    const trouble = taskMountTrouble(config.value.mounts);
+    const trouble = taskMountTrouble(config.value.mounts) ?? credentialTrouble(current.task);
     if (trouble !== null) return this.end(taskId, failure(trouble, null));
     const made = this.runtime.create(config.value, taskId);
-    this.end(taskId, made.ok ? this.success(taskId) : failure(made.error.message, NEVER_MADE));
+    this.end(taskId, made.ok ? this.success(taskId) : failure(made.error.message, null));
   }
 
   /** Called for every container that has ended. */
@@ -382,9 +379,8 @@ export class TaskExecutor implements Executor {
       ['secret', container.secrets, secrets, '/run/secrets/'],
       ['config', container.configs, configs, '/'],
     ] as const) {
-      for (const { id, target, mode, uid, gid } of references) {
-        // One for the runtime (a credential spec) is no file.
-        if (target === '') continue;
+      for (const { id, target, mode, uid, gid, isNoFile } of references) {
+        if (isNoFile) continue;
         const file = known[id];
         const text = file ? expandPayload(file, task, dependencies) : unparsable(`${kind} ${id} not found`);
         if (!text.ok) return unparsable(`unable to get ${kind} from ${kind} store: ${text.message}`);
@@ -459,6 +455,13 @@ function hostNetworkConflict({ networks, endpoint }: Task): string | null {
   const isOnIngress = endpoint?.ports.some(({ publishMode }) => publishMode === 'ingress') ?? false;
   if (networks.length === 1 && !isOnIngress) return null;
   return 'container cannot be disconnected from host network or connected to host network';
+}
+
+/** Accounts of Windows services mean nothing to a Linux daemon. `moby: daemon/daemon_unix.go parseSecurityOpt` */
+function credentialTrouble({ spec }: Task): string | null {
+  const account = (spec.container.carried.Privileges as api.Privileges | undefined)?.CredentialSpec;
+  const kind = (['File', 'Registry', 'Config'] as const).find((key) => account?.[key]);
+  return kind ? `invalid --security-opt 2: "credentialspec=${kind.toLowerCase()}://${account![kind]}"` : null;
 }
 
 function mountOf({ options, ...mount }: Mount): ContainerMount {

@@ -154,6 +154,8 @@ export interface FileReference {
   readonly uid: string;
   readonly gid: string;
   readonly mode: number;
+  /** No file was asked for: a config is for the runtime then (a credential spec). */
+  readonly isNoFile?: boolean;
 }
 
 export interface ContainerSpec {

@@ -151,3 +151,15 @@ test('a read-only container can be written to where it has mounts', async () => 
     "sh: can't create /b: Read-only file system",
   );
 });
+
+test('a config may be a credential spec, which no Linux host takes', async () => {
+  const user = swarmOf(1, 0);
+  const id = await user.ok('node1', 'echo x | docker config create account -');
+  await user.ok('node1', 'docker service create -d --name web --credential-spec config://account nginx');
+  await user.until(
+    'node1',
+    'docker service ps web --no-trunc',
+    new RegExp(`Rejected.*"credentialspec=config://${id}"`),
+  );
+  await user.ok('node1', 'docker service create -q --name plain --credential-spec "" nginx');
+});

@@ -23,11 +23,14 @@ const PROPAGATIONS: readonly string[] = ['rprivate', 'private', 'rshared', 'shar
 
 export function containerSpecFrom(given: api.ContainerSpec): Conversion<ContainerSpec> {
   for (const { Type: type, BindOptions } of given.Mounts ?? []) {
-    if (type && !MOUNT_TYPES.includes(type)) return unfit(`invalid MountType: ${JSON.stringify(type)}`);
+    if (type && !MOUNT_TYPES.includes(type.toLowerCase())) return unfit(`invalid MountType: ${JSON.stringify(type)}`);
     const propagation = BindOptions?.Propagation;
-    if (propagation && !PROPAGATIONS.includes(propagation))
+    if (propagation && !PROPAGATIONS.includes(propagation.toLowerCase()))
       return unfit(`invalid MountPropagation: ${JSON.stringify(propagation)}`);
   }
+  const account = given.Privileges?.CredentialSpec;
+  const trouble = account && credentialTrouble(account);
+  if (trouble) return unfit(`invalid CredentialSpec: ${trouble}`);
   for (const { File, Runtime } of given.Configs ?? []) {
     if (!File && !Runtime) return unfit('invalid Config: either File or Runtime should be set');
     if (File && Runtime) return unfit('invalid Config: cannot specify both File and Runtime');
@@ -53,9 +56,20 @@ export function containerSpecFrom(given: api.ContainerSpec): Conversion<Containe
     mounts: (given.Mounts ?? []).map(mountFrom),
     secrets: (given.Secrets ?? []).map(({ SecretID, SecretName, File }) => fileFrom(SecretID, SecretName, File)),
     configs: (given.Configs ?? []).map(({ ConfigID, ConfigName, File }) => fileFrom(ConfigID, ConfigName, File)),
-    isolation: given.Isolation || 'default',
+    isolation: ['process', 'hyperv'].find((known) => known === given.Isolation?.toLowerCase()) ?? 'default',
     carried: carriedFrom(given),
   });
+}
+
+/** It has to name exactly one place. */
+function credentialTrouble(spec: api.CredentialSpec): string | null {
+  const places = (['Config', 'File', 'Registry'] as const).flatMap((key) =>
+    spec[key] ? `"${key.toLowerCase()}"` : [],
+  );
+  if (places.length === 0) return 'must either provide "file", "registry", or "config" for credential spec';
+  if (places.length === 1) return null;
+  const last = places.pop();
+  return `cannot specify both ${places.join(', ')}${places.length > 1 ? ',' : ''} and ${last} credential specs`;
 }
 
 function carriedFrom(given: api.ContainerSpec): Record<string, unknown> {
@@ -81,9 +95,12 @@ function mountFrom(given: api.Mount): Mount {
   const source = given as Record<string, unknown>;
   const options: Record<string, unknown> = {};
   for (const field of MOUNT_OPTIONS) if (source[field]) options[field] = source[field];
-  if (given.BindOptions) options.BindOptions = { Propagation: PROPAGATIONS[0], ...given.BindOptions };
+  if (given.BindOptions) {
+    const { Propagation, ...more } = given.BindOptions;
+    options.BindOptions = { Propagation: Propagation?.toLowerCase() || PROPAGATIONS[0], ...more };
+  }
   return {
-    type: given.Type || 'bind',
+    type: (given.Type?.toLowerCase() || 'bind') as api.MountType,
     source: given.Source ?? '',
     target: given.Target ?? '',
     readOnly: given.ReadOnly ?? false,
@@ -99,6 +116,7 @@ function fileFrom(id: string, name: string, file: api.FileTarget | undefined): F
     uid: file?.UID ?? '',
     gid: file?.GID ?? '',
     mode: file?.Mode ?? 0,
+    ...(!file && { isNoFile: true }),
   };
 }
 
@@ -166,5 +184,5 @@ function targetJson({ target, uid, gid, mode }: FileReference): api.FileTarget {
 /** A config without a file is one for the runtime (a credential spec). */
 function configReferenceJson(file: FileReference): api.ConfigReference {
   const reference = { ConfigID: file.id, ConfigName: file.name };
-  return file.target === '' ? { Runtime: {}, ...reference } : { File: targetJson(file), ...reference };
+  return file.isNoFile ? { Runtime: {}, ...reference } : { File: targetJson(file), ...reference };
 }

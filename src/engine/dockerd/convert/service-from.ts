@@ -45,9 +45,12 @@ export function serviceSpecFrom(given: GivenServiceSpec, name: string): Conversi
   });
 }
 
+const MISMATCH = 'mismatched Runtime and *Spec fields';
+
 function taskSpecFrom(given: api.TaskSpec): Conversion<TaskSpec> {
+  if (given.Runtime === 'plugin') return unfit(MISMATCH);
   if (given.Runtime && given.Runtime !== 'container') return unfit('unsupported runtime');
-  if (!given.ContainerSpec) return unfit('mismatched Runtime and *Spec fields');
+  if (!given.ContainerSpec) return unfit(MISMATCH);
   const container = containerSpecFrom(given.ContainerSpec);
   if (!container.ok) return container;
   const restart = restartFrom(given.RestartPolicy);
@@ -155,7 +158,7 @@ function portFrom(given: api.PortConfig): PortConfig {
     protocol: protocol === 'udp' || protocol === 'sctp' ? protocol : 'tcp',
     targetPort: given.TargetPort ?? 0,
     publishedPort: given.PublishedPort ?? 0,
-    publishMode: given.PublishMode === 'host' ? 'host' : 'ingress',
+    publishMode: given.PublishMode?.toLowerCase() === 'host' ? 'host' : 'ingress',
   };
 }
 

@@ -29,9 +29,12 @@ export function nanos(span: Micros): number {
   return span * 1000;
 }
 
-/** A span of virtual time from nanoseconds. */
+/**
+ * A span of virtual time from nanoseconds. One that is not 0 does not become it: limits and signs are checked afterwards.
+ * Simplified: durations are kept in whole microseconds.
+ */
 export function fromNanos(span: number): Micros {
-  return Math.round(span / 1000);
+  return Math.trunc(span / 1000) || Math.sign(span);
 }
 
 /** Seconds since the Unix epoch. */

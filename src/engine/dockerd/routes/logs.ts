@@ -64,8 +64,13 @@ export const taskLogs: Route = {
 function subscribe(daemon: Dockerd, call: Call, serviceIds: string[], taskIds: string[]): void {
   const options = logOptions(daemon, call);
   if ('message' in options) return daemon.refuse(call, options);
-  daemon.stream(call, 'streams');
   const { follow, stdout, stderr, tail, since } = options;
+  const asked = call.request.query?.since;
+  if (since === null && asked && asked !== '0') {
+    const why = `strconv.ParseInt: parsing ${JSON.stringify(asked)}: invalid syntax`;
+    return daemon.refuse(call, { status: 500, message: `could not parse since timestamp: ${why}` });
+  }
+  daemon.stream(call, 'streams');
   daemon.host.logs.subscribe(daemon.token(call, 'lines'), {
     serviceIds,
     taskIds,

@@ -6,19 +6,28 @@ import type { Network } from '../../store/objects.ts';
 import { serviceJson } from '../convert/service.ts';
 import { type GivenServiceSpec, serviceSpecFrom } from '../convert/service-from.ts';
 import type { Dockerd } from '../dockerd.ts';
+import type { Failure } from '../errors.ts';
 import { isTrue, parseFilters } from '../filters.ts';
 import { randomName } from '../names.ts';
-import { badVersion, parseUint } from '../request.ts';
+import { badVersion, isNoBool, parseUint } from '../request.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
 
 const FILTERS = ['id', 'label', 'mode', 'name', 'runtime'];
+
+function wrongSwitch({ request }: Call, name: string): Failure | null {
+  const text = request.query?.[name];
+  const why = `strconv.ParseBool: parsing ${JSON.stringify(text)}: invalid syntax`;
+  return isNoBool(text) ? { status: 400, message: `invalid value for ${name}: ${text}: ${why}` } : null;
+}
 
 export const listServices: Route = {
   needsManager: true,
   start(daemon, call) {
     const parsed = parseFilters(call.request.query?.filters, FILTERS);
     if (!parsed.ok) return daemon.refuse(call, parsed.failure);
+    const wrong = wrongSwitch(call, 'status');
+    if (wrong) return daemon.refuse(call, wrong);
     daemon.control(call, 'services', { op: 'service.list', filters: parsed.filters });
   },
   stages: {
@@ -35,6 +44,8 @@ export const listServices: Route = {
 export const inspectService: Route = {
   needsManager: true,
   start(daemon, call) {
+    const wrong = wrongSwitch(call, 'insertDefaults');
+    if (wrong) return daemon.refuse(call, wrong);
     daemon.control(call, 'service', { op: 'service.get', ref: call.params.id! });
   },
   stages: {
@@ -66,11 +77,13 @@ export const updateService: Route = {
   body: serviceSpec,
   needsManager: true,
   start(daemon, call) {
-    const { version, rollback } = call.request.query ?? {};
+    const { version, rollback, registryAuthFrom } = call.request.query ?? {};
     if (parseUint(version) === null)
       return daemon.refuse(call, { status: 400, message: badVersion('service', version) });
     if (rollback && rollback !== 'none' && rollback !== 'previous')
       return daemon.refuse(call, { status: 500, message: `unrecognized rollback option ${rollback}` });
+    if (registryAuthFrom && registryAuthFrom !== 'spec' && registryAuthFrom !== 'previous-spec')
+      return daemon.refuse(call, { status: 500, message: 'unsupported registryAuthFrom value' });
     resolveNetworks(daemon, call, update);
   },
   stages: {
@@ -130,7 +143,7 @@ function takeNetwork(daemon: Dockerd, call: Call, network: Network, next: Next):
 }
 
 /** The swarm has no such network. If this host has one, it is told why it will not do. */
-function networkMissing(daemon: Dockerd, call: Call, failure: { status: number; message: string }): void {
+function networkMissing(daemon: Dockerd, call: Call, failure: Failure): void {
   const found = (call.partial ?? []) as readonly string[];
   const target = wantedNetworks(call)[found.length]?.Target ?? '';
   const local = daemon.state.disk.networks.find(({ id, name }) => name === target || id === target);

@@ -11,7 +11,7 @@ import type { Dockerd } from '../dockerd.ts';
 import { LEAVE_LOCKED, NO_SWARM, NOT_LOCKED, noManager, SWARM_EXISTS } from '../errors.ts';
 import { isTrue } from '../filters.ts';
 import type { SwarmInit, SwarmJoin } from '../host.ts';
-import { badVersion, parseUint } from '../request.ts';
+import { badVersion, isNoBool, parseUint } from '../request.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
 import {
@@ -190,6 +190,9 @@ export const updateSwarm: Route = {
     const query = call.request.query ?? {};
     const version = parseUint(query.version);
     if (version === null) return daemon.refuse(call, { status: 400, message: badVersion('swarm', query.version) });
+    for (const name of ['rotateWorkerToken', 'rotateManagerToken', 'rotateManagerUnlockKey'])
+      if (isNoBool(query[name]))
+        return daemon.refuse(call, { status: 400, message: `invalid value for ${name}: ${query[name]}` });
     const spec = daemon.body<api.SwarmSpec>(call);
     if (spec.Name && spec.Name !== 'default')
       return daemon.refuse(call, { status: 400, message: 'swarm spec must be named "default"' });

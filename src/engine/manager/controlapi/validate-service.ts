@@ -2,6 +2,7 @@
  * What a service spec must fulfil before it is stored. Order of the checks: `swarmkit: manager/controlapi/service.go`
  * `validateServiceSpec`, so that of two mistakes the user hears of the same one first.
  */
+import type { Privileges } from '../../../protocol/engine-api.ts';
 import { milliseconds } from '../../kernel/time.ts';
 import {
   type EndpointSpec,
@@ -50,6 +51,7 @@ function validateTaskSpec(task: TaskSpec): Refusal | null {
     validatePlacement(task) ??
     validateFiles('secret', task.container.secrets) ??
     validateFiles('config', task.container.configs) ??
+    validateCredentialSpec(task) ??
     validateContainer(task)
   );
 }
@@ -84,20 +86,25 @@ function validatePlacement({ placement }: TaskSpec): Refusal | null {
 
 function validateFiles(kind: 'secret' | 'config', references: readonly FileReference[]): Refusal | null {
   const targets = new Map<string, string>();
-  for (const { id, name, target } of references) {
+  for (const { id, name, target, isNoFile } of references) {
     if (id === '' || name === '') return invalid(`malformed ${kind} reference`);
-    if (target === '')
-      return invalid(
-        kind === 'secret'
-          ? 'malformed file secret reference, invalid target file name provided'
-          : 'malformed file config reference, invalid target file name provided',
-      );
+    if (isNoFile && kind === 'config') continue;
+    if (isNoFile) return invalid('malformed secret reference, no target provided');
+    if (target === '') return invalid(`malformed file ${kind} reference, invalid target file name provided`);
     const other = targets.get(target);
     if (other !== undefined)
       return invalid(`${kind} references '${other}' and '${name}' have a conflicting target: '${target}'`);
     targets.set(target, name);
   }
   return null;
+}
+
+function validateCredentialSpec({ container }: TaskSpec): Refusal | null {
+  const config = (container.carried.Privileges as Privileges | undefined)?.CredentialSpec?.Config;
+  if (!config || container.configs.some(({ id, isNoFile }) => isNoFile && id === config)) return null;
+  return invalid(
+    `CredentialSpec references config '${config}', but that config isn't in config references with RuntimeTarget`,
+  );
 }
 
 /** Templates are tried on a made-up task: what they make of it is held to the rules. */
