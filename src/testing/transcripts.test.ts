@@ -149,6 +149,7 @@ const supported: Record<string, Record<number, string>> = {
   '91-updates-meet-nodes': {},
   '92-tasks-as-objects': {},
   '93-roots-while-away': {},
+  '94-what-nodes-refuse': {},
 };
 
 // What `docker stack` loads when it is used: here it is loaded in real time, and virtual time would not wait for it.

@@ -3,12 +3,15 @@
  * tasks are rejected or fail on their nodes. `moby: daemon/container.go verifyContainerSettings`, `daemon_unix.go
  * verifyPlatformContainerResources`; `runc: libcontainer/configs/validate`; words as recorded.
  */
-import { type ContainerConfig, carriedList, type Image, logConfigOf } from './container.ts';
+import { type ContainerConfig, carriedList, type Image } from './container.ts';
+import { loggerTrouble, logOptionTrouble } from './log-trouble.ts';
 import { mountTrouble } from './mount-trouble.ts';
 import { stopSignalTrouble } from './signals.ts';
 import { userTrouble } from './users.ts';
 
 const LEAST_MEMORY_BYTES = 6 * 2 ** 20;
+/** `HOST_NAME_MAX` */
+const LONGEST_HOSTNAME = 64;
 
 /** `capabilities(7)` */
 const CAPABILITIES = new Set(
@@ -19,8 +22,6 @@ const CAPABILITIES = new Set(
     'SYS_PACCT SYS_PTRACE SYS_RAWIO SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG WAKE_ALARM',
   ].flatMap((names) => names.split(' ')),
 );
-
-const JSON_FILE_OPTION = /^(max-(file|size|buffer-size)|compress|(labels|env)(-regex)?|tag|mode|cache-.+)$/;
 
 /** Settings of the kernel of which each container has its own. */
 const NAMESPACED_SYSCTL = /^(net\.|fs\.mqueue\.|kernel\.(msg|sem$|shm|domainname$))/;
@@ -43,7 +44,12 @@ export function creationTrouble(config: ContainerConfig, cpus: number): string |
 
 /** Why the process of such a container cannot be set up, or null. */
 export function startTrouble(config: ContainerConfig, image: Image): string | null {
-  return userTrouble(image, config.user, carriedList(config, 'GroupAdd')) ?? sysctlTrouble(config);
+  return (
+    userTrouble(image, config.user, carriedList(config, 'GroupAdd')) ??
+    loggerTrouble(config) ??
+    sysctlTrouble(config) ??
+    hostnameTrouble(config)
+  );
 }
 
 function capabilityTrouble(config: ContainerConfig, field: 'CapAdd' | 'CapDrop'): string | null {
@@ -59,17 +65,20 @@ function limitTrouble({ memoryBytes, nanoCpus }: ContainerConfig, cpus: number):
   return `Range of CPUs is from 0.01 to ${cpus}.00, as there are only ${cpus} CPUs available`;
 }
 
-/** Simplified: other drivers than the usual one take any option. */
-function logOptionTrouble(config: ContainerConfig): string | null {
-  const { driver, options } = logConfigOf(config);
-  const unknown = Object.keys(options).find((name) => !JSON_FILE_OPTION.test(name));
-  return driver !== 'json-file' || unknown === undefined
-    ? null
-    : `unknown log opt '${unknown}' for json-file log driver`;
+function sysctlTrouble({ carried, mode }: ContainerConfig): string | null {
+  const names = Object.keys(carried?.Sysctls ?? {});
+  const shared = names.find((name) => !NAMESPACED_SYSCTL.test(name));
+  if (shared !== undefined) return runcFailed(`sysctl "${shared}" is not in a separate kernel namespace`);
+  const ofHost = mode === 'host' ? names.find((name) => name.startsWith('net.')) : undefined;
+  return ofHost === undefined ? null : runcFailed(`sysctl "${ofHost}" not allowed in host network namespace`);
 }
 
-function sysctlTrouble({ carried }: ContainerConfig): string | null {
-  const shared = Object.keys(carried?.Sysctls ?? {}).find((name) => !NAMESPACED_SYSCTL.test(name));
-  if (shared === undefined) return null;
-  return `failed to create shim task: OCI runtime create failed: runc create failed: sysctl "${shared}" is not in a separate kernel namespace: unknown`;
+function hostnameTrouble({ hostname }: ContainerConfig): string | null {
+  if (hostname.length <= LONGEST_HOSTNAME) return null;
+  return runcFailed('unable to start container process: error during container init: sethostname: invalid argument');
+}
+
+/** The daemon's words for what runc has refused. */
+export function runcFailed(why: string): string {
+  return `failed to create shim task: OCI runtime create failed: runc create failed: ${why}: unknown`;
 }

@@ -37,14 +37,18 @@ function volumeNameTrouble(name: string): string | null {
 /** Why one of these mounts cannot be made, or null. */
 export function mountTrouble(mounts: readonly ContainerMount[]): string | null {
   const targets = new Set<string>();
-  for (const { type, source, target, options, makesSource } of mounts) {
+  for (const { type, source, target, readOnly, options, makesSource } of mounts) {
     const invalid = (why: string): string => `invalid mount config for type "${type}": ${why}`;
     if (target === '/') return invalid("invalid specification: destination can't be '/'");
     if (!target.startsWith('/')) return invalid(`invalid mount path: '${target}' mount path must be absolute`);
     if (type === 'bind' && !makesSource && ABSENT.test(source))
       return invalid(`bind source path does not exist: ${source}`);
-    if (targets.has(target)) return `Duplicate mount point: ${target}`;
-    targets.add(target);
+    if (type === 'npipe') return invalid('mount type unknown');
+    if (type === 'volume' && source === '' && readOnly)
+      return invalid('must not set ReadOnly mode when using anonymous volumes');
+    const place = target.replace(/\/+$/, '');
+    if (targets.has(place)) return `Duplicate mount point: ${target}`;
+    targets.add(place);
     const trouble = type === 'volume' ? volumeTrouble(source, options) : null;
     if (trouble !== null) return trouble;
   }

@@ -9,9 +9,15 @@ const NAMES = new Set(
 /** `SIGTERM` and `term` are `TERM`. */
 export const signalName = (text: string): string => text.toUpperCase().replace(/^SIG/, '');
 
-export const isSignal = (text: string): boolean => NAMES.has(signalName(text)) || /^([1-9]|[1-5]\d|6[0-4])$/.test(text);
+const REAL_TIME = /^(RTMIN(\+([1-9]|1[0-5]))?|RTMAX(-([1-9]|1[0-4]))?)$/;
 
-/** Why a container cannot be stopped by this signal, or null. Empty: the usual one. */
+/** One that Linux has. */
+export function isSignal(text: string): boolean {
+  const name = signalName(text);
+  return NAMES.has(name) || REAL_TIME.test(name) || /^([1-9]|[1-5]\d|6[0-4])$/.test(text);
+}
+
+/** Why a container cannot be stopped by this signal, or null. Empty: the usual one. Any number but 0 is taken on trust. */
 export function stopSignalTrouble(text: string): string | null {
-  return text === '' || isSignal(text) ? null : `Invalid signal: ${text}`;
+  return text === '' || isSignal(text) || /^[1-9]\d*$/.test(text) ? null : `Invalid signal: ${text}`;
 }

@@ -350,7 +350,7 @@ export class TaskExecutor implements Executor {
         id: predefined === undefined ? networkId : '',
         name: predefined ?? '',
         address: addresses[0] ?? '',
-        aliases,
+        aliases: predefined === undefined ? aliases : [],
       })),
       ...meshPortsOf(task),
       ports: (task.endpoint?.ports ?? [])

@@ -21,6 +21,8 @@ const USUAL = new Set(
   ].flatMap((names) => names.split(' ')),
 );
 
+const LARGEST_ID = 2 ** 31 - 1;
+
 const isNumber = (text: string): boolean => /^\d+$/.test(text);
 
 /** A user or group; without a name if the image knows none for its number. */
@@ -51,6 +53,8 @@ export function homeOf(text: string): string {
 
 /** Why no process of this image can be `USER[:GROUP]` and in these further groups, or null. */
 export function userTrouble(image: Image, text: string, groups: readonly string[] = []): string | null {
+  if (text.split(':').some((id) => isNumber(id) && Number(id) > LARGEST_ID))
+    return `uids and gids must be in range 0-${LARGEST_ID}`;
   const repository = repositoryOf(image);
   if (image.history || !factsOf(repository) || isPlainServer(repository)) return null;
   const isUnknown = (name: string): boolean =>

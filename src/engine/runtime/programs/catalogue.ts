@@ -1,5 +1,7 @@
 /** Which program an image runs when nothing else is asked for, and which one a command line is. */
+
 import { ownValue } from '../../../go-template/own-value.ts';
+import { runcFailed } from '../config-trouble.ts';
 import type { Image } from '../container.ts';
 import { factsOf, isPlainServer, repositoryOf } from '../image-facts.ts';
 import { mysql, postgres } from './database.ts';
@@ -124,7 +126,7 @@ function hasFile(image: Image, path: string): boolean {
 /** What the runtime says of a file that is not there. Source: runc's `libcontainer`, as containerd passes it on. */
 function missingText(path: string): string {
   const why = path.includes('/') ? `stat ${path}: no such file or directory` : 'executable file not found in $PATH';
-  return `failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: exec: "${path}": ${why}: unknown`;
+  return runcFailed(`unable to start container process: exec: "${path}": ${why}`);
 }
 
 function appOf(image: Image): Program | undefined {
