@@ -109,7 +109,8 @@ export class BeatChecker implements HistoryListener {
     const now = sessionsOf(machine)?.[id]?.id;
     if (!machine || now === undefined) return;
     const isBeat = kind === 'dispatcher.heartbeat' && (payload as { sessionId: string }).sessionId === now;
-    if (isBeat && !machine.swarm.state.manager!.store.tables.node.has(id))
+    // A beat of a stream that has lost a part may be refused for that, and the session left to run out.
+    if (isBeat && !this.torn.has(from) && !machine.swarm.state.manager!.store.tables.node.has(id))
       throw new Violation('N8 sessions', `${to} goes on with the session of node ${id}, which was removed`);
     const isOpened = kind === 'dispatcher.session' && now !== was;
     if (isOpened) this.torn.delete(from);
