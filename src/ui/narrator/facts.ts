@@ -60,7 +60,7 @@ export function readFacts(event: TraceEvent, names: Names): Facts {
     number,
     list,
     host: event.machine ?? objectId(event.objects, 'machine'),
-    task: names.task(taskId) ?? (named && slot ? `${named}.${slot}` : shortId(taskId)),
+    task: names.task(taskId) ?? (named && slot ? `${named}.${slot}` : taskId && (named || shortId(taskId))),
     service: named || shortId(idOf('service')),
     node:
       text('hostname') ||
