@@ -1,18 +1,8 @@
 /** What Go's `encoding/json` says of a text that is no JSON: the first character that cannot be there, and what was looked for. */
+import { quote } from '../go-template/go-strconv.ts';
 
 /** The text ends in the midst of a value. */
 const CUT_OFF = 'unexpected EOF';
-const ESCAPED: Readonly<Record<string, string>> = {
-  '\x07': '\\a',
-  '\b': '\\b',
-  '\t': '\\t',
-  '\n': '\\n',
-  '\v': '\\v',
-  '\f': '\\f',
-  '\r': '\\r',
-  "'": "\\'",
-  '\\': '\\\\',
-};
 const SPACE = /[ \t\r\n]*/y;
 const DIGITS = /\d+/y;
 const PLAIN_TEXT = /[^"\\\x00-\x1f]*/y;
@@ -125,5 +115,6 @@ function quoted(code: number): string {
       code < 0x800 ? 0xc0 | (code >> 6) : code < 0x10000 ? 0xe0 | (code >> 12) : 0xf0 | (code >> 18),
     );
   const character = String.fromCharCode(code);
-  return ESCAPED[character] ?? (code < 0x20 || code === 0x7f ? `\\x${code.toString(16).padStart(2, '0')}` : character);
+  if (character === "'") return "\\'";
+  return character === '"' ? character : quote(character).slice(1, -1);
 }

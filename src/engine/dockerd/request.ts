@@ -19,7 +19,8 @@ export function badVersion(kind: string, text: string | undefined): string {
   return `invalid ${kind} version '${given}': strconv.ParseUint: parsing ${JSON.stringify(given)}: invalid syntax`;
 }
 
-/** Is a parameter there, and neither true nor false by `strconv.ParseBool`. */
-export function isNoBool(text: string | undefined): boolean {
-  return !!text && !parseBool(text).ok;
+/** What `strconv.ParseBool` says of a parameter that is there, and neither true nor false; else null. */
+export function boolTrouble(text: string | undefined): string | null {
+  const read = text ? parseBool(text) : null;
+  return read && !read.ok ? read.message : null;
 }

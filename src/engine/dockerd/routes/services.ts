@@ -9,7 +9,7 @@ import type { Dockerd } from '../dockerd.ts';
 import type { Failure } from '../errors.ts';
 import { isTrue, parseFilters } from '../filters.ts';
 import { randomName } from '../names.ts';
-import { badVersion, isNoBool, parseUint } from '../request.ts';
+import { badVersion, boolTrouble, parseUint } from '../request.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
 
@@ -17,8 +17,8 @@ const FILTERS = ['id', 'label', 'mode', 'name', 'runtime'];
 
 function wrongSwitch({ request }: Call, name: string): Failure | null {
   const text = request.query?.[name];
-  const why = `strconv.ParseBool: parsing ${JSON.stringify(text)}: invalid syntax`;
-  return isNoBool(text) ? { status: 400, message: `invalid value for ${name}: ${text}: ${why}` } : null;
+  const why = boolTrouble(text);
+  return why === null ? null : { status: 400, message: `invalid value for ${name}: ${text}: ${why}` };
 }
 
 export const listServices: Route = {
