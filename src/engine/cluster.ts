@@ -22,6 +22,7 @@ import {
 import { applyFault } from './faults.ts';
 import { formWorld, type OnFormed } from './form-world.ts';
 import { Hardware, type HardwareState, initialHardware } from './hardware/hardware.ts';
+import { hex32 } from './kernel/ids.ts';
 import { initialKernel, Kernel, type KernelState } from './kernel/kernel.ts';
 import { milliseconds } from './kernel/time.ts';
 import { findEvent, remembered } from './kernel/trace.ts';
@@ -168,7 +169,7 @@ export class Cluster {
 
   /** Fingerprint of everything that has happened. */
   get eventHash(): string {
-    return (this.state.kernel.trace.hash >>> 0).toString(16).padStart(8, '0') + this.state.kernel.executed.toString(16);
+    return hex32(this.state.kernel.trace.hash) + this.state.kernel.executed.toString(16);
   }
 
   /** The newest event of the trace. */
@@ -436,34 +437,31 @@ export class Cluster {
       at(envelope.from).dropped(envelope);
     };
     hardware.onSynced('raft', (name, token) => at(name).swarm.manager?.raftNode.synced(token as number));
-    on<string>(kernel, 'manager.tick', (name) => at(name).swarm.manager?.raftNode.tick());
-    on<string>(kernel, 'manager.turn', (name) => at(name).swarm.manager?.runTurns());
-    on<{ machine: string; name: string; kind: string; data: unknown }>(
-      kernel,
+    kernel.on<string>('manager.tick', (name) => at(name).swarm.manager?.raftNode.tick());
+    kernel.on<string>('manager.turn', (name) => at(name).swarm.manager?.runTurns());
+    kernel.on<{ machine: string; name: string; kind: string; data: unknown }>(
       'manager.timer',
       ({ machine, name, kind, data }) => at(machine).swarm.manager?.timer(name, kind, data),
     );
-    on<{ machine: string; token: string }>(kernel, 'manager.control-timeout', ({ machine, token }) =>
+    kernel.on<{ machine: string; token: string }>('manager.control-timeout', ({ machine, token }) =>
       at(machine).swarm.manager?.controlTimeout(token),
     );
-    on<{ machine: string; token: string }>(kernel, 'manager.control-poll', ({ machine, token }) =>
+    kernel.on<{ machine: string; token: string }>('manager.control-poll', ({ machine, token }) =>
       at(machine).swarm.manager?.place(token),
     );
-    on<string>(kernel, 'agent.connect', (name) => at(name).swarm.agent?.connect());
-    on<string>(kernel, 'agent.report', (name) => at(name).swarm.agent?.report());
-    on<string>(kernel, 'agent.save', (name) => at(name).swarm.agent?.saveNow());
-    on<{ machine: string; attempt: number }>(kernel, 'agent.heartbeat', ({ machine, attempt }) =>
+    kernel.on<string>('agent.connect', (name) => at(name).swarm.agent?.connect());
+    kernel.on<string>('agent.report', (name) => at(name).swarm.agent?.report());
+    kernel.on<string>('agent.save', (name) => at(name).swarm.agent?.saveNow());
+    kernel.on<{ machine: string; attempt: number }>('agent.heartbeat', ({ machine, attempt }) =>
       idle(machine).swarm.agent?.heartbeat(attempt),
     );
-    on<{ machine: string; attempt: number }>(kernel, 'agent.session-timeout', ({ machine, attempt }) =>
+    kernel.on<{ machine: string; attempt: number }>('agent.session-timeout', ({ machine, attempt }) =>
       at(machine).swarm.agent?.sessionTimeout(attempt),
     );
-    on<{ machine: string; attempt: number }>(kernel, 'agent.heartbeat-timeout', ({ machine, attempt }) =>
+    kernel.on<{ machine: string; attempt: number }>('agent.heartbeat-timeout', ({ machine, attempt }) =>
       at(machine).swarm.agent?.heartbeatTimedOut(attempt),
     );
-    on<{ machine: string; id: string }>(kernel, 'agent.step', ({ machine, id }) =>
-      at(machine).swarm.agent?.runStep(id),
-    );
+    kernel.on<{ machine: string; id: string }>('agent.step', ({ machine, id }) => at(machine).swarm.agent?.runStep(id));
     for (const kind of [
       'swarm.certificate',
       'swarm.join-raft',
@@ -478,7 +476,7 @@ export class Cluster {
       'swarm.start-manager',
       'swarm.join-refused',
     ])
-      on<{ machine: string; token?: string; attempt?: number }>(kernel, kind, (data) =>
+      kernel.on<{ machine: string; token?: string; attempt?: number }>(kind, (data) =>
         at(data.machine).swarm.event(kind, data),
       );
     for (const kind of [
@@ -490,10 +488,10 @@ export class Cluster {
       'machine.request',
       'machine.logged',
     ])
-      on<MachineEvent>(kernel, kind, (data) => at(data.machine).event(kind, data));
+      kernel.on<MachineEvent>(kind, (data) => at(data.machine).event(kind, data));
     for (const kind of GOSSIP_EVENTS)
-      on<GossipTimer>(kernel, kind, (data) => idle(data.machine).network.db.event(kind, data));
-    on<{ machine: string; key: string }>(kernel, ATTACH_TIMER, ({ machine, key }) =>
+      kernel.on<GossipTimer>(kind, (data) => idle(data.machine).network.db.event(kind, data));
+    kernel.on<{ machine: string; key: string }>(ATTACH_TIMER, ({ machine, key }) =>
       at(machine).attachments.timedOut(key),
     );
     this.registerRuntime(at);
@@ -510,35 +508,28 @@ export class Cluster {
       kind: string;
       volumes: boolean;
     };
-    on<OfContainer>(kernel, 'runtime.started', ({ machine, id, run, token }) =>
+    kernel.on<OfContainer>('runtime.started', ({ machine, id, run, token }) =>
       at(machine).runtime.started(id, run, token),
     );
-    on<OfContainer>(kernel, 'runtime.exited', ({ machine, id, run, code }) =>
-      at(machine).runtime.exited(id, run, code),
-    );
-    on<OfContainer>(kernel, 'runtime.grace-over', ({ machine, id, run }) => at(machine).runtime.graceOver(id, run));
-    on<OfContainer>(kernel, 'runtime.removed', ({ machine, id, token, volumes }) =>
+    kernel.on<OfContainer>('runtime.exited', ({ machine, id, run, code }) => at(machine).runtime.exited(id, run, code));
+    kernel.on<OfContainer>('runtime.grace-over', ({ machine, id, run }) => at(machine).runtime.graceOver(id, run));
+    kernel.on<OfContainer>('runtime.removed', ({ machine, id, token, volumes }) =>
       at(machine).runtime.removed(id, token, volumes),
     );
-    on<OfContainer>(kernel, 'runtime.timer', ({ machine, id, run, kind }) => at(machine).runtime.timer(id, run, kind));
-    on<OfContainer>(kernel, 'runtime.probe', ({ machine, id, run }) => at(machine).runtime.health.probe(id, run));
-    on<{ machine: string; name: string; reference: Parameters<Machine['runtime']['images']['pulled']>[1] }>(
-      kernel,
+    kernel.on<OfContainer>('runtime.timer', ({ machine, id, run, kind }) => at(machine).runtime.timer(id, run, kind));
+    kernel.on<OfContainer>('runtime.probe', ({ machine, id, run }) => at(machine).runtime.health.probe(id, run));
+    kernel.on<{ machine: string; name: string; reference: Parameters<Machine['runtime']['images']['pulled']>[1] }>(
       'runtime.pulled',
       ({ machine, name, reference }) => at(machine).runtime.images.pulled(name, reference),
     );
     type OfTask = { machine: string; taskId: string; token: string };
-    on<OfTask>(kernel, 'executor.start', ({ machine, taskId, token }) => at(machine).executor.startNow(taskId, token));
-    on<OfTask>(kernel, 'executor.create', ({ machine, taskId, token }) => at(machine).executor.create(taskId, token));
-    on<OfTask>(kernel, 'executor.missed', ({ machine, taskId, token }) => at(machine).executor.missed(taskId, token));
-    on<OfTask>(kernel, 'executor.stop-unhealthy', ({ machine, taskId }) => at(machine).executor.stopUnhealthy(taskId));
-    on<OfTask>(kernel, 'executor.stop', ({ machine, taskId, token }) => at(machine).executor.stopNow(taskId, token));
-    on<{ machine: string; token: string }>(kernel, 'logs.timeout', ({ machine, token }) =>
+    kernel.on<OfTask>('executor.start', ({ machine, taskId, token }) => at(machine).executor.startNow(taskId, token));
+    kernel.on<OfTask>('executor.create', ({ machine, taskId, token }) => at(machine).executor.create(taskId, token));
+    kernel.on<OfTask>('executor.missed', ({ machine, taskId, token }) => at(machine).executor.missed(taskId, token));
+    kernel.on<OfTask>('executor.stop-unhealthy', ({ machine, taskId }) => at(machine).executor.stopUnhealthy(taskId));
+    kernel.on<OfTask>('executor.stop', ({ machine, taskId, token }) => at(machine).executor.stopNow(taskId, token));
+    kernel.on<{ machine: string; token: string }>('logs.timeout', ({ machine, token }) =>
       at(machine).logs.timeout(token),
     );
   }
-}
-
-function on<Data>(kernel: Kernel, kind: string, handle: (data: Data) => void): void {
-  kernel.on(kind, (event) => handle(event.data as Data));
 }

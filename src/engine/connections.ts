@@ -54,7 +54,7 @@ export class Connections {
       chunk: (_machine, token, body) => host.reply({ type: 'pushed', id: Number(token), body }),
       closed: (_machine, token) => this.closed(Number(token)),
     });
-    kernel.on(LOOK_UP, ({ data }) => {
+    kernel.on(LOOK_UP, (data) => {
       const { id, machine, name } = data as { id: number; machine: string; name: string };
       host.reply({ type: 'looked-up', id, result: lookUpResultOf(this.lookUp(machine, name)) });
     });

@@ -41,7 +41,7 @@ import {
   rewriteAsOnlyMember,
 } from './manager/raft-node-state.ts';
 import { backoff, certificateOf, type OwnCertificate, renewalDelay } from './node-certificate.ts';
-import { CLUSTER_NAME, type Node, type NodeDescription, type RootCertificate, type TlsFacts } from './store/objects.ts';
+import { type Node, type NodeDescription, type RootCertificate, type TlsFacts } from './store/objects.ts';
 import { initialStore, type StoreEvent, type StoreState } from './store/store.ts';
 import { type Identity, initialSwarmNode, type SwarmNodeState } from './swarm-node-state.ts';
 
@@ -507,7 +507,7 @@ export class SwarmNode {
   /** The key of the cluster object locks this manager's disk. `swarmkit: manager/manager.go updateKEK` */
   private keepUnlockKey(): void {
     const { identity } = this.state;
-    const cluster = this.manager?.store.byName('cluster', CLUSTER_NAME);
+    const cluster = this.manager?.cluster;
     if (!cluster || !identity || identity.role !== 'manager' || identity.unlockKey === cluster.unlockKey) return;
     this.saveIdentity({ ...identity, unlockKey: cluster.unlockKey });
     this.kernel.emit('manager.unlock-key', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {

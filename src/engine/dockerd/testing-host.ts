@@ -187,7 +187,7 @@ export class TestHost {
 
   private registerEvents(): void {
     const { kernel, runtime } = this;
-    const on = <T>(kind: string, run: (data: T) => void) => kernel.on(kind, (event) => run(event.data as T));
+    const on = <T>(kind: string, run: (data: T) => void) => kernel.on(kind, run);
     on<{ kind: string; data: unknown }>('dockerd', ({ kind, data }) => this.dockerd.timer(kind, data));
     on<{ name: string; reference: never }>('runtime.pulled', ({ name, reference }) =>
       runtime.images.pulled(name, reference),

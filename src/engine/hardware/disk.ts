@@ -63,7 +63,7 @@ export function diskSynced(disk: DiskState, count: number): void {
       continue;
     }
     const list = (disk.durable[write.key] ??= []) as unknown[];
-    if (write.keep !== null) list.length = Math.min(list.length, Math.max(0, write.keep));
+    if (write.keep !== null && write.keep < list.length) list.length = Math.max(0, write.keep);
     for (const item of write.items) list.push(item);
   }
 }

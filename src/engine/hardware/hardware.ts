@@ -105,6 +105,7 @@ export interface HardwareState {
   machines: Record<string, MachineHardware>;
   /** By sender, then receiver; absent means `DEFAULT_LINK`. */
   links: Map<string, Map<string, LinkQuality>>;
+  /** Messages to be drawn, and all that wait in a clogged link. Other quiet ones are in the kernel's queue only. */
   inFlight: Map<number, Envelope>;
   nextMessage: number;
   /** Last arrival of TCP by sender, then receiver, so that order is kept. */
@@ -154,6 +155,8 @@ export function initialHardware(): HardwareState {
 export class Hardware {
   readonly kernel: Kernel;
   readonly state: HardwareState;
+  /** A message leaves: for those who look on. What becomes of it is not known yet. */
+  onSent: (envelope: Envelope) => void = () => {};
   /** A message has reached a listening machine. */
   onMessage: (envelope: Envelope) => void = () => {};
   /** A message found nobody listening; called for the sender one way later. */
@@ -172,20 +175,17 @@ export class Hardware {
     this.kernel = kernel;
     this.state = state;
     for (const name in state.machines) this.index(state.machines[name]!);
-    kernel.on('net.arrive', (event) => this.arrive(event.data as number));
-    kernel.on('net.deliver', (event) => this.deliver(event.data as Envelope));
-    kernel.on('net.refused', (event) => this.refused(event.data as Envelope));
-    kernel.on('net.forget', (event) => {
-      this.state.inFlight.delete(event.data as number);
-    });
-    kernel.on('disk.synced', (event) => {
-      const data = event.data as SyncEvent;
+    kernel.on<Envelope>('net.arrive', (envelope) => this.arrive(envelope));
+    kernel.on<Envelope>('net.deliver', (envelope) => this.deliver(envelope));
+    kernel.on<Envelope>('net.refused', (envelope) => this.refused(envelope));
+    kernel.on<number>('net.forget', (id) => state.inFlight.delete(id));
+    kernel.on<SyncEvent>('disk.synced', (data) => {
       diskSynced(this.machine(data.machine).disk, data.count);
       // A process that is held still hears of it when it goes on.
       if (kernel.isFrozen(data.machine)) kernel.schedule(0, 'disk.told', data.machine, data);
       else this.tellSynced(data);
     });
-    kernel.on('disk.told', (event) => this.tellSynced(event.data as SyncEvent));
+    kernel.on<SyncEvent>('disk.told', (data) => this.tellSynced(data));
   }
 
   private tellSynced({ machine, handler, token }: SyncEvent): void {
@@ -371,10 +371,11 @@ export class Hardware {
     for (const envelope of this.state.inFlight.values()) {
       if (!envelope.waiting || envelope.from !== from || envelope.to !== to) continue;
       envelope.waiting = false;
+      if (envelope.quiet) this.state.inFlight.delete(envelope.id);
       const travel = this.link(from, to).delay + ahead++ * CLOG_SPACING;
       envelope.arrives = this.kernel.now + travel;
       if (envelope.protocol === 'tcp') this.noteArrival(envelope);
-      this.kernel.schedule(travel, 'net.arrive', 'world', envelope.id, envelope.cause);
+      this.kernel.schedule(travel, 'net.arrive', 'world', envelope, envelope.cause);
     }
   }
 
@@ -423,12 +424,12 @@ export class Hardware {
     }
     if (reason) this.drop(envelope, reason, departs + Math.round(travel / 2));
     else if (link.clogged && from !== to) this.wait(envelope);
-    else kernel.schedule(envelope.arrives - departs, 'net.arrive', 'world', envelope.id);
+    else kernel.schedule(envelope.arrives - departs, 'net.arrive', 'world', envelope);
     if (protocol === 'udp' && from !== to && !reason && link.duplication > 0 && dice.chance(link.duplication)) {
       const again = this.envelope(outgoing);
       again.arrives = envelope.arrives + 1 + dice.int(link.jitter + milliseconds(1));
       if (link.clogged) this.wait(again);
-      else kernel.schedule(again.arrives - departs, 'net.arrive', 'world', again.id);
+      else kernel.schedule(again.arrives - departs, 'net.arrive', 'world', again);
     }
     return envelope.id;
   }
@@ -468,7 +469,8 @@ export class Hardware {
       quiet: outgoing.quiet ?? false,
       waiting: false,
     };
-    state.inFlight.set(envelope.id, envelope);
+    if (!envelope.quiet) state.inFlight.set(envelope.id, envelope);
+    this.onSent(envelope);
     return envelope;
   }
 
@@ -481,11 +483,10 @@ export class Hardware {
       for (const other of inFlight.values()) if (other.waiting && other.from === from && other.to === to) waiting++;
     if (waiting >= CLOG_CAPACITY) return this.drop(envelope, `link from ${from} to ${to} is clogged`, envelope.arrives);
     envelope.waiting = true;
+    inFlight.set(envelope.id, envelope);
   }
 
-  private arrive(id: number): void {
-    const envelope = this.state.inFlight.get(id);
-    if (!envelope) return;
+  private arrive(envelope: Envelope): void {
     const { from, to } = envelope;
     const receiver = this.machine(to);
     const reason = obstacle(this.machine(from), this.link(from, to), receiver, envelope.port, envelope.protocol);
@@ -493,7 +494,7 @@ export class Hardware {
       this.drop(envelope, reason, this.kernel.now);
       return;
     }
-    this.state.inFlight.delete(id);
+    if (!envelope.quiet) this.state.inFlight.delete(envelope.id);
     if (from !== to && !envelope.quiet) this.passed.push(envelope);
     if (this.passed.length > 2 * PASSED_KEPT) this.passed.splice(0, PASSED_KEPT);
     // The system's buffers keep for a process that is held still what is meant for it; packets between containers pass it by.

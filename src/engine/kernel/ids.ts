@@ -21,3 +21,12 @@ export function letters(random: Random, alphabet: string, length: number): strin
   for (let i = 0; i < length; i++) codes.push(alphabet.charCodeAt(random.int(alphabet.length)));
   return String.fromCharCode(...codes);
 }
+
+const HEX_BYTES = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
+
+/** The 32 bits of a number as eight hex digits. `toString(16)` takes many times as long for those that are no small integers. */
+export function hex32(bits: number): string {
+  return (
+    HEX_BYTES[bits >>> 24]! + HEX_BYTES[(bits >>> 16) & 255] + HEX_BYTES[(bits >>> 8) & 255] + HEX_BYTES[bits & 255]
+  );
+}

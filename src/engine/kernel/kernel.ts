@@ -45,7 +45,9 @@ interface FrozenGroup {
 }
 
 /** What is done for an event of one kind. `data` is what was scheduled; the type is the scheduler's and handler's own agreement. */
-export type Handler = (event: PendingEvent) => void;
+export type Handler<Data> = (data: Data) => void;
+
+type Listener = (event: TraceEvent) => void;
 
 export function initialKernel(seed: number): KernelState {
   return {
@@ -75,9 +77,10 @@ export class Kernel {
   cause: EventId = 0;
   /** Kind of the event that ran last: for those who look on. */
   lastKind = '';
-  private readonly handlers = new Map<string, Handler>();
+  private readonly handlers = new Map<string, Handler<never>>();
   private readonly streams = new Map<string, Random>();
-  private readonly listeners: ((event: TraceEvent) => void)[] = [];
+  private readonly listeners: Listener[] = [];
+  private readonly listenersOfKind = new Map<string, Listener[]>();
 
   constructor(state: KernelState) {
     this.state = state;
@@ -89,14 +92,19 @@ export class Kernel {
   }
 
   /** Registers the code for a kind of event. Each kind has exactly one. */
-  on(kind: string, handler: Handler): void {
+  on<Data>(kind: string, handler: Handler<Data>): void {
     if (this.handlers.has(kind)) throw new Error(`kernel: two handlers for ${kind}`);
     this.handlers.set(kind, handler);
   }
 
   /** Hears every trace event as it is emitted. */
-  onEvent(listener: (event: TraceEvent) => void): void {
+  onEvent(listener: Listener): void {
     this.listeners.push(listener);
+  }
+
+  /** Hears the trace events of one kind, after those who hear all. */
+  onEventOf(kind: string, listener: Listener): void {
+    this.listenersOfKind.set(kind, [...(this.listenersOfKind.get(kind) ?? []), listener]);
   }
 
   /**
@@ -205,6 +213,8 @@ export class Kernel {
   ): EventId {
     const event = record(this.state.trace, this.state.now, kind, cause, machine, objects, facts);
     for (const listener of this.listeners) listener(event);
+    const ofKind = this.listenersOfKind.get(kind);
+    if (ofKind) for (const listener of ofKind) listener(event);
     return event.id;
   }
 
@@ -250,7 +260,7 @@ export class Kernel {
     if (!handler) throw new Error(`kernel: no handler for ${next.kind}`);
     this.cause = next.cause;
     this.lastKind = next.kind;
-    handler(next);
+    handler(next.data as never);
     this.cause = 0;
     return true;
   }

@@ -35,9 +35,12 @@ export function record(
   objects: ObjectRef[],
   facts: Readonly<Record<string, unknown>> | undefined,
 ): TraceEvent {
-  const event: TraceEvent = { id: ++state.lastId, at, kind, cause, objects };
-  if (machine !== undefined) event.machine = machine;
-  if (facts !== undefined) event.data = facts;
+  const id = ++state.lastId;
+  // Nearly all have both: made at once, they are one object each.
+  const event: TraceEvent =
+    machine !== undefined && facts !== undefined
+      ? { id, at, kind, cause, objects, machine, data: facts }
+      : { id, at, kind, cause, objects, ...(machine !== undefined && { machine }), ...(facts && { data: facts }) };
   let hash = mix(mix(state.hash, kind), machine ?? '');
   for (const object of objects) hash = mix(hash, object);
   state.hash = mixNumber(mixNumber(hash, at), cause);

@@ -69,8 +69,9 @@ function describeTasks(changes: readonly StoreChange[], store: Store): string {
     const what = describeTask(change, store);
     counts.set(what, (counts.get(what) ?? 0) + 1);
   }
-  const [[what, count]] = [...counts].sort((a, b) => b[1] - a[1]) as [[string, number]];
-  return `${count} ${what}`;
+  let most = { what: '', count: 0 };
+  for (const [what, count] of counts) if (count > most.count) most = { what, count };
+  return `${most.count} ${most.what}`;
 }
 
 function describeTask(change: StoreChange, store: Store): string {

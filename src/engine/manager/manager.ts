@@ -15,6 +15,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { Random } from '../kernel/random.ts';
 import { seconds } from '../kernel/time.ts';
 import type { ConfEntry, Entry, Snapshot } from '../raft/types.ts';
+import type { Cluster } from '../store/objects.ts';
 import type { Store as StoreType } from '../store/store.ts';
 import { Store, type StoreChange, type StoreEvent, type StoreState, Transaction } from '../store/store.ts';
 import { type BootstrapOptions, bootstrapCluster } from './bootstrap.ts';
@@ -696,10 +697,13 @@ export class Manager {
     this.kernel.emit('raft.snapshot.restored', this.machine, [`machine:${this.machine}`], { index: snapshot.index });
   }
 
-  /** The cluster object is the only one of its kind. */
+  /** The cluster object, which is the only one of its kind; undefined until it is applied here. */
+  get cluster(): Cluster | undefined {
+    return this.state.store.tables.cluster.values().next().value;
+  }
+
   private logSettings(): LogSettings {
-    for (const { spec } of this.store.all('cluster')) return spec.raft;
-    return DEFAULT_LOG_SETTINGS;
+    return this.cluster?.spec.raft ?? DEFAULT_LOG_SETTINGS;
   }
 
   // ---- context of subsystems

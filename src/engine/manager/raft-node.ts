@@ -643,7 +643,8 @@ export function portOf(address: string): number {
   return Number(address.slice(address.lastIndexOf(':') + 1));
 }
 
-const isReply = ({ type }: Message): boolean => type.endsWith('-reply');
+const isReply = ({ type }: Message): boolean =>
+  type === 'append-reply' || type === 'heartbeat-reply' || type === 'vote-reply' || type === 'pre-vote-reply';
 
 function labelOf(message: Message): MessageLabel {
   switch (message.type) {

@@ -51,11 +51,11 @@ export class TestLeader {
     this.names = options.only;
     this.kernel.on('turn', () => this.runTurns());
     this.kernel.on('commit', () => this.commit());
-    this.kernel.on('timer', ({ data }) => {
+    this.kernel.on('timer', (data) => {
       const { name, kind, data: timerData } = data as { name: string; kind: string; data: unknown };
       this.subsystem(name)?.timer?.(kind, timerData);
     });
-    this.kernel.on('agent', ({ data }) => this.agentStep(data as { id: string; to: TaskStateValue; err: string }));
+    this.kernel.on('agent', (data) => this.agentStep(data as { id: string; to: TaskStateValue; err: string }));
     if (options.agents !== false)
       this.store.onCommit((events) => {
         for (const { kind, action, object } of events)

@@ -32,7 +32,7 @@ export function registerContainerReplies(kernel: Kernel, fabric: Fabric, tell: T
     closed: (machine, token) => send(machine, token, (own) => ({ kind: 'closed', token: own })),
   };
   fabric.onReply(KIND, handler);
-  kernel.on('flow.resolved', ({ data }) => {
+  kernel.on('flow.resolved', (data) => {
     const { machine, token, name } = data as { machine: string; token: string; name: string };
     const { container, own } = apart(token);
     const answer = fabric.resolve(machine, container, name, { hosts: true });

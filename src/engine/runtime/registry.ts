@@ -6,6 +6,7 @@
  * unless its name says that it does not (`nosuch`, `doesnotexist`, `missing` ...); a tag exists if it looks like one.
  */
 import type { Micros } from '../../protocol/events.ts';
+import { hex32 } from '../kernel/ids.ts';
 import { seconds } from '../kernel/time.ts';
 import type { Image } from './container.ts';
 import { factsOf, type ImageFacts } from './image-facts.ts';
@@ -107,7 +108,7 @@ export function hash64(text: string): string {
     let h = (0x811c9dc5 ^ Math.imul(lane + 1, 0x9e3779b9)) >>> 0;
     for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193) >>> 0;
     h = Math.imul(h ^ (h >>> 15), 0x2c1b3c6d) >>> 0;
-    out += ((h ^ (h >>> 13)) >>> 0).toString(16).padStart(8, '0');
+    out += hex32(h ^ (h >>> 13));
   }
   return out;
 }

@@ -190,7 +190,7 @@ export class TaskExecutor implements Executor {
   /** An operation of the runtime has ended. Returns whether the token was one of ours. */
   operationDone(token: string, result: RuntimeResult<number | null>): boolean {
     if (!token.startsWith('task/')) return false;
-    const taskId = token.split('/')[1]!;
+    const taskId = token.slice('task/'.length, token.indexOf('/', 'task/'.length));
     const current = this.state.operations[taskId];
     if (!current || current.token !== token) return true;
     if (!result.ok) {

@@ -8,7 +8,7 @@
  * Tables, and the index of tasks by service, by node and by slot, are rebuilt from objects; objects are immutable and shared.
  */
 import type { Micros } from '../../protocol/events.ts';
-import type { ObjectKind, Service, StoreObject, StoreObjects, Task } from './objects.ts';
+import type { Meta, ObjectKind, Service, StoreObject, StoreObjects, Task } from './objects.ts';
 
 /** One change of one object; a raft entry carries a list of them. */
 export type StoreChange =
@@ -239,7 +239,7 @@ export class Transaction implements StoreReader {
   create(object: StoreObject): void {
     if (this.get(object.kind, object.id)) throw new Error(`store: ${object.kind} ${object.id} exists`);
     const meta = { version: this.base.state.version, createdAt: this.now, updatedAt: this.now };
-    this.overlay.set(object.id, { action: 'create', object: { ...object, meta } });
+    this.overlay.set(object.id, { action: 'create', object: withMeta(object, meta) });
     (this.newIds[object.kind] ??= []).push(object.id);
   }
 
@@ -249,7 +249,7 @@ export class Transaction implements StoreReader {
     if (!old) throw new Error(`store: ${object.kind} ${object.id} is not there`);
     const fresh = this.overlay.get(object.id)?.action === 'create';
     const meta = { version: this.base.state.version, createdAt: old.meta.createdAt, updatedAt: this.now };
-    this.overlay.set(object.id, { action: fresh ? 'create' : 'update', object: { ...object, meta } });
+    this.overlay.set(object.id, { action: fresh ? 'create' : 'update', object: withMeta(object, meta) });
   }
 
   /** Removes an object that is there. */
@@ -284,6 +284,30 @@ export class Transaction implements StoreReader {
     }
     return tasks;
   }
+}
+
+/** Tasks are most of what is written, and are read everywhere: made field by field they all have one hidden class, and no copy has. */
+function withMeta(object: StoreObject, meta: Meta): StoreObject {
+  if (object.kind !== 'task') return { ...object, meta };
+  return {
+    kind: 'task',
+    id: object.id,
+    meta,
+    spec: object.spec,
+    specVersion: object.specVersion,
+    serviceId: object.serviceId,
+    serviceAnnotations: object.serviceAnnotations,
+    slot: object.slot,
+    nodeId: object.nodeId,
+    annotations: object.annotations,
+    status: object.status,
+    desiredState: object.desiredState,
+    networks: object.networks,
+    endpoint: object.endpoint,
+    logDriver: object.logDriver,
+    assignedGeneric: object.assignedGeneric,
+    jobIteration: object.jobIteration,
+  } satisfies Required<Task>;
 }
 
 function findByName<T extends StoreObject>(objects: Iterable<T>, name: string): T | undefined {

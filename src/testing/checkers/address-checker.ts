@@ -120,7 +120,11 @@ export class AddressChecker implements HistoryListener {
     const own = service.get(task.serviceId);
     if (task.status.state !== PENDING) return;
     if (own) this.checkEndpoint(own, undefined);
-    if (own?.endpoint && JSON.stringify(task.endpoint) !== JSON.stringify(own.endpoint))
+    if (
+      own?.endpoint &&
+      task.endpoint !== own.endpoint &&
+      JSON.stringify(task.endpoint) !== JSON.stringify(own.endpoint)
+    )
       throw new Violation('N4 addresses as asked for', `task ${task.id} does not get the endpoint of its service`);
     const asked = new Map(task.spec.networks.map(({ target, aliases }) => [target, aliases]));
     for (const { networkId, aliases } of task.networks) {

@@ -68,23 +68,32 @@ export class AgentChecker implements HistoryListener {
     this.cluster = cluster;
     this.history = history;
     this.ledger = ledger;
-    cluster.kernel.onEvent((event) => {
-      if (event.kind === 'input.fault' && event.data?.kind === 'container-crash') this.crashed = cluster.now;
-      if (event.kind === 'daemon.stopped') this.stoppedDaemon = { machine: event.machine ?? '', at: cluster.now };
-      if (event.kind === 'endpoint.disabled') this.withdrawn.set(taskOf(event), cluster.now);
-      if (event.kind === 'container.health' && event.data?.status === 'unhealthy' && !this.fellIll.has(taskOf(event)))
-        this.fellIll.set(taskOf(event), cluster.now);
-      // Where nobody else ran either, nothing happened, and no look has seen it held still.
-      if (event.kind === 'daemon.resumed') for (const since of [this.ending, this.unhealthy]) since.clear();
-      const leaver = event.kind === 'swarm.leave' && cluster.machine(event.machine ?? '')?.swarm.state.agent;
-      if (leaver) this.leaving.add(leaver);
-      // Told where it happens, thrown once the event is over: the engine must not see it.
-      if (event.kind === 'agent.task') this.trouble ??= this.stepped(event);
-      if (event.kind === 'container.exited') this.trouble ??= this.exited(event);
-      if (event.kind === 'container.started') this.trouble ??= this.started(event);
-      if (event.kind === 'endpoint.enabled') this.trouble ??= this.enabled(event);
-      if (event.kind === 'volume.removed') this.trouble ??= lostVolume(event);
+    const { kernel } = cluster;
+    kernel.onEventOf('input.fault', ({ data }) => {
+      if (data?.kind === 'container-crash') this.crashed = cluster.now;
     });
+    kernel.onEventOf('daemon.stopped', ({ machine = '' }) => {
+      this.stoppedDaemon = { machine, at: cluster.now };
+    });
+    kernel.onEventOf('endpoint.disabled', (event) => this.withdrawn.set(taskOf(event), cluster.now));
+    kernel.onEventOf('container.health', (event) => {
+      if (event.data?.status === 'unhealthy' && !this.fellIll.has(taskOf(event)))
+        this.fellIll.set(taskOf(event), cluster.now);
+    });
+    // Where nobody else ran either, nothing happened, and no look has seen it held still.
+    kernel.onEventOf('daemon.resumed', () => {
+      for (const since of [this.ending, this.unhealthy]) since.clear();
+    });
+    kernel.onEventOf('swarm.leave', ({ machine = '' }) => {
+      const leaver = cluster.machine(machine)?.swarm.state.agent;
+      if (leaver) this.leaving.add(leaver);
+    });
+    // Told where it happens, thrown once the event is over: the engine must not see it.
+    kernel.onEventOf('agent.task', (event) => (this.trouble ??= this.stepped(event)));
+    kernel.onEventOf('container.exited', (event) => (this.trouble ??= this.exited(event)));
+    kernel.onEventOf('container.started', (event) => (this.trouble ??= this.started(event)));
+    kernel.onEventOf('endpoint.enabled', (event) => (this.trouble ??= this.enabled(event)));
+    kernel.onEventOf('volume.removed', (event) => (this.trouble ??= lostVolume(event)));
   }
 
   after({ changes }: CommittedEntry): void {

@@ -67,9 +67,7 @@ export class ApiChecker implements HistoryListener {
     this.cluster = cluster;
     this.roster = roster;
     this.history = history;
-    cluster.kernel.onEvent(({ kind, machine }) => {
-      if (kind === 'swarm.join') this.noteJoin(machine ?? '');
-    });
+    cluster.kernel.onEventOf('swarm.join', ({ machine = '' }) => this.noteJoin(machine));
   }
 
   after({ changes, writer }: CommittedEntry): void {

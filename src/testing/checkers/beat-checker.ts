@@ -67,14 +67,13 @@ export class BeatChecker implements HistoryListener {
   constructor(cluster: Cluster, history: CommittedHistory) {
     this.cluster = cluster;
     this.history = history;
-    const { hardware } = cluster;
-    cluster.kernel.onEvent(({ kind, machine, objects, data }) => {
-      if (kind === 'net.dropped' && String(data?.message).startsWith('dispatcher.')) this.torn.add(String(data?.to));
-      const leader = kind === 'manager.leader.started' && cluster.machine(machine ?? '');
-      if (leader) this.begins(leader);
-      if (kind === 'daemon.resumed') this.resumes(machine ?? '');
-      if (kind === 'node.silent') this.givenUp(machine ?? '', objects);
+    const { hardware, kernel } = cluster;
+    kernel.onEventOf('net.dropped', ({ data }) => {
+      if (String(data?.message).startsWith('dispatcher.')) this.torn.add(String(data?.to));
     });
+    kernel.onEventOf('manager.leader.started', ({ machine }) => this.begins(cluster.machine(machine!)!));
+    kernel.onEventOf('daemon.resumed', ({ machine = '' }) => this.resumes(machine));
+    kernel.onEventOf('node.silent', ({ machine = '', objects }) => this.givenUp(machine, objects));
     const deliver = hardware.onMessage;
     hardware.onMessage = (envelope) => {
       if (!envelope.kind.startsWith('dispatcher.')) return deliver(envelope);

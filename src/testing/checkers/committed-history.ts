@@ -80,11 +80,10 @@ export class CommittedHistory {
     this.cluster = cluster;
     this.roster = roster;
     this.committed = committed;
-    cluster.kernel.onEvent(({ kind, data }) => {
-      if (kind === 'input.fault' && data?.kind === 'disk-full') this.everFull.add(String(data.machine));
-      if (kind === 'input.fault' && (data?.kind === 'clock-rate' || data?.kind === 'clock-jump'))
-        this.hasTrueClocks = false;
-      if (kind === 'input.fault' && String(data?.kind).startsWith('clock-')) this.clocksChangedAt = cluster.now;
+    cluster.kernel.onEventOf('input.fault', ({ data }) => {
+      if (data?.kind === 'disk-full') this.everFull.add(String(data.machine));
+      if (data?.kind === 'clock-rate' || data?.kind === 'clock-jump') this.hasTrueClocks = false;
+      if (String(data?.kind).startsWith('clock-')) this.clocksChangedAt = cluster.now;
     });
   }
 
@@ -136,11 +135,13 @@ export class CommittedHistory {
   }
 
   /** The tasks of the place of one replica: a slot number, or a node for services that run once per node. */
-  *tasksOfSlot(service: Service, { slot, nodeId }: Pick<Task, 'slot' | 'nodeId'>): Iterable<Task> {
+  tasksOfSlot(service: Service, { slot, nodeId }: Pick<Task, 'slot' | 'nodeId'>): Task[] {
     const { kind } = service.spec.mode;
     const perNode = kind === 'global' || kind === 'global-job';
+    const tasks: Task[] = [];
     for (const task of this.tasksOfService(service.id))
-      if (perNode ? task.nodeId === nodeId : task.slot === slot) yield task;
+      if (perNode ? task.nodeId === nodeId : task.slot === slot) tasks.push(task);
+    return tasks;
   }
 
   private takeUp(log: RaftLog): void {

@@ -76,9 +76,10 @@ export class DoorChecker implements HistoryListener {
     }
   }
 
-  private checkName({ kind, id, ...object }: StoreObject): void {
+  private checkName(object: StoreObject): void {
+    const { kind, id } = object;
     if (kind !== 'service' && kind !== 'network' && kind !== 'secret' && kind !== 'config') return;
-    const { name } = (object as unknown as Service).spec.annotations;
+    const { name } = object.spec.annotations;
     for (const other of this.history.tables[kind].values())
       if (other.spec.annotations.name.toLowerCase() === name.toLowerCase())
         throw new Violation('A1 names are unique', `${kind} ${id} is called ${name}, as ${other.id} is`);

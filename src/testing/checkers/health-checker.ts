@@ -27,11 +27,9 @@ export class HealthChecker {
   constructor(cluster: Cluster, history: CommittedHistory) {
     this.cluster = cluster;
     this.history = history;
-    cluster.kernel.onEvent((event) => {
-      if (event.kind === 'daemon.resumed') this.resumed.set(event.machine!, cluster.now);
-      // Told where it happens, thrown once the event is over: the engine must not see it.
-      if (event.kind === 'container.health') this.trouble ??= this.changed(event);
-    });
+    cluster.kernel.onEventOf('daemon.resumed', ({ machine }) => this.resumed.set(machine!, cluster.now));
+    // Told where it happens, thrown once the event is over: the engine must not see it.
+    cluster.kernel.onEventOf('container.health', (event) => (this.trouble ??= this.changed(event)));
   }
 
   /** To be called after every event. */

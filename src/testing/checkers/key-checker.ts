@@ -33,9 +33,7 @@ export class KeyChecker implements HistoryListener {
 
   constructor(world: World) {
     this.world = world;
-    world.kernel.onEvent(({ kind, machine }) => {
-      if (kind === 'daemon.started') this.started(world.machine(machine!)!);
-    });
+    world.kernel.onEventOf('daemon.started', ({ machine }) => this.started(world.machine(machine!)!));
   }
 
   /** To be told of what users ask. */

@@ -10,6 +10,7 @@ import type { Cluster } from '../../engine/cluster.ts';
 import type { Machine } from '../../engine/machine.ts';
 import type { TableEntry } from '../../engine/network/gossip/messages.ts';
 import type { NetworkDbState } from '../../engine/network/gossip/network-db.ts';
+import type { Service } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommittedHistory } from './committed-history.ts';
 import { remembered } from './remembered.ts';
@@ -20,7 +21,7 @@ const COMPLETE = 576;
 /** What has changed so long ago is known everywhere. */
 const GOSSIP_TIME = 10_000_000;
 
-const bare = (address: string): string => address.split('/')[0]!;
+const bare = (address: string): string => address.split('/', 1)[0]!;
 
 /** One thing that somebody knows wrongly: which rule says so, and in words. */
 interface Difference {
@@ -63,7 +64,9 @@ export class NetworkRest {
   /** N4: names and balancers lead to the running tasks of the service, all of them and no others. */
   private *naming(): Generator<Difference> {
     const { history } = this;
-    for (const { id, spec, endpoint } of history.tables.service.values()) {
+    const known = this.cluster.machines.map((machine) => ({ machine, endpoints: endpointsOn(machine) }));
+    for (const service of history.tables.service.values()) {
+      const { id, endpoint } = service;
       const wanted = new Map<string, Wanted>();
       const on = (network: string): Wanted => {
         let known = wanted.get(network);
@@ -81,8 +84,10 @@ export class NetworkRest {
           if (isBalanced) balanced.add(bare(addresses[0]));
         }
       for (const [network, addresses] of wanted)
-        for (const machine of this.cluster.machines)
-          yield* namingOn(machine, network, id, spec.annotations.name, addresses);
+        for (const { machine, endpoints } of known) {
+          const told = endpoints.get(network);
+          if (told) yield* namingOn(machine, network, service, told.get(id) ?? NOWHERE, addresses);
+        }
     }
   }
 }
@@ -147,25 +152,34 @@ function* tables(machines: readonly Machine[]): Generator<Difference> {
 /** Rows are never edited, and all machines hold the same ones. */
 const rowInWords = remembered(({ table, key, ltime, node }: TableEntry) => `${table} ${key} ${ltime} of ${node}`);
 
+const NOWHERE: ReadonlySet<string> = new Set();
+
+/** The addresses that a node knows services at: by the networks that it has, then by service. */
+function endpointsOn({ network: { state } }: Machine): Map<string, Map<string, Set<string>>> {
+  const networks = new Map<string, Map<string, Set<string>>>();
+  for (const network of state.present.keys()) {
+    const services = new Map<string, Set<string>>();
+    networks.set(network, services);
+    for (const { table, value } of visibleRows(state.db, network))
+      if (table === 'endpoint_table' && !value.serviceDisabled)
+        services.set(value.serviceId, (services.get(value.serviceId) ?? new Set<string>()).add(value.endpointIp));
+  }
+  return networks;
+}
+
 function* namingOn(
   { name: machine, network: { state } }: Machine,
   network: string,
-  service: string,
-  name: string,
+  { id: service, spec }: Service,
+  told: ReadonlySet<string>,
   wanted: Wanted,
 ): Generator<Difference> {
-  const overlay = state.present.get(network);
-  if (!overlay) return;
-  const told = new Set<string>();
-  for (const row of visibleRows(state.db, network))
-    if (row.table === 'endpoint_table' && row.value.serviceId === service && !row.value.serviceDisabled)
-      told.add(row.value.endpointIp);
   const given = new Set<string>();
   for (const { weight, address } of state.balancers.get(network)?.get(service)?.destinations ?? [])
     if (weight > 0) given.add(address);
   const says = (what: string): Difference => ({
     invariant: 'N4 names and balancers',
-    what: `on ${machine} and ${overlay.name} ${name} ${what}`,
+    what: `on ${machine} and ${state.present.get(network)!.name} ${spec.annotations.name} ${what}`,
   });
   for (const address of told)
     if (!wanted.told.has(address)) yield says(`is known at ${address}, where it does not run`);

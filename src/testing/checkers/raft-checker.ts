@@ -86,7 +86,7 @@ export class RaftChecker {
     const before = this.record.configurationAt(seen.configurationIndex);
     const fresh = this.logs.newlyCommitted(member, seen);
     const newest = fresh.at(-1);
-    if (newest && seen.life !== null) this.replication.committed(newest, [before, this.configurationOf(member)]);
+    if (newest && seen.life !== null) this.replication.committed(newest, [before, member.state.configuration]);
     this.membership.changed(member, seen);
     remember(seen, member);
     if (newest || truncated || isNewLife) this.elections.checkUpToDate();
@@ -100,14 +100,5 @@ export class RaftChecker {
     this.record.lost.delete(id);
     this.record.machineOf.delete(id);
     this.record.machineOf.set(id, machine);
-  }
-
-  private configurationOf({ state: { configuration } }: Member): {
-    index: number;
-    members: ReadonlySet<RaftId>;
-    removed: ReadonlySet<RaftId>;
-  } {
-    const { index, members, removed } = configuration;
-    return { index, members: new Set(members.keys()), removed };
   }
 }

@@ -30,11 +30,13 @@ export class Roster {
   private readonly cluster: Cluster;
   private lastTraced = 0;
   private hasGossipArrived = false;
-  private nextMessage: number;
+  private leaving: Envelope[] | null = null;
 
   constructor(cluster: Cluster) {
     this.cluster = cluster;
-    this.nextMessage = cluster.hardware.state.nextMessage;
+    cluster.hardware.onSent = (envelope) => {
+      if (!isGossip(envelope)) (this.leaving ??= []).push(envelope);
+    };
     this.look();
   }
 
@@ -45,9 +47,10 @@ export class Roster {
 
   /** To be called after every event, before the checkers. */
   observe(): void {
-    const { kernel, hardware } = this.cluster;
-    this.sent = this.nextMessage < hardware.state.nextMessage ? this.takeSent() : NONE;
-    this.sentByRaft = this.sent.every(isRaft) ? this.sent : this.sent.filter(isRaft);
+    const { kernel } = this.cluster;
+    this.sent = this.leaving ?? NONE;
+    this.sentByRaft = this.leaving === null || this.sent.every(isRaft) ? this.sent : this.sent.filter(isRaft);
+    this.leaving = null;
     const { lastId } = kernel.state.trace;
     const wasGossip = this.hasGossipArrived || kernel.lastKind.startsWith('gossip.');
     this.wasIdleGossip = wasGossip && this.sent === NONE && lastId === this.lastTraced;
@@ -73,16 +76,6 @@ export class Roster {
     for (const { name, swarm } of this.cluster.machines)
       if (swarm.manager) running.push({ name, manager: swarm.manager, raft: swarm.manager.raftNode.raft.state });
     this.running = running;
-  }
-
-  private takeSent(): readonly Envelope[] {
-    const { inFlight, nextMessage } = this.cluster.hardware.state;
-    let sent: Envelope[] | null = null;
-    for (; this.nextMessage < nextMessage; this.nextMessage++) {
-      const envelope = inFlight.get(this.nextMessage);
-      if (envelope && !isGossip(envelope)) (sent ??= []).push(envelope);
-    }
-    return sent ?? NONE;
   }
 }
 

@@ -61,12 +61,14 @@ export class SlotChecker implements HistoryListener {
 
   /** S3 */
   private checkNumber(service: Service, task: Task): void {
-    const meant = [...this.history.tasksOfSlot(service, task)].filter(
-      ({ desiredState, status, jobIteration }) =>
-        (desiredState === RUNNING || desiredState === COMPLETE) &&
-        status.state <= RUNNING &&
-        jobIteration === task.jobIteration,
-    );
+    const meant = this.history
+      .tasksOfSlot(service, task)
+      .filter(
+        ({ desiredState, status, jobIteration }) =>
+          (desiredState === RUNNING || desiredState === COMPLETE) &&
+          status.state <= RUNNING &&
+          jobIteration === task.jobIteration,
+      );
     const most = this.ledger.mayOverlap(service.id) ? 2 : 1;
     if (meant.length > most)
       throw broken('S3 one task per slot', task, `is one of ${meant.length} that are meant to run in the slot`);

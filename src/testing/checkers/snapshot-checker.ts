@@ -28,9 +28,7 @@ export class SnapshotChecker {
   constructor(cluster: Cluster, roster: Roster) {
     this.cluster = cluster;
     this.roster = roster;
-    cluster.kernel.onEvent(({ kind, machine }) => {
-      if (kind === 'raft.snapshot.restored') this.restored.add(machine!);
-    });
+    cluster.kernel.onEventOf('raft.snapshot.restored', ({ machine }) => this.restored.add(machine!));
   }
 
   /** To be called after every event. Throws `Violation`. */
@@ -43,7 +41,7 @@ export class SnapshotChecker {
       const { name, raft } = seen.running;
       if (seen.applied === raft.log.applied && seen.snapshot === (raft.log.snapshot?.index ?? 0)) continue;
       if (!this.restored.delete(name)) this.check(seen);
-      Object.assign(seen, placeOf(raft));
+      ({ applied: seen.applied, offset: seen.offset, snapshot: seen.snapshot } = placeOf(raft));
     }
   }
 

@@ -4,7 +4,11 @@ export class Violation extends Error {
   readonly invariant: string;
 
   constructor(invariant: string, message: string) {
+    // Many are made only to say what is not at rest yet, and nobody reads where.
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = 0;
     super(`${invariant}: ${message}`);
+    Error.stackTraceLimit = stackTraceLimit;
     this.invariant = invariant;
   }
 }

@@ -43,8 +43,7 @@ export class WireChecker {
     this.cluster = cluster;
     this.roster = roster;
     this.history = history;
-    cluster.kernel.onEvent(({ kind, machine }) => {
-      if (kind !== 'daemon.started') return;
+    cluster.kernel.onEventOf('daemon.started', ({ machine }) => {
       const saved = cluster.hardware.machine(machine!).disk.durable['agent.tasks'] as { task: Task }[] | undefined;
       for (const { task } of saved ?? []) this.resumed.add(task.id);
     });

@@ -97,21 +97,21 @@ export class Fabric implements FabricApi, Ground {
     this.state = state;
     this.host = host;
     this.loadBook = new Loads(kernel, state, (request) => this.open(request));
-    kernel.on('flow.step', ({ data }) => this.goOn(data as number));
-    kernel.on('flow.timeout', ({ data }) => this.timedOut(data as number));
-    kernel.on('flow.fail', ({ data }) => {
+    kernel.on<number>('flow.step', (id) => this.goOn(id));
+    kernel.on<number>('flow.timeout', (id) => this.timedOut(id));
+    kernel.on('flow.fail', (data) => {
       const { flow, reason } = data as { flow: number; reason: FlowFailureReason };
       const failing = this.state.flows.get(flow);
       if (failing) this.failed(failing, reason);
     });
-    kernel.on('flow.again', ({ data }) => this.sendAgain(data as number));
-    kernel.on('flow.next', ({ data }) => {
+    kernel.on<number>('flow.again', (id) => this.sendAgain(id));
+    kernel.on('flow.next', (data) => {
       const { flow, tried } = data as { flow: number; tried: number };
       const waiting = this.state.flows.get(flow);
       if (waiting?.choice?.tried.length === tried) this.tryNext(waiting, 'timed out');
     });
-    kernel.on('flow.outside', ({ data }) => this.crossedOutside(data as number));
-    kernel.on('flow.load', ({ data }) => this.loadBook.tick(data as number));
+    kernel.on<number>('flow.outside', (id) => this.crossedOutside(id));
+    kernel.on<number>('flow.load', (id) => this.loadBook.tick(id));
     hardware.onDropped = (envelope) => this.dropped(envelope);
   }
 
@@ -807,7 +807,6 @@ export class Fabric implements FabricApi, Ground {
     const step = ++flow.steps;
     const hop: Omit<Hop, 'event'> = {
       result: 'passed',
-      ...told,
       flow: flow.id,
       step,
       at: this.kernel.now,
@@ -815,6 +814,7 @@ export class Fabric implements FabricApi, Ground {
       machine,
       before,
       after,
+      ...told,
     };
     const event = this.kernel.emit(
       'packet.hop',

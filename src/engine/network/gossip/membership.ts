@@ -227,10 +227,13 @@ export class Membership {
   /** Takes up all that another node knows. `state.go mergeState` */
   merge(members: readonly Member[]): void {
     for (const { name, incarnation, state, alive, networks } of members) {
+      const known = this.state.members.get(name);
+      // Most of it is the very record that is held here.
+      if (state === 'alive' && known?.alive === alive && known.networks === networks) continue;
       if (state === 'alive') this.alive(alive);
       else if (state === 'left') this.dead(name, incarnation, name);
       else this.suspect(name, incarnation, this.state.name);
-      for (const word of networks) this.network(word);
+      if (known?.networks !== networks) for (const word of networks) this.network(word);
     }
   }
 

@@ -29,7 +29,7 @@ export class GossipWorld {
     }
     this.hardware.onMessage = ({ to, ...rest }) => this.at(to).receive({ to, ...rest });
     for (const kind of GOSSIP_EVENTS)
-      this.kernel.on(kind, ({ data }) => this.at((data as GossipTimer).machine).event(kind, data as GossipTimer));
+      this.kernel.on(kind, (data) => this.at((data as GossipTimer).machine).event(kind, data as GossipTimer));
   }
 
   at(name: string): NetworkDb {

@@ -8,16 +8,7 @@
  */
 import type { Message, RaftId } from '../../../engine/raft/types.ts';
 import { Violation } from '../violation.ts';
-import {
-  isDurable,
-  keyOf,
-  lastDurable,
-  lastOf,
-  type Member,
-  majority,
-  type RaftRecord,
-  termIn,
-} from './raft-record.ts';
+import { isDurable, lastDurable, lastOf, type Member, majority, type RaftRecord, termIn } from './raft-record.ts';
 import type { SeenMember } from './seen-member.ts';
 
 export class ElectionRules {
@@ -108,7 +99,7 @@ export class ElectionRules {
       return { id, last: lastOf(state), holds: state.log.offset >= index || termIn(state, index) === term };
     }
     const durable = this.record.durableOf(id);
-    const entry = this.record.entries.get(keyOf(index, term))?.entry;
+    const entry = this.record.entryAt(index, term)?.entry;
     if (!durable || !entry) return null;
     return { id, last: lastDurable(durable), holds: isDurable(durable, entry) };
   }

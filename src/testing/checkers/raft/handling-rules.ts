@@ -14,6 +14,14 @@ import { lastOf, termIn } from './raft-record.ts';
 /** The name of this rule. */
 export const HANDLING = 'R8 messages are handled as Raft says';
 
+const ANSWERS: ReadonlySet<Message['type']> = new Set([
+  'append-reply',
+  'heartbeat-reply',
+  'vote-reply',
+  'pre-vote-reply',
+  'member-removed',
+]);
+
 export class HandlingRules {
   private readonly watched = new WeakSet<Raft>();
 
@@ -72,7 +80,7 @@ function compare(raft: Raft, message: Message, expected: Picture, sent: number):
   for (let i = sent; i < state.messages.length; i++) {
     const one = state.messages[i]!;
     checkContent(raft, one);
-    if (one.to !== message.from || (one.type !== 'member-removed' && !one.type.endsWith('-reply'))) continue;
+    if (one.to !== message.from || !ANSWERS.has(one.type)) continue;
     answers++;
     if (!expected.answer || !says(one, expected.answer))
       throw wrong(raft, `answers ${inWords(message)} with ${inWords(one)}, not ${JSON.stringify(expected.answer)}`);

@@ -68,11 +68,12 @@ export class LeadershipRules {
       this.arrived(envelope);
       deliver(envelope);
     };
-    kernel.onEvent(({ kind, machine, data }) => {
-      if (kind === 'input.fault' && data?.kind === 'clock-rate')
+    kernel.onEventOf('input.fault', ({ machine, data }) => {
+      if (data?.kind === 'clock-rate')
         this.fastest.set(machine!, Math.max(data.rate as number, this.fastest.get(machine!) ?? 1));
-      if (kind === 'daemon.resumed')
-        for (const member of record.running()) if (member.machine === machine) this.of(member.id).still = kernel.now;
+    });
+    kernel.onEventOf('daemon.resumed', ({ machine }) => {
+      for (const member of record.running()) if (member.machine === machine) this.of(member.id).still = kernel.now;
     });
   }
 

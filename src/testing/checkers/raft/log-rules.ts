@@ -7,7 +7,7 @@
 import type { RaftState } from '../../../engine/raft/state.ts';
 import type { Entry } from '../../../engine/raft/types.ts';
 import { Violation } from '../violation.ts';
-import { keyOf, type Member, type RaftRecord, sameEntry } from './raft-record.ts';
+import { type Member, type RaftRecord, sameEntry } from './raft-record.ts';
 import type { SeenMember } from './seen-member.ts';
 
 export class LogRules {
@@ -61,7 +61,7 @@ export class LogRules {
     const { log } = state;
     const { index, term } = entry;
     const previousTerm = index - 1 > log.offset ? log.entries[index - log.offset - 2]!.term : log.offsetTerm;
-    const known = this.record.entries.get(keyOf(index, term));
+    const known = this.record.entryAt(index, term);
     if (!known) {
       const leader = this.record.leaderOfTerm.get(term);
       if (leader !== id || state.role !== 'leader' || state.term !== term)
@@ -69,7 +69,7 @@ export class LogRules {
           'I5 origin',
           `entry (${term},${index}) is first in the log of ${id}, a ${state.role} in term ${state.term}; term ${term} is led by ${leader ?? 'nobody'}`,
         );
-      this.record.entries.set(keyOf(index, term), { entry, previousTerm });
+      this.record.noteEntry(entry, previousTerm);
     } else if (!sameEntry(known.entry, entry))
       throw new Violation(
         'I4 log matching',
@@ -136,7 +136,7 @@ export class LogRules {
     const found = new Map<number, Entry>();
     let term = offsetTerm;
     for (let index = offset; index > this.record.highestCommitted; index--) {
-      const known = this.record.entries.get(keyOf(index, term));
+      const known = this.record.entryAt(index, term);
       if (!known) break;
       found.set(index, known.entry);
       term = known.previousTerm;

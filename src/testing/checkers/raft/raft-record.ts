@@ -54,8 +54,8 @@ export class RaftRecord {
   readonly voteOf = new Map<string, RaftId>();
   /** Who voted for a candidate in a term. */
   readonly votersFor = new Map<string, Set<RaftId>>();
-  /** By index and term. */
-  readonly entries = new Map<string, KnownEntry>();
+  /** By term, then index. */
+  private readonly entries = new Map<number, Map<number, KnownEntry>>();
   /** By index. */
   readonly committed = new Map<number, KnownCommit>();
   highestCommitted = 0;
@@ -77,11 +77,10 @@ export class RaftRecord {
     this.cluster = cluster;
     this.roster = roster;
     this.begin();
-    cluster.kernel.onEvent(({ kind, machine, data }) => {
-      // Who leaves by force wipes its disk, too.
-      if (kind === 'disk.lost' || kind === 'swarm.leave') this.diskLost(machine!);
-      if (kind === 'swarm.force-new-cluster') this.forced(data?.raftId as RaftId);
-    });
+    // Who leaves by force wipes its disk, too.
+    for (const kind of ['disk.lost', 'swarm.leave'])
+      cluster.kernel.onEventOf(kind, ({ machine }) => this.diskLost(machine!));
+    cluster.kernel.onEventOf('swarm.force-new-cluster', ({ data }) => this.forced(data?.raftId as RaftId));
   }
 
   /** Takes what there is for granted. */
@@ -92,7 +91,7 @@ export class RaftRecord {
       if (role === 'leader') this.leaderOfTerm.set(term, member.id);
       for (const [i, entry] of log.entries.entries()) {
         const previousTerm = i === 0 ? log.offsetTerm : log.entries[i - 1]!.term;
-        this.entries.set(keyOf(entry.index, entry.term), { entry, previousTerm });
+        this.noteEntry(entry, previousTerm);
         if (entry.index <= log.commit) this.committed.set(entry.index, { entry, inTerm: entry.term });
       }
       this.highestCommitted = Math.max(this.highestCommitted, log.commit);
@@ -100,6 +99,18 @@ export class RaftRecord {
       const { index, members, removed } = configuration;
       this.configurations = [{ index, members: new Set(members.keys()), removed: new Set(removed) }];
     }
+  }
+
+  /** The entry that was first seen in this place and term. */
+  entryAt(index: number, term: number): KnownEntry | undefined {
+    return this.entries.get(term)?.get(index);
+  }
+
+  /** An entry is seen for the first time. */
+  noteEntry(entry: Entry, previousTerm: number): void {
+    let ofTerm = this.entries.get(entry.term);
+    if (!ofTerm) this.entries.set(entry.term, (ofTerm = new Map()));
+    ofTerm.set(entry.index, { entry, previousTerm });
   }
 
   /** Members that run, as of the last `refresh`. */
@@ -191,15 +202,11 @@ export class RaftRecord {
     const { log, configuration } = member.state;
     for (const [i, entry] of log.entries.entries()) {
       const previousTerm = i === 0 ? log.offsetTerm : log.entries[i - 1]!.term;
-      this.entries.set(keyOf(entry.index, entry.term), { entry, previousTerm });
+      this.noteEntry(entry, previousTerm);
     }
     const { index, members, removed } = configuration;
     this.configurations = [{ index, members: new Set(members.keys()), removed: new Set(removed) }];
   }
-}
-
-export function keyOf(index: number, term: number): string {
-  return `${index},${term}`;
 }
 
 export function durableRaft({ disk }: MachineHardware): DurableRaft {

@@ -3,6 +3,7 @@
  * within a term and is never beyond what the member really holds in common; nextIndex is behind it. R9: what a majority holds is
  * committed. (Raft 5.3, 5.4.2)
  */
+import type { Configuration } from '../../../engine/raft/configuration.ts';
 import type { RaftState } from '../../../engine/raft/state.ts';
 import type { Entry, RaftId } from '../../../engine/raft/types.ts';
 import { Violation } from '../violation.ts';
@@ -37,13 +38,13 @@ export class ReplicationRules {
   }
 
   /** I8, of the newest entry that has just been committed. `before`: the members that its committer counted by, if they have changed. */
-  committed(entry: Entry, configurations: readonly (KnownConfiguration | undefined)[]): void {
+  committed(entry: Entry, configurations: readonly (KnownConfiguration | Configuration | undefined)[]): void {
     let most = '';
     for (const configuration of configurations) {
       if (!configuration) continue;
       const { members } = configuration;
       let holders = 0;
-      for (const id of members) if (this.holds(id, entry)) holders++;
+      for (const id of members.keys()) if (this.holds(id, entry)) holders++;
       if (holders >= majority(members.size)) return;
       most = `${holders} of ${members.size} disks`;
     }
