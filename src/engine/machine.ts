@@ -121,7 +121,7 @@ export class Machine {
       localNetworks: () => this.localNetworks(),
       managers: () => (state.swarm.agent?.managers ?? []).map(({ address }) => hostOf(address)),
       listensOn: (port, protocol) => this.listensOn(port, protocol),
-      task: (id) => state.swarm.agent?.tasks[id]?.task ?? state.executor.operations[id]?.task ?? null,
+      task: (id) => state.swarm.agent?.tasks.get(id)?.task ?? state.executor.operations[id]?.task ?? null,
       networkEvent: (action, network) => this.dockerd.overlayEvent(action, network),
     });
     this.runtime = new Runtime(kernel, name, state.runtime, {

@@ -41,7 +41,7 @@ import {
   rewriteAsOnlyMember,
 } from './manager/raft-node-state.ts';
 import { backoff, certificateOf, type OwnCertificate, renewalDelay } from './node-certificate.ts';
-import { type Node, type NodeDescription, type RootCertificate, type TlsFacts } from './store/objects.ts';
+import type { Node, NodeDescription, RootCertificate, TlsFacts } from './store/objects.ts';
 import { initialStore, type StoreEvent, type StoreState } from './store/store.ts';
 import { type Identity, initialSwarmNode, type SwarmNodeState } from './swarm-node-state.ts';
 

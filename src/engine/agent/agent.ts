@@ -93,7 +93,7 @@ export interface AgentState {
   networks: readonly Network[];
   networkKeys: readonly NetworkKey[];
   dataPathPort: number;
-  tasks: Record<string, TaskRun>;
+  tasks: Map<string, TaskRun>;
   secrets: Record<string, Secret>;
   configs: Record<string, Config>;
   /** Statuses that the dispatcher has not been sent yet. */
@@ -134,7 +134,7 @@ export function initialAgent(nodeId: string, managers: readonly RemoteManager[])
     networks: [],
     networkKeys: [],
     dataPathPort: 0,
-    tasks: byId(),
+    tasks: new Map(),
     secrets: byId(),
     configs: byId(),
     unreported: byId(),
@@ -190,7 +190,7 @@ export class Agent {
     const saved = this.hardware.machine(this.machine).disk.durable[DISK_KEY] as readonly SavedTask[] | undefined;
     for (const { task, status } of saved ?? []) {
       const { id } = task;
-      this.state.tasks[id] = { task, status, operation: null, stepping: false, removing: false };
+      this.state.tasks.set(id, { task, status, operation: null, stepping: false, removing: false });
       this.step(id);
     }
     // What ended with the power is seen before a manager has answered: such tasks have failed, whatever is wanted of them now.
@@ -321,8 +321,8 @@ export class Agent {
       this.kernel.emit('agent.session', this.machine, [`machine:${this.machine}`, `node:${this.state.nodeId}`], {
         manager: session.with,
       });
-      for (const id in this.state.tasks)
-        this.state.unreported[id] ??= { status: this.state.tasks[id]!.status, cause: this.kernel.cause };
+      for (const [id, { status }] of this.state.tasks)
+        this.state.unreported[id] ??= { status, cause: this.kernel.cause };
       this.heartbeat(session.attempt);
       this.host.sessionOpened();
       this.resources.sessionOpened();
@@ -418,7 +418,7 @@ export class Agent {
     const seen = new Set<string>();
     for (const change of assignments.changes) this.take(change, seen);
     if (complete) {
-      for (const id in this.state.tasks) if (!seen.has(id)) this.dropTask(id);
+      for (const id of this.state.tasks.keys()) if (!seen.has(id)) this.dropTask(id);
       for (const id in this.state.secrets) if (!seen.has(id)) this.withdraw('secret', id);
       for (const id in this.state.configs) if (!seen.has(id)) this.withdraw('config', id);
     }
@@ -467,9 +467,9 @@ export class Agent {
   }
 
   private takeTask(task: Task): void {
-    const run = this.state.tasks[task.id];
+    const run = this.state.tasks.get(task.id);
     if (!run) {
-      this.state.tasks[task.id] = { task, status: task.status, operation: null, stepping: false, removing: false };
+      this.state.tasks.set(task.id, { task, status: task.status, operation: null, stepping: false, removing: false });
     } else {
       // What is wanted comes from the manager; what is comes from here.
       const isWantedElse = task.desiredState !== run.task.desiredState;
@@ -486,7 +486,7 @@ export class Agent {
 
   /** The task object is gone: stop it if need be, and remove its container. */
   private dropTask(id: string): void {
-    const run = this.state.tasks[id];
+    const run = this.state.tasks.get(id);
     if (!run || run.removing) return;
     run.removing = true;
     run.operation = 'remove';
@@ -497,7 +497,7 @@ export class Agent {
 
   /** Schedules the next step of a task. */
   private step(id: string): void {
-    const run = this.state.tasks[id];
+    const run = this.state.tasks.get(id);
     if (!run || run.stepping) return;
     run.stepping = true;
     this.kernel.schedule(STEP_TIME, 'agent.step', this.owner, { machine: this.machine, id });
@@ -512,7 +512,7 @@ export class Agent {
 
   /** One step. `swarmkit: agent/exec/controller.go Do` */
   runStep(id: string): void {
-    const run = this.state.tasks[id];
+    const run = this.state.tasks.get(id);
     if (!run) return;
     run.stepping = false;
     if (run.operation !== null || run.removing) return;
@@ -548,11 +548,11 @@ export class Agent {
 
   /** An operation has ended. */
   done(id: string, operation: TaskOperation, result: OperationResult): void {
-    const run = this.state.tasks[id];
+    const run = this.state.tasks.get(id);
     if (!run || run.operation !== operation) return;
     run.operation = null;
     if (operation === 'remove') {
-      delete this.state.tasks[id];
+      this.state.tasks.delete(id);
       delete this.state.unreported[id];
       return this.save();
     }
@@ -625,10 +625,7 @@ export class Agent {
   saveNow(): void {
     this.state.saving = false;
     const saved: SavedTask[] = [];
-    for (const id in this.state.tasks) {
-      const { task, status } = this.state.tasks[id]!;
-      saved.push({ task, status });
-    }
+    for (const { task, status } of this.state.tasks.values()) saved.push({ task, status });
     diskSet(this.hardware.machine(this.machine).disk, DISK_KEY, saved);
     this.hardware.sync(this.machine, 'agent', null);
   }

@@ -515,13 +515,14 @@ export class Hardware {
 
   private drop(envelope: Envelope, reason: string, at: Micros): void {
     envelope.dropped = { at, reason };
-    if (!envelope.quiet)
+    if (!envelope.quiet) {
       this.kernel.emit('net.dropped', envelope.from, [`machine:${envelope.from}`, `machine:${envelope.to}`], {
         message: envelope.kind,
         to: envelope.to,
         reason,
       });
-    this.kernel.schedule(at - this.kernel.now + GHOST_TIME, 'net.forget', 'world', envelope.id);
+      this.kernel.schedule(at - this.kernel.now + GHOST_TIME, 'net.forget', 'world', envelope.id);
+    }
     this.onDropped(envelope);
   }
 }

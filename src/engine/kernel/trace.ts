@@ -79,9 +79,13 @@ export function* remembered(state: TraceState): Generator<TraceEvent> {
   for (let i = 0; i < events.length; i++) yield events[(next + i) % events.length]!;
 }
 
+/** Names begin alike and differ at their ends: their lengths and so many of their last characters go into the hash. */
+const HASHED_TAIL = 4;
+
 function mix(hash: number, text: string): number {
-  let h = hash;
-  for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193);
+  let h = hash ^ text.length;
+  for (let i = Math.max(0, text.length - HASHED_TAIL); i < text.length; i++)
+    h = Math.imul(h ^ text.charCodeAt(i), 0x01000193);
   return h >>> 0;
 }
 

@@ -41,7 +41,7 @@ const NEXT: Readonly<Record<number, readonly number[]>> = {
 export class AgentChecker implements HistoryListener {
   private readonly cluster: Cluster;
   /** The last state of each task in the present life of its agent. */
-  private readonly last = new Map<string, { life: object; state: number }>();
+  private readonly last = new WeakMap<object, Map<string, number>>();
   private readonly history: CommittedHistory;
   private readonly ledger: SlotLedger;
   /** When tasks were taken out of the load balancers. */
@@ -113,7 +113,7 @@ export class AgentChecker implements HistoryListener {
 
   private started(event: TraceEvent): Violation | null {
     const machine = this.cluster.machine(event.machine ?? '');
-    const task = machine?.swarm.state.agent?.tasks[taskOf(event)]?.task;
+    const task = machine?.swarm.state.agent?.tasks.get(taskOf(event))?.task;
     const container = task && machine.runtime.ofTask(task.id);
     if (container && this.everStarted.has(container.id))
       return broken('S1 task states', task, 'has ended, and its container is started again');
@@ -141,7 +141,7 @@ export class AgentChecker implements HistoryListener {
    */
   private exited(event: TraceEvent): Violation | null {
     const { now } = this.cluster;
-    const run = this.cluster.machine(event.machine ?? '')?.swarm.state.agent?.tasks[taskOf(event)];
+    const run = this.cluster.machine(event.machine ?? '')?.swarm.state.agent?.tasks.get(taskOf(event));
     if (!run || now - this.crashed < SECOND || !this.history.hasTrueClocks) return null;
     if (this.stoppedDaemon.machine === event.machine && this.stoppedDaemon.at === now) return null;
     const { task } = run;
@@ -174,7 +174,7 @@ export class AgentChecker implements HistoryListener {
     for (const { name, runtime, swarm } of machines) {
       if (!swarm.state.agent || kernel.isFrozen(name) || !this.history.hasTrueClocks) continue;
       for (const container of runtime.state.containers.values()) {
-        const held = container.state === 'running' && swarm.state.agent.tasks[container.taskId ?? ''];
+        const held = container.state === 'running' && swarm.state.agent.tasks.get(container.taskId ?? '');
         if (!held || !(held.removing || held.task.desiredState >= SHUTDOWN)) continue;
         const { task } = held;
         const key = `${name} ${container.id}`;
@@ -217,13 +217,14 @@ export class AgentChecker implements HistoryListener {
     const machine = this.cluster.machine(name ?? '');
     const life = machine?.swarm.state.agent;
     const id = taskOf({ objects });
-    const run = life?.tasks[id];
+    const run = life?.tasks.get(id);
     if (!machine || !life || !run) return null;
     if (this.leaving.has(life) && run.status.state <= RUNNING)
       return broken('S14 who leaves runs nothing', run.task, `is brought on by ${name}, which leaves`);
-    const known = this.last.get(`${name}/${id}`);
-    this.last.set(`${name}/${id}`, { life, state: run.status.state });
-    const before = known?.life === life ? known.state : null;
+    let states = this.last.get(life);
+    if (!states) this.last.set(life, (states = new Map()));
+    const before = states.get(id) ?? null;
+    states.set(id, run.status.state);
     return wrongStep(run, before) ?? wrongContainer(machine, run);
   }
 }

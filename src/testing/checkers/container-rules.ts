@@ -77,6 +77,7 @@ export function notAsAsked(task: Task, config: ContainerConfig, machine: string,
     ],
   };
   for (const what in pairs) {
+    if (pairs[what]![0] === pairs[what]![1]) continue;
     const [is, asked] = pairs[what]!.map((value) => JSON.stringify(value));
     if (is !== asked) return `has as its ${what} ${is}, not ${asked}`;
   }

@@ -36,7 +36,7 @@ export class GossipChecker {
       const { membership } = network.state.db;
       if (membership.name === '' || kernel.isFrozen(name) || !this.history.hasTrueClocks) continue;
       for (const member of membership.members.values()) {
-        if (names.has(member.name) || (member.state !== 'alive' && member.state !== 'suspect')) continue;
+        if ((member.state !== 'alive' && member.state !== 'suspect') || names.has(member.name)) continue;
         const key = `${name} ${membership.name} ${member.name}`;
         const since = this.since.get(key) ?? now;
         seen.set(key, since);

@@ -173,8 +173,9 @@ function missingPlugin({ tables }: CommittedHistory, task: Task, { description }
 
 /** What would be taken of the node together with this task, if that is more than it has. */
 function noRoom(history: CommittedHistory, task: Task, node: Node, taken: Occupants): string | null {
-  const others = [...taken(history, node.id, task.id)].map((one) => heldBy(one, node));
-  return overbooked([task.spec.reservations, ...others], node);
+  const reservations = [task.spec.reservations];
+  for (const other of taken(history, node.id, task.id)) reservations.push(heldBy(other, node));
+  return overbooked(reservations, node);
 }
 
 /** What a task takes of a node: not the named items that the node has lost since. */

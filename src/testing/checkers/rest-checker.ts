@@ -413,7 +413,7 @@ function agentsAgree(cluster: Cluster, history: CommittedHistory): Violation | n
 function agentAgrees(
   history: CommittedHistory,
   { runtime }: Machine,
-  known: Readonly<Record<string, Pick<TaskRun, 'task' | 'status'>>>,
+  known: ReadonlyMap<string, TaskRun>,
   wanted: readonly Task[],
   before: Micros,
 ): string | null {
@@ -422,14 +422,14 @@ function agentAgrees(
     if (task.status.state < ASSIGNED) continue;
     ids.add(task.id);
     if (history.changedAt(task) > before) continue;
-    const run = known[task.id];
+    const run = known.get(task.id);
     if (!run) return `the agent does not know ${nameOf(task)} in state ${task.status.state}`;
     if (run.task.desiredState !== task.desiredState)
       return `the agent wants ${nameOf(task)} ${run.task.desiredState}, not ${task.desiredState}`;
   }
-  for (const id in known)
+  for (const [id, { task }] of known)
     if (!ids.has(id) && (history.deletedAt(id) ?? before) <= before)
-      return `the agent has ${nameOf(known[id]!.task)}, which is not there any more`;
+      return `the agent has ${nameOf(task)}, which is not there any more`;
   const running = new Set<string>();
   for (const { taskId, state } of runtime.state.containers.values())
     if (taskId && state === 'running') running.add(taskId);

@@ -158,7 +158,7 @@ export class WireChecker {
     const agent = machine?.swarm.state.agent;
     if (!machine || !agent) return;
     for (const { taskId, status } of updates) {
-      const run = agent.tasks[taskId];
+      const run = agent.tasks.get(taskId);
       const task = run?.task;
       // Of one that is being taken away the files may be gone already.
       if (!task || run.removing || status.state < PREPARING || status.state > RUNNING || task.desiredState > RUNNING)
@@ -173,7 +173,7 @@ export class WireChecker {
         configs.find(({ id }) => tables.config.has(id) && !agent.configs[id])?.name;
       if (missing !== undefined && !this.resumed.has(taskId))
         throw broken('N7 files before tasks', task, `is prepared on ${from}, where ${missing} is not`);
-      if (status.state === RUNNING && agent.tasks[taskId]!.status.state === RUNNING)
+      if (status.state === RUNNING && agent.tasks.get(taskId)!.status.state === RUNNING)
         this.checkInterfaces(machine, task);
     }
   }

@@ -428,8 +428,8 @@ export const memberBugs: readonly PlantedBug[] = [
   bug(
     'agents are told of their tasks again at every report',
     `${MANAGER}/dispatcher/dispatcher.ts`,
-    '(known !== tasks[id] && !sameForAgent(known, tasks[id]!))',
-    'known !== tasks[id]',
+    '(known !== task && !sameForAgent(known, task))',
+    'known !== task',
     ['S14 agents are told news'],
   ),
 ];

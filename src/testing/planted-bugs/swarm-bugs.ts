@@ -255,9 +255,9 @@ const bugs: readonly PlantedBug[] = [
     name: 'secrets are sent to every node',
     source: 'invented',
     file: DISPATCHER,
-    find: '    const configs = byId<Config>();\n',
+    find: '    const configs = new Map<string, Config>();\n',
     replace:
-      "    const configs = byId<Config>();\n    for (const secret of store.all('secret')) secrets[secret.id] = secret;\n",
+      "    const configs = new Map<string, Config>();\n    for (const secret of store.all('secret')) secrets.set(secret.id, secret);\n",
     invariants: ['N7 files only where needed'],
     profile: 'services',
     seed: 2,

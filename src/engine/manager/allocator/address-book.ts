@@ -101,10 +101,12 @@ export function parseSubnet(text: string): Subnet {
 
 /** Reads `10.0.1.5`, with or without a mask length. */
 export function parseAddress(text: string): number {
-  return text
-    .split('/')[0]!
-    .split('.')
-    .reduce((sum, part) => sum * 256 + Number(part), 0);
+  let [sum, part] = [0, 0];
+  for (let i = 0; i < text.length && text[i] !== '/'; i++) {
+    if (text[i] === '.') [sum, part] = [(sum + part) * 256, 0];
+    else part = part * 10 + Number(text[i]);
+  }
+  return sum + part;
 }
 
 export function formatAddress(address: number): string {

@@ -9,7 +9,6 @@
  */
 
 import type { EventId, Micros } from '../../../protocol/events.ts';
-import { byId } from '../../kernel/by-id.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
 import {
   type Cluster,
@@ -62,13 +61,13 @@ interface Session {
   /** The timer that looks whether it has expired; never later than `expiresAt`. */
   look: { timer: number; at: Micros } | null;
   /** What the agent has been told, by id: the very objects. */
-  tasks: Record<string, Task>;
-  secrets: Record<string, Secret>;
-  configs: Record<string, Config>;
+  tasks: Map<string, Task>;
+  secrets: Map<string, Secret>;
+  configs: Map<string, Config>;
   /** A batch of assignments is due. */
   batching: boolean;
   /** Why the tasks of the coming batch have changed. */
-  causes: Record<string, EventId>;
+  causes: Map<string, EventId>;
 }
 
 interface DispatcherState {
@@ -277,11 +276,11 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
       heardAt: this.context.now,
       expiresAt: this.context.now + this.drawPeriod() * GRACE_PERIODS,
       look: this.state.sessions[nodeId]?.look ?? null,
-      tasks: byId(),
-      secrets: byId(),
-      configs: byId(),
+      tasks: new Map(),
+      secrets: new Map(),
+      configs: new Map(),
       batching: false,
-      causes: byId(),
+      causes: new Map(),
     };
     this.state.sessions[nodeId] = session;
     this.watchExpiry(nodeId, session);
@@ -426,17 +425,17 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     if (!session?.registered) return;
     if (task.status.state < TaskState.assigned) return;
     // What the agent itself has reported is no news to it.
-    if (!removed && old && sameForAgent(old, task) && session.tasks[task.id] && !freesFiles(old, task)) return;
-    session.causes[task.id] = this.context.cause;
+    if (!removed && old && sameForAgent(old, task) && session.tasks.has(task.id) && !freesFiles(old, task)) return;
+    session.causes.set(task.id, this.context.cause);
     if (session.batching) return;
     session.batching = true;
     this.context.schedule(this.name, ASSIGNMENT_BATCH, 'assign', task.nodeId);
   }
 
   private sendComplete(nodeId: string, session: Session): void {
-    session.tasks = byId();
-    session.secrets = byId();
-    session.configs = byId();
+    session.tasks.clear();
+    session.secrets.clear();
+    session.configs.clear();
     const changes = this.difference(nodeId, session);
     this.context.answer(
       session.agent,
@@ -465,37 +464,37 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
   /** What the agent has to be told so that it knows what the store has for its node; notes it as told. */
   private difference(nodeId: string, session: Session): Assignment[] {
     const { store } = this.context;
-    const tasks = byId<Task>();
-    const secrets = byId<Secret>();
-    const configs = byId<Config>();
+    const tasks = new Map<string, Task>();
+    const secrets = new Map<string, Secret>();
+    const configs = new Map<string, Config>();
     for (const task of store.tasksOfNode(nodeId)) {
       if (task.status.state < TaskState.assigned) continue;
-      tasks[task.id] = task;
+      tasks.set(task.id, task);
       // What it needs is there until it has ended, whatever is wanted of it.
       if (task.status.state > TaskState.running) continue;
       for (const { id } of task.spec.container.secrets) {
         const secret = store.get('secret', id);
-        if (secret) secrets[id] = secret;
+        if (secret) secrets.set(id, secret);
       }
       for (const { id } of task.spec.container.configs) {
         const config = store.get('config', id);
-        if (config) configs[id] = config;
+        if (config) configs.set(id, config);
       }
     }
     const changes: Assignment[] = [];
-    for (const id in secrets)
-      if (session.secrets[id] !== secrets[id]) changes.push({ action: 'update', secret: secrets[id]! });
-    for (const id in configs)
-      if (session.configs[id] !== configs[id]) changes.push({ action: 'update', config: configs[id]! });
-    for (const id in tasks) {
-      const known = session.tasks[id];
-      if (!known || (known !== tasks[id] && !sameForAgent(known, tasks[id]!)))
-        changes.push({ action: 'update', task: tasks[id]!, cause: session.causes[id] ?? this.context.cause });
+    for (const [id, secret] of secrets)
+      if (session.secrets.get(id) !== secret) changes.push({ action: 'update', secret });
+    for (const [id, config] of configs)
+      if (session.configs.get(id) !== config) changes.push({ action: 'update', config });
+    for (const [id, task] of tasks) {
+      const known = session.tasks.get(id);
+      if (!known || (known !== task && !sameForAgent(known, task)))
+        changes.push({ action: 'update', task, cause: session.causes.get(id) ?? this.context.cause });
     }
-    for (const id in session.tasks) if (!tasks[id]) changes.push({ action: 'remove', taskId: id });
-    for (const id in session.secrets) if (!secrets[id]) changes.push({ action: 'remove', secretId: id });
-    for (const id in session.configs) if (!configs[id]) changes.push({ action: 'remove', configId: id });
-    session.causes = byId();
+    for (const id of session.tasks.keys()) if (!tasks.has(id)) changes.push({ action: 'remove', taskId: id });
+    for (const id of session.secrets.keys()) if (!secrets.has(id)) changes.push({ action: 'remove', secretId: id });
+    for (const id of session.configs.keys()) if (!configs.has(id)) changes.push({ action: 'remove', configId: id });
+    session.causes.clear();
     session.tasks = tasks;
     session.secrets = secrets;
     session.configs = configs;

@@ -165,7 +165,8 @@ export class Membership {
     const { state } = this;
     for (let tries = 0; tries <= 2 * state.members.size + 1; tries++) {
       if (state.roundAt >= state.round.length) {
-        state.round = [...state.members.keys()].filter((name) => name !== state.name);
+        state.round = [];
+        for (const name of state.members.keys()) if (name !== state.name) state.round.push(name);
         state.roundAt = 0;
         if (state.round.length === 0) return null;
         shuffle(state.round);
@@ -247,7 +248,7 @@ export class Membership {
     const { members, doubts } = this.state;
     const known = members.size;
     for (const [name, { since }] of doubts) {
-      if (isThere(members.get(name)!) || since >= before) continue;
+      if (since >= before || isThere(members.get(name)!)) continue;
       members.delete(name);
       doubts.delete(name);
     }

@@ -14,7 +14,7 @@ interface SeenLeader {
   readonly match: Map<RaftId, number>;
   /** The members that it had, and `match` once more in their order: most events change nothing, which is seen without a lookup. */
   configuration: number;
-  matches: readonly number[];
+  matches: number[];
 }
 
 /** Nobody is further than before, and no majority is beyond what is committed. */
@@ -79,9 +79,10 @@ export class ReplicationRules {
     }
     if (standsStill(seen, state)) return;
     seen.configuration = state.configuration.index;
-    seen.matches = [...state.progress.values()].map(({ match }) => match);
+    seen.matches = [];
     let ahead = 0;
     for (const [peer, { match, next }] of state.progress) {
+      seen.matches.push(match);
       const before = seen.match.get(peer);
       if (match > state.log.commit) ahead++;
       if (match === before && next > match) continue;
