@@ -30,7 +30,8 @@ import {
 // The whole engine runs, no part of it for long: half of the processor's time went into optimising functions with all that they call
 // folded in. Smaller pieces cost less than they save.
 setFlagsFromString('--max-inlined-bytecode-size-cumulative=250');
-setFlagsFromString('--interrupt-budget=50000');
+setFlagsFromString('--interrupt-budget=120000');
+setFlagsFromString('--no-turbo-loop-peeling');
 // Nearly all of a world is gone with its seed, and need never leave the young heap (which `package.json` makes large); the code of rare
 // scenes is needed again some seeds later.
 setFlagsFromString('--no-allocation-site-pretenuring');

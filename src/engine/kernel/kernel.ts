@@ -20,6 +20,8 @@ export interface KernelState {
   seed: number;
   queue: EventQueue;
   cancelled: Set<number>;
+  /** The highest of them there has been: most events are younger, and need not be looked up. */
+  lastCancelled: number;
   /** The present life of each owner that has scheduled something in it. */
   lives: Map<string, Life>;
   random: Record<string, RandomState>;
@@ -57,6 +59,7 @@ export function initialKernel(seed: number): KernelState {
     seed,
     queue: { soon: [], later: [] },
     cancelled: new Set(),
+    lastCancelled: 0,
     lives: new Map(),
     random: {},
     trace: initialTrace(),
@@ -122,7 +125,9 @@ export class Kernel {
 
   /** Makes a scheduled event void. Harmless if it has run. */
   cancel(handle: number): void {
-    if (handle > 0) this.state.cancelled.add(handle);
+    const { state } = this;
+    if (handle > 0) state.cancelled.add(handle);
+    if (handle > state.lastCancelled) state.lastCancelled = handle;
   }
 
   /** Ends the present life of an owner: all its pending events are void. */
@@ -272,12 +277,13 @@ export class Kernel {
 
   /** The heap that begins with the next event to run, or an empty one. What is void or held before it is taken out. */
   private nextHeap(): PendingEvent[] {
-    const { queue, cancelled, frozen } = this.state;
+    const { queue, cancelled, lastCancelled, frozen } = this.state;
     for (;;) {
       const heap = earliestHeap(queue);
       const next = heap[0];
       if (!next) return heap;
-      if (cancelled.delete(next.seq) || next.life.isOver || (frozen.size > 0 && this.hold(next))) popEvent(heap);
+      const isCancelled = next.seq <= lastCancelled && cancelled.delete(next.seq);
+      if (isCancelled || next.life.isOver || (frozen.size > 0 && this.hold(next))) popEvent(heap);
       else return heap;
     }
   }

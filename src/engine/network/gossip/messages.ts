@@ -38,7 +38,8 @@ export interface PeerRecord {
   readonly tunnelEndpointIp: string;
 }
 
-interface EntryOf<Table extends string, Value> {
+/** A row of the table with this name. */
+export interface EntryOf<Table extends string, Value> {
   readonly table: Table;
   readonly key: string;
   /** Table and key in one: `endpoint_table/KEY`. */

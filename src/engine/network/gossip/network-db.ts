@@ -13,13 +13,13 @@
 
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { Envelope, Hardware } from '../../hardware/hardware.ts';
-import { extended } from '../../kernel/extended.ts';
 import { hexId } from '../../kernel/ids.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { emptyQueue } from './broadcasts.ts';
 import { initialMembership, isThere, Membership, type MembershipState, takesPart } from './membership.ts';
 import {
   type EndpointRecord,
+  type EntryOf,
   GOSSIP,
   GOSSIP_PORT,
   type GossipKind,
@@ -244,11 +244,11 @@ export class NetworkDb {
   }
 
   putEndpoint(network: string, key: string, value: EndpointRecord): void {
-    this.put(network, extended(this.head('endpoint_table', key), { deleted: false, value }));
+    this.put(network, this.newRow('endpoint_table', key, value));
   }
 
   putPeer(network: string, key: string, value: PeerRecord): void {
-    this.put(network, extended(this.head('overlay_peer_table', key), { deleted: false, value }));
+    this.put(network, this.newRow('overlay_peer_table', key, value));
   }
 
   /** Deletes a row of this node's. */
@@ -257,11 +257,16 @@ export class NetworkDb {
     if (known && !known.deleted) this.put(network, { ...known, ltime: ++this.state.tableClock, deleted: true });
   }
 
-  private head<Table extends TableEntry['table']>(
-    table: Table,
-    key: string,
-  ): { table: Table; key: string; id: string; node: string; ltime: number } {
-    return { table, key, id: `${table}/${key}`, node: this.name, ltime: ++this.state.tableClock };
+  private newRow<Table extends string, Value>(table: Table, key: string, value: Value): EntryOf<Table, Value> {
+    return {
+      table,
+      key,
+      id: `${table}/${key}`,
+      node: this.name,
+      ltime: ++this.state.tableClock,
+      deleted: false,
+      value,
+    };
   }
 
   private put(network: string, entry: TableEntry): void {

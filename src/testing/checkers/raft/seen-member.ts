@@ -44,7 +44,7 @@ export function isUnchanged(seen: SeenMember, { state }: Member): boolean {
     seen.commit === log.commit &&
     seen.applied === log.applied &&
     seen.last === log.offset + entries.length &&
-    seen.lastEntry === entries[entries.length - 1] &&
+    seen.lastEntry === entries.at(-1) &&
     seen.role === state.role &&
     seen.vote === state.vote &&
     seen.configurationIndex === state.configuration.index &&
@@ -59,7 +59,7 @@ export function remember(seen: SeenMember, { state }: Member): void {
   seen.role = state.role;
   seen.vote = state.vote;
   seen.last = log.offset + log.entries.length;
-  seen.lastEntry = log.entries[log.entries.length - 1];
+  seen.lastEntry = log.entries.at(-1);
   seen.commit = log.commit;
   seen.applied = log.applied;
   seen.configurationIndex = state.configuration.index;
