@@ -12,6 +12,7 @@ import { Agent, type AgentState, forgetAgent, initialAgent } from './agent/agent
 import type { Executor } from './agent/executor.ts';
 import { CERTIFICATES_EXPIRED, SWARM_LOCKED, WORKER_NODE } from './dockerd/errors.ts';
 import type { Outcome, SwarmInit, SwarmJoin } from './dockerd/host.ts';
+import { NEW_CONNECTION } from './hardware/channel.ts';
 import { diskFlush, diskSet } from './hardware/disk.ts';
 import type { Envelope, Hardware } from './hardware/hardware.ts';
 import { extended } from './kernel/extended.ts';
@@ -31,7 +32,7 @@ import {
   type RemoteManager,
   type ResourceReply,
 } from './manager/messages.ts';
-import { HEALTH, hostOf, portOf } from './manager/raft-node.ts';
+import { HEALTH, HEALTH_ANSWERS, hostOf, portOf } from './manager/raft-node.ts';
 import {
   forgetRaft,
   foundingMember,
@@ -594,8 +595,13 @@ export class SwarmNode {
 
   /** A manager that waits to be made a member is there already. `swarmkit: manager/manager.go Run` */
   private answerHealth({ from, payload }: Envelope): void {
-    const base = { from: this.machine, to: from, port: MANAGER_PORT, quiet: true, unordered: true };
-    this.hardware.send({ ...base, kind: HEALTH.answer, payload });
+    this.hardware.send(HEALTH_ANSWERS, {
+      from: this.machine,
+      to: from,
+      port: MANAGER_PORT,
+      kind: HEALTH.answer,
+      payload,
+    });
   }
 
   /** A message of ours is lost for good: the connection that it was part of is broken. */
@@ -790,7 +796,7 @@ export class SwarmNode {
     payload: ManagerMessages[K],
     port = MANAGER_PORT,
   ): void {
-    this.hardware.send({ from: this.machine, to, port, kind, payload, dials: true });
+    this.hardware.send(NEW_CONNECTION, { from: this.machine, to, port, kind, payload });
   }
 
   private schedule(delay: Micros, kind: string, data: Readonly<Record<string, unknown>>): void {

@@ -7,6 +7,7 @@
  */
 
 import type { EventId, Micros } from '../../protocol/events.ts';
+import { NEW_CONNECTION, OPEN_CONNECTION } from '../hardware/channel.ts';
 import { diskSet } from '../hardware/disk.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
 import { byId } from '../kernel/by-id.ts';
@@ -408,7 +409,14 @@ export class Agent {
 
   private send<K extends ManagerMessageKind>(kind: K, payload: ManagerMessages[K], dials = false): void {
     const to = this.state.session?.with;
-    if (to) this.hardware.send({ from: this.machine, to, port: MANAGER_PORT, kind, payload, dials });
+    if (to)
+      this.hardware.send(dials ? NEW_CONNECTION : OPEN_CONNECTION, {
+        from: this.machine,
+        to,
+        port: MANAGER_PORT,
+        kind,
+        payload,
+      });
   }
 
   // ---- assignments

@@ -17,6 +17,7 @@ import type { EngineSettings } from '../../protocol/faults.ts';
 import type { MessageView } from '../../protocol/snapshot.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
+import type { Channel } from './channel.ts';
 import { type ClockState, monotonicTime, trueClock, wallTime } from './clock.ts';
 import { type DiskState, diskFlush, diskLosePower, diskSynced, diskWipe, emptyDisk } from './disk.ts';
 import { endConnections, isStalled, mendWire, type Stalls, stall } from './lasting-connections.ts';
@@ -81,24 +82,14 @@ export interface Envelope {
 export type MessageLabel = Pick<MessageView, 'term' | 'note' | 'ok'>;
 const NO_LABEL: MessageLabel = {};
 
-/** What a sender gives. `quiet` messages (heartbeats) leave no trace event of their own. */
+/** What a sender gives. */
 export interface Outgoing {
   from: string;
   to: string;
   port: number;
-  protocol?: 'tcp' | 'udp';
   kind: string;
   payload: unknown;
   label?: MessageLabel;
-  quiet?: boolean;
-  /** Stream of dice for delay and loss, so that this traffic leaves the dice of other messages as they were. */
-  dice?: string;
-  /** A call of its own, which others may overtake. */
-  unordered?: boolean;
-  /** Opens a connection: without a way back there is no handshake, and it is never sent. */
-  dials?: boolean;
-  /** Goes over a connection of the sender's that outlives a broken wire, and waits with it for its next attempt afterwards. */
-  lasting?: boolean;
 }
 
 export interface HardwareState {
@@ -333,7 +324,10 @@ export class Hardware {
   /** Changes one direction of a link. */
   setLink(from: string, to: string, change: Partial<LinkQuality>): void {
     const changed = { ...this.link(from, to), ...change };
-    rowOf(this.state.links, from).set(to, changed);
+    const { links } = this.state;
+    const row = rowOf(links, from).set(to, changed);
+    if (isUsual(changed)) row.delete(to);
+    if (row.size === 0) links.delete(from);
     if (!changed.clogged) this.release(from, to);
     this.wireChanged(from, to);
   }
@@ -361,8 +355,7 @@ export class Hardware {
 
   /** Links that are not as they were made, by sender, then receiver. */
   *changedLinks(): Generator<{ from: string; to: string; link: LinkQuality }> {
-    for (const [from, links] of this.state.links)
-      for (const [to, link] of links) if (!isUsual(link)) yield { from, to, link };
+    for (const [from, links] of this.state.links) for (const [to, link] of links) yield { from, to, link };
   }
 
   /** What waited in a clogged link goes on: all late, now at once, in its order. */
@@ -395,25 +388,25 @@ export class Hardware {
   }
 
   /** Sends a message. It arrives later, or is dropped where the wire is broken. Returns its id. */
-  send(outgoing: Outgoing): number {
+  send(channel: Channel, outgoing: Outgoing): number {
     const { kernel } = this;
-    const envelope = this.envelope(outgoing);
+    const envelope = this.envelope(channel, outgoing);
     const { from, to, port, protocol, departs } = envelope;
     const link = this.link(from, to);
-    const dice = kernel.random(outgoing.dice ?? 'network');
+    const dice = kernel.random(channel.dice);
     let travel = from === to ? 20 : link.delay + (link.jitter > 0 ? dice.int(link.jitter + 1) : 0);
     let reason =
       obstacle(this.machine(from), link, this.machine(to), port, protocol) ??
-      (outgoing.dials ? this.blocked(to, from, 0, protocol) : null) ??
-      (outgoing.lasting ? this.stalled(from, to) : null);
-    if (reason && outgoing.lasting) this.noteStall(from, to);
+      (channel.dials ? this.blocked(to, from, 0, protocol) : null) ??
+      (channel.lasting ? this.stalled(from, to) : null);
+    if (reason && channel.lasting) this.noteStall(from, to);
     if (!reason && from !== to && link.loss > 0) {
       let lost = 0;
       while (lost <= MAX_RETRANSMITS && dice.chance(link.loss)) lost++;
       if (protocol === 'udp' ? lost > 0 : lost > MAX_RETRANSMITS) reason = 'lost on the way';
       else for (let i = 0; i < lost; i++) travel += RETRANSMIT << i;
     }
-    const canOvertake = protocol === 'udp' || outgoing.unordered === true;
+    const canOvertake = protocol === 'udp' || channel.unordered;
     const isOvertaken = canOvertake && from !== to && link.reordering > 0 && dice.chance(link.reordering);
     if (isOvertaken) travel += dice.int(OVERTAKING.delays * (link.delay + link.jitter) + OVERTAKING.extra);
     envelope.arrives += travel;
@@ -426,7 +419,7 @@ export class Hardware {
     else if (link.clogged && from !== to) this.wait(envelope);
     else kernel.schedule(envelope.arrives - departs, 'net.arrive', 'world', envelope);
     if (protocol === 'udp' && from !== to && !reason && link.duplication > 0 && dice.chance(link.duplication)) {
-      const again = this.envelope(outgoing);
+      const again = this.envelope(channel, outgoing);
       again.arrives = envelope.arrives + 1 + dice.int(link.jitter + milliseconds(1));
       if (link.clogged) this.wait(again);
       else kernel.schedule(again.arrives - departs, 'net.arrive', 'world', again);
@@ -451,14 +444,14 @@ export class Hardware {
   }
 
   /** A message that departs now; the time of its way is still to be added. */
-  private envelope(outgoing: Outgoing): Envelope {
+  private envelope(channel: Channel, outgoing: Outgoing): Envelope {
     const { state } = this;
     const envelope: Envelope = {
       id: state.nextMessage++,
       from: outgoing.from,
       to: outgoing.to,
       port: outgoing.port,
-      protocol: outgoing.protocol ?? 'tcp',
+      protocol: channel.protocol,
       kind: outgoing.kind,
       payload: outgoing.payload,
       departs: this.kernel.now,
@@ -466,7 +459,7 @@ export class Hardware {
       cause: this.kernel.cause,
       dropped: null,
       label: outgoing.label ?? NO_LABEL,
-      quiet: outgoing.quiet ?? false,
+      quiet: channel.quiet,
       waiting: false,
     };
     if (!envelope.quiet) state.inFlight.set(envelope.id, envelope);

@@ -7,6 +7,7 @@
  */
 
 import type { EventId, Micros, ObjectRef } from '../../protocol/events.ts';
+import { OPEN_CONNECTION } from '../hardware/channel.ts';
 import type { Envelope, Hardware, MessageLabel } from '../hardware/hardware.ts';
 import { byId } from '../kernel/by-id.ts';
 import { extended } from '../kernel/extended.ts';
@@ -376,7 +377,7 @@ export class Manager {
     if (!this.isLeading) {
       const leader = this.raftNode.leaderMachine();
       if (leader !== null && leader !== this.machine && request.via === undefined) {
-        this.hardware.send({
+        this.hardware.send(OPEN_CONNECTION, {
           from: this.machine,
           to: leader,
           port: MANAGER_PORT,
@@ -460,7 +461,7 @@ export class Manager {
     if (to.via === undefined || to.via === this.machine) this.sendBack(to.origin, kind, payload, label);
     else {
       // The manager in between hands it on as it is.
-      this.hardware.send({
+      this.hardware.send(OPEN_CONNECTION, {
         from: this.machine,
         to: to.via,
         port: ANSWERS,
@@ -474,7 +475,7 @@ export class Manager {
   /** Passes an answer of the leader on to the host that asked. */
   relay(envelope: Envelope): void {
     const { to, payload } = envelope.payload as { to: string; payload: unknown };
-    this.hardware.send({
+    this.hardware.send(OPEN_CONNECTION, {
       from: this.machine,
       to,
       port: ANSWERS,
@@ -490,7 +491,7 @@ export class Manager {
     payload: ManagerMessages[K],
     label: MessageLabel = {},
   ): void {
-    this.hardware.send({ from: this.machine, to, port: MANAGER_PORT, kind, payload, label });
+    this.hardware.send(OPEN_CONNECTION, { from: this.machine, to, port: MANAGER_PORT, kind, payload, label });
   }
 
   /** On the connection that the request has come by. */
@@ -500,7 +501,7 @@ export class Manager {
     payload: ManagerMessages[K],
     label: MessageLabel = {},
   ): void {
-    this.hardware.send({ from: this.machine, to, port: ANSWERS, kind, payload, label });
+    this.hardware.send(OPEN_CONNECTION, { from: this.machine, to, port: ANSWERS, kind, payload, label });
   }
 
   // ---- leadership

@@ -11,6 +11,7 @@
 
 import type { Micros } from '../../protocol/events.ts';
 import type { TimingProfile } from '../../protocol/start.ts';
+import { channel } from '../hardware/channel.ts';
 import { diskAppend, diskSet } from '../hardware/disk.ts';
 import type { Envelope, Hardware, MessageLabel } from '../hardware/hardware.ts';
 import { extended } from '../kernel/extended.ts';
@@ -93,6 +94,12 @@ export interface RaftNodeOwner {
 }
 
 export const HEALTH = { ask: 'raft.health', answer: 'raft.health-reply' } as const;
+
+const HEALTH_QUESTIONS = channel({ quiet: true, unordered: true, lasting: true });
+/** They go back by the asker's connection. */
+export const HEALTH_ANSWERS = channel({ quiet: true, unordered: true });
+const CALLS = channel({ unordered: true, lasting: true });
+const STREAM = channel({ lasting: true });
 
 /** What raft's messages are called on the wire. */
 const KINDS: Readonly<Record<Message['type'], string>> = {
@@ -316,16 +323,8 @@ export class RaftNode {
   }
 
   private sendHealth(kind: string, to: string, payload: HealthCheck): void {
-    this.hardware.send({
-      from: this.machine,
-      to,
-      port: MANAGER_PORT,
-      kind,
-      payload,
-      quiet: true,
-      unordered: true,
-      lasting: kind === HEALTH.ask,
-    });
+    const by = kind === HEALTH.ask ? HEALTH_QUESTIONS : HEALTH_ANSWERS;
+    this.hardware.send(by, { from: this.machine, to, port: MANAGER_PORT, kind, payload });
   }
 
   /** Whether the last part of a snapshot has come, and none is missing. `swarmkit: raft.go StreamRaftMessage` */
@@ -525,15 +524,13 @@ export class RaftNode {
     const kind = KINDS[message.type];
     const bytes = message.type === 'snapshot' ? this.owner.sizeOf(message.snapshot.data) : 0;
     if (bytes <= MAX_MESSAGE_BYTES) {
-      this.hardware.send({
+      this.hardware.send(CALLS, {
         from: this.machine,
         to,
         port: MANAGER_PORT,
         kind,
         payload: { message, nodeId: this.state.nodeId },
         label: labelOf(message),
-        unordered: true,
-        lasting: true,
       });
       return;
     }
@@ -542,7 +539,7 @@ export class RaftNode {
     for (let part = 1; part <= parts; part++) {
       const label = { ...labelOf(message), note: `${labelOf(message).note}, part ${part} of ${parts}` };
       const payload = { message, parts, nodeId: this.state.nodeId };
-      this.hardware.send({ from: this.machine, to, port: MANAGER_PORT, kind, payload, label, lasting: true });
+      this.hardware.send(STREAM, { from: this.machine, to, port: MANAGER_PORT, kind, payload, label });
     }
   }
 

@@ -1,7 +1,9 @@
 /**
  * Hands in the logs of a node's tasks to whoever has subscribed to them. `swarmkit: agent/worker.go Subscribe`, `agent/agent.go Publisher`
  */
+
 import type { Agent } from '../agent/agent.ts';
+import { OPEN_CONNECTION } from '../hardware/channel.ts';
 import type { Hardware } from '../hardware/hardware.ts';
 import {
   type LogMessage,
@@ -87,7 +89,14 @@ export class LogPublisher {
     const { machine } = this;
     const payload = { origin: machine, id, nodeId: agent.state.nodeId, messages, close };
     const label = { note: String(messages.length) };
-    this.hardware.send({ from: machine, to, port: MANAGER_PORT, kind: 'logs.publish', payload, label });
+    this.hardware.send(OPEN_CONNECTION, {
+      from: machine,
+      to,
+      port: MANAGER_PORT,
+      kind: 'logs.publish',
+      payload,
+      label,
+    });
   }
 }
 

@@ -20,6 +20,8 @@ const RUNNING = 512;
 const COMPLETE = 576;
 /** What has changed so long ago is known everywhere. */
 const GOSSIP_TIME = 10_000_000;
+/** After a look that has found nothing: a difference that stays is still there then. */
+const PAUSE = 3_000_000;
 
 const bare = (address: string): string => address.split('/', 1)[0]!;
 
@@ -34,6 +36,7 @@ export class NetworkRest {
   private readonly history: CommittedHistory;
   /** Since when each difference has been seen without a break. */
   private since = new Map<string, Micros>();
+  private nextLook: Micros = 0;
 
   constructor(cluster: Cluster, history: CommittedHistory) {
     this.cluster = cluster;
@@ -43,6 +46,7 @@ export class NetworkRest {
   /** To be called every second or so. The first difference that has stayed, or null. */
   look(): Violation | null {
     const { now } = this.cluster;
+    if (now < this.nextLook) return null;
     const seen = new Map<string, Micros>();
     let lasting: Difference | null = null;
     for (const difference of this.differences()) {
@@ -51,6 +55,7 @@ export class NetworkRest {
       if (now - since >= GOSSIP_TIME) lasting ??= difference;
     }
     this.since = seen;
+    if (seen.size === 0) this.nextLook = now + PAUSE;
     return lasting && new Violation(lasting.invariant, lasting.what);
   }
 

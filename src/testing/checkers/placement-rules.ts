@@ -138,7 +138,7 @@ export function isIn(address: string, block: string): boolean {
 /** An address as a number; a mask length behind it is left out. */
 export function numberOf(address: string): number {
   let value = 0;
-  for (const part of address.split('/')[0]!.split('.')) value = value * 256 + Number(part);
+  for (const part of address.split('.')) value = value * 256 + Number.parseInt(part, 10);
   return value;
 }
 

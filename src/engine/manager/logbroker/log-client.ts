@@ -1,7 +1,9 @@
 /**
  * A manager's daemon as a client of the leader's log broker. `moby: daemon/cluster/services.go ServiceLogs`
  */
+
 import type { Micros } from '../../../protocol/events.ts';
+import { OPEN_CONNECTION } from '../../hardware/channel.ts';
 import type { Envelope, Hardware } from '../../hardware/hardware.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { seconds } from '../../kernel/time.ts';
@@ -99,6 +101,12 @@ export class LogClient {
 
   private send(to: string, kind: string, payload: Readonly<Record<string, unknown>>): void {
     const { machine } = this;
-    this.hardware.send({ from: machine, to, port: MANAGER_PORT, kind, payload: { origin: machine, ...payload } });
+    this.hardware.send(OPEN_CONNECTION, {
+      from: machine,
+      to,
+      port: MANAGER_PORT,
+      kind,
+      payload: { origin: machine, ...payload },
+    });
   }
 }

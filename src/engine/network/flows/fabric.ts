@@ -12,6 +12,7 @@
 
 import type { Micros } from '../../../protocol/events.ts';
 import type { DropReason, FlowView, Hop, LoadView, PacketHeader, Room } from '../../../protocol/network-view.ts';
+import { channel } from '../../hardware/channel.ts';
 import type { Envelope, Hardware } from '../../hardware/hardware.ts';
 import { extended } from '../../kernel/extended.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -342,15 +343,12 @@ export class Fabric implements FabricApi, Ground {
       return 'wait';
     }
     this.kernel.because(walk.cause, () =>
-      this.hardware.send({
+      this.hardware.send(channel({ protocol: wire.protocol, quiet: !flow.traced, dice: 'packet-wires' }), {
         from: wire.from,
         to: wire.to,
         port: wire.port,
-        protocol: wire.protocol,
         kind: wire.encapsulation ? 'packet.vxlan' : `packet.${wire.protocol}`,
         payload: walk.id,
-        quiet: !flow.traced,
-        dice: 'packet-wires',
         label: { note: noteOf(flow, walk) },
       }),
     );

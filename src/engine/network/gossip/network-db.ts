@@ -12,6 +12,7 @@
  */
 
 import type { EventId, Micros } from '../../../protocol/events.ts';
+import { channel } from '../../hardware/channel.ts';
 import type { Envelope, Hardware } from '../../hardware/hardware.ts';
 import { hexId } from '../../kernel/ids.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -40,6 +41,9 @@ import {
   tell,
   withdrawEntry,
 } from './tables.ts';
+
+const PACKETS = channel({ protocol: 'udp', quiet: true, dice: 'gossip-wires' });
+const STREAMS = channel({ quiet: true, dice: 'gossip-wires' });
 
 export interface NetworkDbState {
   membership: MembershipState;
@@ -669,15 +673,12 @@ export class NetworkDb {
     protocol: 'tcp' | 'udp',
   ): void {
     if (this.state.primaryKey !== 0) payload.key = this.state.primaryKey;
-    this.hardware.send({
+    this.hardware.send(protocol === 'udp' ? PACKETS : STREAMS, {
       from: this.machine,
       to,
       port: GOSSIP_PORT,
-      protocol,
       kind,
       payload,
-      quiet: true,
-      dice: 'gossip-wires',
     });
   }
 
