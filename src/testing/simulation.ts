@@ -6,6 +6,7 @@
 
 import { Cluster } from '../engine/cluster.ts';
 import { Random, seedStream } from '../engine/kernel/random.ts';
+import { stopGrowing } from '../engine/kernel/trace.ts';
 import type { Machine } from '../engine/machine.ts';
 import type { Micros, TraceEvent } from '../protocol/events.ts';
 import type { Start } from '../protocol/start.ts';
@@ -229,12 +230,13 @@ export class Run {
     this.end = options.minutes * 60 * SECOND - EPILOGUE[this.timing]!;
     this.dice = new Random(seedStream(options.seed, 'simulation'));
     this.cluster = Cluster.create(startOf(options));
+    stopGrowing(this.cluster.kernel.state.trace);
     this.invariants = new Invariants(this.cluster, { ...options, raftOnly: isRaftProfile(options.profile) });
     this.hand = new Hand(this.cluster, this.invariants);
     this.networkRest = new NetworkRest(this.cluster, this.history);
     this.ground = { cluster: this.cluster, history: this.history, dice: this.dice, next: 1 };
+    this.cluster.kernel.onEventOf('raft.election.started', () => this.elections++);
     this.cluster.kernel.onEvent((event) => {
-      if (event.kind === 'raft.election.started') this.elections++;
       for (const listener of this.listeners) listener(event);
     });
     this.invariants.observe();

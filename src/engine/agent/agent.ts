@@ -23,6 +23,7 @@ import {
   type RemoteManager,
   type ResourceReply,
   type SessionMessage,
+  type StatusRequest,
 } from '../manager/messages.ts';
 import {
   type Config,
@@ -98,7 +99,7 @@ export interface AgentState {
   secrets: Record<string, Secret>;
   configs: Record<string, Config>;
   /** Statuses that the dispatcher has not been sent yet. */
-  unreported: Record<string, { status: TaskStatus; cause: EventId }>;
+  unreported: Map<string, { status: TaskStatus; cause: EventId }>;
   reporting: boolean;
   saving: boolean;
   resources: ResourceClientState;
@@ -138,7 +139,7 @@ export function initialAgent(nodeId: string, managers: readonly RemoteManager[])
     tasks: new Map(),
     secrets: byId(),
     configs: byId(),
-    unreported: byId(),
+    unreported: new Map(),
     reporting: false,
     saving: false,
     resources: { calls: {} },
@@ -323,7 +324,7 @@ export class Agent {
         manager: session.with,
       });
       for (const [id, { status }] of this.state.tasks)
-        this.state.unreported[id] ??= { status, cause: this.kernel.cause };
+        if (!this.state.unreported.has(id)) this.state.unreported.set(id, { status, cause: this.kernel.cause });
       this.heartbeat(session.attempt);
       this.host.sessionOpened();
       this.resources.sessionOpened();
@@ -561,7 +562,7 @@ export class Agent {
     run.operation = null;
     if (operation === 'remove') {
       this.state.tasks.delete(id);
-      delete this.state.unreported[id];
+      this.state.unreported.delete(id);
       return this.save();
     }
     if (!result.ok && result.temporary) {
@@ -596,7 +597,7 @@ export class Agent {
       slot: task.slot,
       err,
     });
-    this.state.unreported[task.id] = { status: run.status, cause: this.kernel.cause };
+    this.state.unreported.set(task.id, { status: run.status, cause: this.kernel.cause });
     this.scheduleReport();
     this.save();
     this.step(task.id);
@@ -614,12 +615,10 @@ export class Agent {
     this.state.reporting = false;
     const { session, unreported } = this.state;
     if (!session?.id) return;
-    const updates = Object.keys(unreported).map((taskId) => {
-      const { status, cause } = unreported[taskId]!;
-      return { taskId, status, cause };
-    });
-    if (updates.length === 0) return;
-    this.state.unreported = byId();
+    if (unreported.size === 0) return;
+    const updates: StatusRequest['updates'][number][] = [];
+    for (const [taskId, { status, cause }] of unreported) updates.push({ taskId, status, cause });
+    unreported.clear();
     this.send('dispatcher.status', { origin: this.machine, nodeId: this.state.nodeId, sessionId: session.id, updates });
   }
 

@@ -60,7 +60,7 @@ export function seedStream(seed: number, name: string): RandomState {
     let z = h;
     z = Math.imul(z ^ (z >>> 16), 0x21f0aaad);
     z = Math.imul(z ^ (z >>> 15), 0x735a2d97);
-    return (z ^ (z >>> 15)) >>> 0;
+    return z ^ (z >>> 15);
   };
   return [word(), word(), word(), word() | 1];
 }

@@ -1,7 +1,7 @@
 /**
- * The trace: what happened, each event with the event that caused it, in two rings of fixed size.
- * Events of note and routine ones (heartbeats' bookkeeping, every message) have rings of their own, so that a quiet
- * hour does not push a failure out of memory. An event hash over everything makes two runs comparable.
+ * The trace: what happened, each event with the event that caused it, in a ring of fixed size.
+ * Routine (heartbeats, messages that arrive) leaves no event, so that a quiet hour does not push a failure out of
+ * memory. An event hash over everything makes two runs comparable.
  */
 import type { EventId, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 
@@ -11,6 +11,8 @@ export const TRACE_CAPACITY = 40_000;
 /** A ring of the newest events: plain data. */
 interface Ring {
   events: TraceEvent[];
+  /** It grows to so many events. */
+  capacity: number;
   /** Where the next one goes once the ring is full. */
   next: number;
 }
@@ -22,7 +24,7 @@ export interface TraceState {
 }
 
 export function initialTrace(): TraceState {
-  return { lastId: 0, hash: 0x811c9dc5, ring: { events: [], next: 0 } };
+  return { lastId: 0, hash: 0x811c9dc5, ring: { events: [], capacity: TRACE_CAPACITY, next: 0 } };
 }
 
 /** Appends an event and folds it into the hash. */
@@ -45,12 +47,17 @@ export function record(
   for (const object of objects) hash = mix(hash, object);
   state.hash = mixNumber(mixNumber(hash, at), cause);
   const { ring } = state;
-  if (ring.events.length < TRACE_CAPACITY) ring.events.push(event);
+  if (ring.events.length < ring.capacity) ring.events.push(event);
   else {
     ring.events[ring.next] = event;
-    ring.next = (ring.next + 1) % TRACE_CAPACITY;
+    ring.next = (ring.next + 1) % ring.events.length;
   }
   return event;
+}
+
+/** For those who hear events as they come, and ask for none afterwards: the trace grows no further. */
+export function stopGrowing({ ring }: TraceState): void {
+  ring.capacity = Math.max(1, ring.events.length);
 }
 
 /** Folds an executed queue event into the hash, so that order counts even where nothing was traced. */

@@ -587,7 +587,7 @@ export class Manager {
   }
 
   private runTurn(turn: Turn): void {
-    this.turnCauses.clear();
+    if (this.turnCauses.size > 0) this.turnCauses.clear();
     const transaction = new Transaction(this.store, this.hardware.wallClock(this.machine));
     if (turn.writer === 'bootstrap') bootstrapCluster(transaction, this.state.bootstrap!, this.kernel);
     else this.subsystem(turn.writer)?.write(transaction, turn.data);

@@ -131,13 +131,16 @@ export class Invariants {
       if (!this.raftOnly && !this.raft.record.hasForked) this.gossip.observe();
       return;
     }
-    this.raft.observe();
+    const hasLogMoved = this.raft.observe();
     this.disks?.observe();
     if (this.raft.record.hasForked) return;
-    this.history.observe();
-    this.replicas.observe();
+    // These go by what members have committed and applied.
+    if (hasLogMoved) {
+      this.history.observe();
+      this.replicas.observe();
+      this.snapshots.observe();
+    }
     this.api.observe();
-    this.snapshots.observe();
     if (this.raftOnly) return;
     this.wire.observe();
     this.agents.observe();

@@ -42,8 +42,9 @@ export class RaftChecker {
     this.leadership = new LeadershipRules(this.record);
   }
 
-  /** To be called after every event. Throws `Violation`. */
-  observe(): void {
+  /** To be called after every event. Returns whether the state of a member is another one. Throws `Violation`. */
+  observe(): boolean {
+    const { checks } = this;
     if (this.handling && this.watched !== this.roster.running) {
       this.watched = this.roster.running;
       for (const { manager } of this.watched) this.handling.watch(manager.raftNode.raft);
@@ -57,6 +58,7 @@ export class RaftChecker {
       this.membership.checkHeir(member);
     }
     this.leadership.observe(members);
+    return this.checks > checks;
   }
 
   private checkMessages(): void {

@@ -321,8 +321,8 @@ export const placeBugs: readonly PlantedBug[] = [
   bug(
     'agents do not report anew what their last manager may not have heard',
     AGENT,
-    'this.state.unreported[id] ??= { status',
-    'if (id === this.machine) this.state.unreported[id] ??= { status',
+    'if (!this.state.unreported.has(id))',
+    'if (id === this.machine)',
     ['S14 agents run what they are told', 'S13 nothing is stuck', 'S4 as many as asked for', 'S5 global services'],
     { profile: 'mixed' },
   ),
