@@ -79,13 +79,17 @@ function readFlags(args: readonly string[]): Flags | null {
 
 async function runSeeds(flags: Flags): Promise<boolean> {
   const { seeds = 200, from = 1, ...size } = flags.numbers;
-  const started = process.cpuUsage();
-  const begin = Date.now();
+  // In seconds, without what it takes to cut failing seeds down.
+  let [wall, busy] = [0, 0];
   const totals = { virtual: 0, events: 0, faults: 0, commands: 0, requests: 0, answers: 0, elections: 0 };
   let failed = 0;
   for (let seed = from; seed < from + seeds; seed++) {
     const options = { ...optionsOfSeed(seed, flags.profile ?? profileOf(seed, size)), ...size };
+    const [begin, started] = [performance.now(), process.cpuUsage()];
     const result = simulate(options);
+    const { user, system } = process.cpuUsage(started);
+    wall += (performance.now() - begin) / 1000;
+    busy += (user + system) / 1e6;
     totals.virtual += result.virtualSeconds;
     for (const key of ['events', 'faults', 'commands', 'requests', 'answers', 'elections'] as const)
       totals[key] += result[key];
@@ -93,9 +97,6 @@ async function runSeeds(flags: Flags): Promise<boolean> {
     failed++;
     await explain(options, result, flags);
   }
-  const wall = (Date.now() - begin) / 1000;
-  const { user, system } = process.cpuUsage(started);
-  const busy = (user + system) / 1e6;
   const { virtual, events, faults, commands, requests, answers, elections } = totals;
   console.log(
     `${seeds} seeds, ${Math.round(virtual)} virtual seconds, ${events} events, ${faults} faults, ${commands} commands, ` +

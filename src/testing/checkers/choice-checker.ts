@@ -147,7 +147,9 @@ export class ChoiceChecker implements HistoryListener {
 
   /** By the leader's clock. An entry may be committed minutes after it was written: by a later leader, once there is a majority again. */
   private decidedAt({ meta }: Task): Micros {
-    return this.history.hasTrueClocks ? meta.updatedAt : this.history.timeOf(this.leader);
+    const { history, leader } = this;
+    const isTrue = leader === undefined ? history.hasTrueClocks : !history.everWrong.has(leader);
+    return isTrue ? meta.updatedAt : history.timeOf(leader);
   }
 
   // ---- slots

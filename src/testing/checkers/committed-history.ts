@@ -53,8 +53,8 @@ export class CommittedHistory {
   /** Index of the last write, and of the last entry of any kind that was looked at. */
   written = 0;
   private looked = 0;
-  /** Whether all clocks have always been right: what one machine writes can be compared with what another one writes. */
-  hasTrueClocks = true;
+  /** Machines whose clocks have been wrong at some time. */
+  readonly everWrong = new Set<string>();
   /** Machines whose disks have been full at some time. */
   readonly everFull = new Set<string>();
   /** When some clock was last set, or began to run at another rate. */
@@ -82,9 +82,14 @@ export class CommittedHistory {
     this.committed = committed;
     cluster.kernel.onEventOf('input.fault', ({ data }) => {
       if (data?.kind === 'disk-full') this.everFull.add(String(data.machine));
-      if (data?.kind === 'clock-rate' || data?.kind === 'clock-jump') this.hasTrueClocks = false;
+      if (data?.kind === 'clock-rate' || data?.kind === 'clock-jump') this.everWrong.add(String(data.machine));
       if (String(data?.kind).startsWith('clock-')) this.clocksChangedAt = cluster.now;
     });
+  }
+
+  /** Whether all clocks have always been right: what one machine writes can be compared with what another one writes. */
+  get hasTrueClocks(): boolean {
+    return this.everWrong.size === 0;
   }
 
   /** To be heard of from the first write on, before `observe` is called. */

@@ -20,6 +20,11 @@ const RUNNING = 512;
 const COMPLETE = 576;
 /** What has changed so long ago is known everywhere. */
 const GOSSIP_TIME = 10_000_000;
+/**
+ * Tasks that fail at once on many nodes make more rows than gossip can pass on. Who has missed one then has it by a bulk sync, which is due
+ * every 30 s and may be with another one who has missed it.
+ */
+const FLOOD = { rows: 1000, time: 65_000_000 };
 /** After a look that has found nothing: a difference that stays is still there then. */
 const PAUSE = 3_000_000;
 
@@ -48,11 +53,12 @@ export class NetworkRest {
     const { now } = this.cluster;
     if (now < this.nextLook) return null;
     const seen = new Map<string, Micros>();
+    const patience = this.cluster.machines.some(isFlooded) ? FLOOD.time : GOSSIP_TIME;
     let lasting: Difference | null = null;
     for (const difference of this.differences()) {
       const since = this.since.get(difference.what) ?? now;
       seen.set(difference.what, since);
-      if (now - since >= GOSSIP_TIME) lasting ??= difference;
+      if (now - since >= patience) lasting ??= difference;
     }
     this.since = seen;
     if (seen.size === 0) this.nextLook = now + PAUSE;
@@ -101,6 +107,11 @@ export class NetworkRest {
 interface Wanted {
   readonly told: Set<string>;
   readonly balanced: Set<string>;
+}
+
+function isFlooded({ network }: Machine): boolean {
+  for (const { relayed } of network.state.db.tables.values()) if (relayed.byKey.size > FLOOD.rows) return true;
+  return false;
 }
 
 /** Everybody knows everybody, and nobody believes in somebody who is not there. */
