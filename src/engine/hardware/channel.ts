@@ -1,4 +1,4 @@
-/** How messages of one sort go over the wires. Senders make theirs once. */
+/** How messages of one sort go over the wires. */
 
 export interface Channel {
   readonly protocol: 'tcp' | 'udp';

@@ -59,7 +59,7 @@ export interface Ground {
   answer(flow: Flow, walk: Walk, response: AppResponse): Go;
 }
 
-export interface HopFacts extends Partial<Omit<Hop, 'before' | 'after'>> {
+export interface HopFacts extends Partial<Omit<Hop, 'flow' | 'step' | 'at' | 'way' | 'machine' | 'before' | 'after'>> {
   readonly room: Room;
   readonly rule: string;
   /** What is undone or done here on the way back. */
