@@ -214,6 +214,12 @@ export default defineConfig({
     testTimeout: 120_000,
     hookTimeout: 120_000,
     // Most of the time goes into simulations. Functions are optimised later than in `src/testing/simulate.ts`: an engine with a planted bug is soon thrown away.
-    execArgv: ['--max-inlined-bytecode-size-cumulative=250', '--interrupt-budget=250000'],
+    execArgv: [
+      '--max-inlined-bytecode-size-cumulative=250',
+      '--interrupt-budget=250000',
+      '--no-turbo-loop-peeling',
+      '--min-semi-space-size=64',
+      '--max-semi-space-size=64',
+    ],
   },
 });
