@@ -137,10 +137,16 @@ export function isIn(address: string, block: string): boolean {
 
 /** An address as a number; a mask length behind it is left out. */
 export function numberOf(address: string): number {
-  let value = 0;
+  let value = numbers.get(address);
+  if (value !== undefined) return value;
+  value = 0;
   for (const part of address.split('.')) value = value * 256 + Number.parseInt(part, 10);
+  numbers.set(address, value);
   return value;
 }
+
+/** All runs use the same few thousand addresses. */
+const numbers = new Map<string, number>();
 
 function wrongPlatform({ spec }: Task, { description }: Node): string | null {
   const { platforms } = spec.placement;

@@ -97,9 +97,10 @@ export function isQuiet(table: NetworkTable): boolean {
 }
 
 function fingerprint(entry: TableEntry): number {
-  let h = 0x811c9dc5 ^ entry.ltime;
-  const key = entry.id;
-  for (let i = 0; i < key.length; i++) h = Math.imul(h ^ key.charCodeAt(i), 0x01000193);
+  const { key } = entry;
+  let h = Math.imul(0x811c9dc5 ^ entry.table.length, 0x01000193) ^ entry.ltime;
+  // Keys are hashes themselves: their ends tell them apart.
+  for (let i = Math.max(0, key.length - 12); i < key.length; i++) h = Math.imul(h ^ key.charCodeAt(i), 0x01000193);
   h = Math.imul(h ^ (entry.deleted ? 0x9e37 : 0x79b9), 0x85ebca6b);
   return (h ^ (h >>> 13)) >>> 0;
 }
