@@ -25,8 +25,6 @@ const GOSSIP_TIME = 10_000_000;
  * every 30 s and may be with another one who has missed it.
  */
 const FLOOD = { rows: 1000, time: 65_000_000 };
-/** After a look that has found nothing: a difference that stays is still there then. */
-const PAUSE = 3_000_000;
 
 const bare = (address: string): string => address.split('/', 1)[0]!;
 
@@ -41,7 +39,6 @@ export class NetworkRest {
   private readonly history: CommittedHistory;
   /** Since when each difference has been seen without a break. */
   private since = new Map<string, Micros>();
-  private nextLook: Micros = 0;
 
   constructor(cluster: Cluster, history: CommittedHistory) {
     this.cluster = cluster;
@@ -51,7 +48,6 @@ export class NetworkRest {
   /** To be called every second or so. The first difference that has stayed, or null. */
   look(): Violation | null {
     const { now } = this.cluster;
-    if (now < this.nextLook) return null;
     const seen = new Map<string, Micros>();
     const patience = this.cluster.machines.some(isFlooded) ? FLOOD.time : GOSSIP_TIME;
     let lasting: Difference | null = null;
@@ -61,7 +57,6 @@ export class NetworkRest {
       if (now - since >= patience) lasting ??= difference;
     }
     this.since = seen;
-    if (seen.size === 0) this.nextLook = now + PAUSE;
     return lasting && new Violation(lasting.invariant, lasting.what);
   }
 
