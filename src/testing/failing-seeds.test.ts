@@ -53,6 +53,18 @@ describe('what has failed once does not fail again', () => {
     }
   });
 
+  it('a wrong balancer is noticed while gossip is flooded', { timeout: TIMEOUT }, () => {
+    const [, options, steps] = kept.find(([name]) => name === 'more-rows-than-gossip-passes-on.json')!;
+    const run = new Run(options);
+    run.play(steps);
+    run.heal();
+    run.onEvent(() => {
+      for (const balancers of run.leader()?.network.state.balancers.values() ?? [])
+        for (const { destinations } of balancers.values()) if (destinations[0]) destinations[0].weight = 0;
+    });
+    expect(() => run.settle()).toThrow(/web is not balanced to/);
+  });
+
   // Kept as seeds, not as scripts: a storm has thousands of steps.
   it.each([
     ['a log cut off behind entries that were written', 'races', 12473],

@@ -354,7 +354,7 @@ export class Run {
       this.advance(this.cluster.now + SECOND);
       trouble = this.unsettled();
       restSince = trouble ? null : (restSince ?? this.cluster.now);
-      if (restSince !== null && this.cluster.now - restSince >= REST) break;
+      if (restSince !== null && this.hasRestedSince(restSince)) break;
       if ((this.cluster.now - begin) % (20 * SECOND) === 0) this.tidy();
     }
     if (trouble && !this.leader() && strandedManager(this.cluster)) return false;
@@ -365,6 +365,12 @@ export class Run {
       );
     this.invariants.compare();
     return true;
+  }
+
+  /** Flooded gossip may take longer than a rest lasts: what it owed when the rest began is waited for. */
+  private hasRestedSince(moment: Micros): boolean {
+    if (this.cluster.now - moment < REST) return false;
+    return isRaftProfile(this.profile) || !this.networkRest.hasDoubtsFrom(moment);
   }
 
   /** Locked machines get their keys; those in no swarm, or in one that has removed them, join; nodes that no machine is any more are removed. */

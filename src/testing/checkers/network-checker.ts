@@ -60,6 +60,11 @@ export class NetworkRest {
     return lasting && new Violation(lasting.invariant, lasting.what);
   }
 
+  /** Whether a difference that was there at `moment` is there still, by the last look: it may yet turn out to stay. */
+  hasDoubtsFrom(moment: Micros): boolean {
+    return [...this.since.values()].some((since) => since <= moment);
+  }
+
   private *differences(): Generator<Difference> {
     const members = this.cluster.machines.filter(({ network }) => network.state.db.membership.name !== '');
     yield* membership(members);

@@ -109,8 +109,8 @@ function layItem(
   const nameAt = { x: left + (detail === 'plain' ? 19 : 21), y: base };
   const countAt = { x: nameAt.x + measure(service.name, size, 650) + (detail === 'plain' ? 5 : 8), y: base };
   const countWeight = detail === 'plain' ? 400 : 650;
-  // Room is kept by what is wanted, not by what runs, so that the legend does not jump while tasks come and go.
-  const widest = `${service.desired}/${service.desired}`;
+  // Room is kept by what is wanted, not by what runs, so that the legend does not jump while tasks come and go. No digit is wider than 0.
+  const widest = `${String(service.desired).replace(/\d/g, '0')}/${service.desired}`;
   let end = countAt.x + measure(widest, size, countWeight);
   let pips: LegendItem['pips'] = null;
   let words: LegendItem['words'] = null;
