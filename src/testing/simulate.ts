@@ -155,7 +155,7 @@ async function explain(options: SimulationOptions, result: SimulationResult, { o
 
 function run(flags: Flags): Promise<boolean> {
   const { mutate: path, only, numbers } = flags;
-  if (path !== undefined) return findSlips({ path, only, seeds: numbers.seeds ?? 3 });
+  if (path !== undefined) return findSlips({ path, only, seeds: numbers.seeds ?? 2 });
   return flags.planted ? findPlanted(only) : runSeeds(flags);
 }
 

@@ -41,6 +41,7 @@ import { CROWDED_DRAWS } from './simulation/draw-crowded.ts';
 import { drawFault, drawPartition, healing } from './simulation/draw-fault.ts';
 import { drawRefit, SETTINGS_DRAWS, unlock } from './simulation/draw-settings.ts';
 import { drawRequest } from './simulation/draw-traffic.ts';
+import { probeEnforcement } from './simulation/enforcement-probes.ts';
 import { Hand } from './simulation/hand.ts';
 import { probeLogs } from './simulation/log-probes.ts';
 import { probeMembers } from './simulation/member-probes.ts';
@@ -442,6 +443,8 @@ export class Run {
       probeVolumes(this);
       probeTemplates(this);
       probePlaces(this);
+      clear(this);
+      probeEnforcement(this);
       clear(this);
     }
     if (this.profile === 'failures') {

@@ -25,6 +25,7 @@ import {
   waitsForRoom,
 } from './rest-checker.ts';
 import type { SlotLedger } from './slot-ledger.ts';
+import type { VerdictChecker } from './verdict-checker.ts';
 import { Violation } from './violation.ts';
 import { type Wait, waitOfUpdate, waitToStart } from './wait-rules.ts';
 
@@ -52,6 +53,7 @@ export class IdleChecker {
   private readonly cluster: Cluster;
   private readonly history: CommittedHistory;
   private readonly ledger: SlotLedger;
+  private readonly verdicts: VerdictChecker;
   private nextLook: Micros = 0;
   /** Of the leader that has the duties. */
   private term = 0;
@@ -59,10 +61,11 @@ export class IdleChecker {
   /** What is still to be done follows from what was decided, and is the same until the next write. */
   private known: { written: number; duties: readonly Duty[] } | null = null;
 
-  constructor(cluster: Cluster, history: CommittedHistory, ledger: SlotLedger) {
+  constructor(cluster: Cluster, history: CommittedHistory, ledger: SlotLedger, verdicts: VerdictChecker) {
     this.cluster = cluster;
     this.history = history;
     this.ledger = ledger;
+    this.verdicts = verdicts;
   }
 
   /** To be called after every event. */
@@ -121,7 +124,7 @@ export class IdleChecker {
       if (!network.allocated && !subnetTaken(this.history, network))
         yield { key: network.id, what: `network ${network.spec.annotations.name} has its addresses to get` };
     for (const node of tables.node.values()) {
-      const what = this.dutyToNode(node);
+      const what = this.dutyToNode(node) ?? this.verdicts.owedOn(node);
       if (what) yield { key: `${node.id} ${what}`, what: `node ${node.description?.hostname} ${what}` };
     }
     for (const node of tables.node.values())

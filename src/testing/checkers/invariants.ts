@@ -74,7 +74,8 @@ export class Invariants {
     this.gossip = new GossipChecker(cluster, history);
     this.keys = new KeyChecker(cluster);
     const ledger = new SlotLedger(history);
-    this.idle = new IdleChecker(cluster, history, ledger);
+    const verdicts = new VerdictChecker(history);
+    this.idle = new IdleChecker(cluster, history, ledger, verdicts);
     this.agents = new AgentChecker(cluster, history, ledger);
     this.health = new HealthChecker(cluster, history);
     if (this.raftOnly) {
@@ -90,7 +91,7 @@ export class Invariants {
       new PlacementChecker(history),
       new SlotChecker(history, ledger),
       new ReasonChecker(history, ledger),
-      new VerdictChecker(history),
+      verdicts,
       new UpdateChecker(history, ledger),
       new JobChecker(history),
       new ChoiceChecker(history, ledger),

@@ -1,12 +1,12 @@
 /**
  * S9 for tasks that managers declare ended, of which no agent has said so. The constraint enforcer rejects a task only on an active node
- * that its service no longer goes to, or that has too little for all that is there. The dispatcher gives up the tasks of a node only
- * when that has been down for a day. Source: `design/task_model.md`, `docker node update --help` (availability).
+ * that its service no longer goes to, or that has too little for all that is there; and when such a node is written, it has to (S7). The
+ * dispatcher gives up the tasks of a node only when that has been down for a day. Source: `design/task_model.md`, `docker node update --help` (availability).
  */
-import type { Node, Resources, Task } from '../../engine/store/objects.ts';
+import type { Node, Task } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
-import { unsatisfied } from './placement-rules.ts';
+import { amount, hasItem, unsatisfied } from './placement-rules.ts';
 import { broken } from './task-checker.ts';
 
 const RUNNING = 512;
@@ -18,6 +18,8 @@ export class VerdictChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   /** When each node last went down, by the clock of the leader that wrote it. */
   private readonly downSince = new Map<string, Micros>();
+  /** By node, where one of them did not belong there: the tasks that it had when it was last written. */
+  private readonly suspects = new Map<string, ReadonlySet<string>>();
 
   constructor(history: CommittedHistory) {
     this.history = history;
@@ -33,23 +35,58 @@ export class VerdictChecker implements HistoryListener {
     }
   }
 
-  private checkRejected(task: Task): void {
-    const { tables } = this.history;
-    const node = tables.node.get(task.nodeId)!;
-    const wrong = (why: string) => broken('S9 healthy tasks go on', task, `is rejected, though ${why}`);
-    if (node.spec.availability !== 'active') throw wrong(`its node is on ${node.spec.availability}`);
-    const { placement } = tables.service.get(task.serviceId)?.spec.task ?? task.spec;
-    // Which generic resources are gone is not judged.
-    if (unsatisfied(placement.constraints, node) !== null || task.assignedGeneric.length > 0) return;
-    if (!this.lacks(node, 'nanoCpus') && !this.lacks(node, 'memoryBytes')) throw wrong('it fits its node');
+  after({ changes }: CommittedEntry): void {
+    for (const { action, object } of changes) {
+      if (object.kind !== 'node') continue;
+      const tasks = action === 'update' ? this.liveOn(object) : [];
+      if (tasks.some((task) => this.whyMisplaced(task, object, tasks)))
+        this.suspects.set(object.id, new Set(tasks.map(({ id }) => id)));
+      else this.suspects.delete(object.id);
+    }
   }
 
-  /** Do the tasks that are meant to be on a node ask for more than it has. */
-  private lacks({ id, description }: Node, what: Exclude<keyof Resources, 'generic'>): boolean {
-    let asked = 0;
-    for (const { spec, status, desiredState } of this.history.tasksOfNode(id))
-      if (status.state <= RUNNING && desiredState <= COMPLETE) asked += spec.reservations[what];
-    return asked > (description?.resources[what] ?? 0);
+  /** Why one of the tasks that were on a node when it was last written is still to be rejected, or null. */
+  owedOn(node: Node): string | null {
+    const suspects = this.suspects.get(node.id);
+    if (!suspects) return null;
+    const tasks = this.liveOn(node).filter(({ id }) => suspects.has(id));
+    for (const task of tasks) {
+      const why = this.whyMisplaced(task, node, tasks);
+      if (why) return `keeps task ${task.id}, though ${why}`;
+    }
+    return null;
+  }
+
+  private checkRejected(task: Task): void {
+    const node = this.history.tables.node.get(task.nodeId)!;
+    const wrong = (why: string) => broken('S9 healthy tasks go on', task, `is rejected, though ${why}`);
+    if (node.spec.availability !== 'active') throw wrong(`its node is on ${node.spec.availability}`);
+    if (!isLive(task)) throw wrong('it has ended, or is to');
+    if (!this.whyMisplaced(task, node, this.liveOn(node))) throw wrong('it fits its node');
+  }
+
+  private liveOn({ id }: Node): Task[] {
+    return [...this.history.tasksOfNode(id)].filter(isLive);
+  }
+
+  /** Why a task, one of `all` on an active node, may have to go. Where there is too little for all, any that takes of it may. */
+  private whyMisplaced(task: Task, node: Node, all: readonly Task[]): string | null {
+    if (node.spec.availability !== 'active') return null;
+    const { placement } = this.history.tables.service.get(task.serviceId)?.spec.task ?? task.spec;
+    if (unsatisfied(placement.constraints, node) !== null) return 'its service does not go there';
+    const has = node.description?.resources;
+    const isShort = (share: (of: Task) => number, most = 0): boolean =>
+      share(task) > 0 && all.reduce((sum, one) => sum + share(one), 0) > most;
+    for (const what of ['nanoCpus', 'memoryBytes'] as const)
+      if (isShort(({ spec }) => spec.reservations[what], has?.[what])) return `there are too few ${what}`;
+    for (const held of task.assignedGeneric) {
+      const { kind, value } = held;
+      if (typeof value === 'string' && !hasItem(node, held)) return `its ${kind} ${value} is gone`;
+      const count = ({ assignedGeneric }: Task): number => amount(assignedGeneric, kind);
+      if (typeof value === 'number' && isShort(count, amount(has?.generic ?? [], kind)))
+        return `there is too little of ${kind}`;
+    }
+    return null;
   }
 
   private checkOrphaned(task: Task): void {
@@ -59,4 +96,8 @@ export class VerdictChecker implements HistoryListener {
     if (down < DAY)
       throw broken('S9 healthy tasks go on', task, `is orphaned, its node has been down for ${down / 1e6} s`);
   }
+}
+
+function isLive({ status, desiredState }: Task): boolean {
+  return status.state <= RUNNING && desiredState <= COMPLETE;
 }

@@ -6,7 +6,13 @@ import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import { type FaultProfile, optionsOfSeed, type SimulationOptions } from '../simulation.ts';
+import {
+  type FaultProfile,
+  isRaftProfile,
+  optionsOfSeed,
+  PROFILES,
+  type SimulationOptions,
+} from '../simulation/options.ts';
 import { bundleWith } from './plant-bug.ts';
 import { DIFFERENCES, lookingForSlips, SWITCH, withSlips } from './slips.ts';
 
@@ -54,9 +60,14 @@ parentPort.on('message', async ({ slip, options }) => {
 });
 `;
 
-/** Under which what is in a folder has most to do. */
+/** Each profile has scenes of its own, so all that can matter are tried: those that are likeliest to tell come first. */
 function profilesFor(file: string): readonly FaultProfile[] {
-  if (file.includes('/raft')) return ['elections', 'members', 'races', 'calm'];
+  if (file.includes('/raft')) return PROFILES.filter(isRaftProfile);
+  return [...new Set([...busiestFor(file), ...PROFILES.filter((profile) => !isRaftProfile(profile))])];
+}
+
+/** Under which what is in a folder has most to do. */
+function busiestFor(file: string): readonly FaultProfile[] {
   if (/orchestrator\/(restart|taskinit|update)/.test(file)) return ['failures', 'services'];
   if (/dispatcher|role-manager|ca-server|\/ca\//.test(file)) return ['roles', 'settings', 'services', 'mixed'];
   if (file.includes('/allocator')) return ['crowded', 'network'];

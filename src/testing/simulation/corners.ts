@@ -9,7 +9,18 @@ import type { Node, Cluster as Swarm } from '../../engine/store/objects.ts';
 import { eligible } from '../checkers/rest-checker.ts';
 import { Violation } from '../checkers/violation.ts';
 import type { Run } from '../simulation.ts';
-import { changeNode, create, isRunning, nodeIdOf, pass, serviceNamed, tasksOf, where, workerOf } from './named.ts';
+import {
+  changeNode,
+  create,
+  isRunning,
+  nodeIdOf,
+  pass,
+  restartLeaderWhen,
+  serviceNamed,
+  tasksOf,
+  where,
+  workerOf,
+} from './named.ts';
 
 const SECOND = 1_000_000;
 const NANOS = 1_000_000_000;
@@ -188,15 +199,6 @@ function runJobAgain(run: Run): void {
   pass(run, 3);
   if (done && !run.history.tables.task.has(done.id))
     throw new Violation('S10 history', 'a job is run again, and what it had completed is forgotten');
-}
-
-/** And waits until the swarm has had a leader for a while. */
-function restartLeaderWhen(run: Run, isTime: () => boolean): void {
-  run.advance(run.cluster.now + SECOND, isTime);
-  const leader = run.leader();
-  if (leader) for (const kind of ['power-off', 'power-on'] as const) run.hand.fault({ kind, machine: leader.name });
-  run.advance(run.cluster.now + 120 * SECOND, () => run.leader() !== undefined);
-  pass(run, 10);
 }
 
 /** Whether its health check has put an end to the one task of a service. */

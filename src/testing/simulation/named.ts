@@ -75,3 +75,12 @@ export function containerOf({ cluster }: Run, task: string | undefined): Contain
   const containers = cluster.machines.flatMap(({ runtime }) => [...runtime.state.containers.values()]);
   return containers.find(({ taskId }) => taskId === task);
 }
+
+/** Cuts the leader's power for a moment as soon as it is time, and waits until the swarm has had a leader for a while. */
+export function restartLeaderWhen(run: Run, isTime: () => boolean): void {
+  run.advance(run.cluster.now + SECOND, isTime);
+  const leader = run.leader();
+  if (leader) for (const kind of ['power-off', 'power-on'] as const) run.hand.fault({ kind, machine: leader.name });
+  run.advance(run.cluster.now + 120 * SECOND, () => run.leader() !== undefined);
+  pass(run, 10);
+}
