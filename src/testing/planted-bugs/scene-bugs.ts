@@ -4,6 +4,8 @@
  */
 import type { PlantedBug } from './planted-bug.ts';
 
+const ENFORCER = 'src/engine/manager/orchestrator/constraintenforcer/constraint-enforcer.ts';
+
 const slips: readonly Omit<PlantedBug, 'source'>[] = [
   // ---- the raft group as users meet it
   {
@@ -552,6 +554,47 @@ const slips: readonly Omit<PlantedBug, 'source'>[] = [
     replace: 'if (false)',
     invariants: ['A2 what is in use stays'],
     profile: 'services',
+  },
+  // ---- nodes that no longer have what their tasks were placed by
+  {
+    name: 'the enforcer does not look at memory',
+    file: ENFORCER,
+    find: 'reservations.memoryBytes <= memory &&',
+    replace: '',
+    invariants: ['S13 nothing is forgotten'],
+    profile: 'crowded',
+  },
+  {
+    name: 'the enforcer gives the same cores to every task',
+    file: ENFORCER,
+    find: 'cpus -= reservations.nanoCpus;',
+    replace: '',
+    invariants: ['S13 nothing is forgotten'],
+    profile: 'crowded',
+  },
+  {
+    name: 'the enforcer gives the same licence to every task',
+    file: ENFORCER,
+    find: 'generic = consume(generic, task.assignedGeneric);',
+    replace: '',
+    invariants: ['S13 nothing is forgotten'],
+    profile: 'crowded',
+  },
+  {
+    name: 'the enforcer rejects the task that just fills a node',
+    file: ENFORCER,
+    find: 'reservations.nanoCpus <= cpus',
+    replace: 'reservations.nanoCpus < cpus',
+    invariants: ['S7 tasks fit their node', 'S9 healthy tasks go on'],
+    profile: 'crowded',
+  },
+  {
+    name: 'the enforcer leaves jobs alone',
+    file: ENFORCER,
+    find: 'task.desiredState > TaskState.complete',
+    replace: 'task.desiredState >= TaskState.complete',
+    invariants: ['S13 nothing is forgotten'],
+    profile: 'crowded',
   },
 ];
 

@@ -349,7 +349,7 @@ export function gridFor(count: number, w: number, h: number, largest: number, sm
     const columns = Math.floor((w + gap) / (side + gap) + 1e-6);
     if (columns < 1) continue;
     const rows = Math.ceil(count / columns);
-    if (rows * pitch - 4 <= h + 1e-6) return { side, gap, pitch, columns, wordsSize };
+    if (rows * pitch - 2 <= h + 1e-6) return { side, gap, pitch, columns, wordsSize };
   }
   for (let side = largest; side >= smallest; side = side > 16 ? side - 2 : side - 1) {
     const gap = side >= 28 ? 6 : side >= 18 ? 4 : side >= 9 ? 2 : 1;

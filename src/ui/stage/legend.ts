@@ -27,7 +27,7 @@ export function layLegend(
   }
   const ordered = [...services].sort((a, b) => a.hueIndex - b.hueIndex);
   const mostLines = height < 320 || compact ? 1 : 2;
-  const tries = (compact ? (['plain'] as const) : (['full', 'words', 'plain'] as const)).map((detail) =>
+  const tries = (compact ? (['plain', 'tight'] as const) : (['full', 'words', 'plain'] as const)).map((detail) =>
     tryLines(ordered, marks, width, pad, size, lineHeight, detail, measure),
   );
   const plain = tries.find((one) => one.lines === 1) ?? tries.at(-1)!;
@@ -60,8 +60,8 @@ export function layLegend(
   return { box: { x: 0, y: top, w: width, h }, items: shown.map(({ item }) => item), more };
 }
 
-/** Small squares and words; words only; counts only. */
-type Detail = 'full' | 'words' | 'plain';
+/** Small squares and words; words only; counts only; counts only, close together. */
+type Detail = 'full' | 'words' | 'plain' | 'tight';
 
 interface Placed {
   item: LegendItem;
@@ -78,7 +78,7 @@ function tryLines(
   detail: Detail,
   measure: LayoutOptions['measure'],
 ): { items: Placed[]; lines: number } {
-  const gap = detail === 'plain' && width < COMPACT_WIDTH ? 10 : 26;
+  const gap = detail === 'tight' ? 10 : width < COMPACT_WIDTH ? 18 : 26;
   const items: Placed[] = [];
   let x = pad;
   let line = 0;
@@ -104,17 +104,18 @@ function layItem(
   detail: Detail,
   measure: LayoutOptions['measure'],
 ): LegendItem {
+  const isPlain = detail === 'plain' || detail === 'tight';
   const base = lineHeight * 0.5 + size * 0.35;
   const swatch = { x: left, y: lineHeight / 2 - 7, w: 14, h: 14 };
-  const nameAt = { x: left + (detail === 'plain' ? 19 : 21), y: base };
-  const countAt = { x: nameAt.x + measure(service.name, size, 650) + (detail === 'plain' ? 5 : 8), y: base };
-  const countWeight = detail === 'plain' ? 400 : 650;
+  const nameAt = { x: left + (isPlain ? 19 : 21), y: base };
+  const countAt = { x: nameAt.x + measure(service.name, size, 650) + (isPlain ? 5 : 8), y: base };
+  const countWeight = isPlain ? 400 : 650;
   // Room is kept by what is wanted, not by what runs, so that the legend does not jump while tasks come and go. No digit is wider than 0.
   const widest = `${String(service.desired).replace(/\d/g, '0')}/${service.desired}`;
   let end = countAt.x + measure(widest, size, countWeight);
   let pips: LegendItem['pips'] = null;
   let words: LegendItem['words'] = null;
-  const text = detail === 'plain' ? '' : comingWords(service);
+  const text = isPlain ? '' : comingWords(service);
   if (detail === 'full') {
     const count = Math.max(service.desired, achieved(service));
     if (count > 0 && count <= MOST_PIPS) {
@@ -122,7 +123,7 @@ function layItem(
       end = pips.at.x + count * 12 - 2;
     }
   }
-  const kept = end + (detail === 'plain' ? 0 : 8 + measure('2 coming', 13, 400));
+  const kept = end + (isPlain ? 0 : 8 + measure('2 coming', 13, 400));
   if (text) {
     words = { text, at: { x: end + 8, y: base } };
     end = words.at.x + measure(text, 13, 400);
