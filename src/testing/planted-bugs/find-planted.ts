@@ -6,10 +6,10 @@
 import { rmSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { HANDLING } from '../checkers/raft/handling-rules.ts';
-import { optionsOfSeed, type SimulationOptions, type SimulationResult, simulate } from '../simulation.ts';
+import { optionsOfSeed, type SimulationOptions, simulate } from '../simulation.ts';
 import { memberBugs } from './member-bugs.ts';
 import { placeBugs } from './place-bugs.ts';
-import { bundleWith, simulationWith } from './plant-bug.ts';
+import { bundleWith } from './plant-bug.ts';
 import type { PlantedBug } from './planted-bug.ts';
 import { quietBugs } from './quiet-bugs.ts';
 import { raftBugs } from './raft-bugs.ts';
@@ -17,7 +17,7 @@ import { sceneBugs } from './scene-bugs.ts';
 import { settingBugs } from './setting-bugs.ts';
 import { slotBugs } from './slot-bugs.ts';
 import { swarmBugs } from './swarm-bugs.ts';
-import { simulateWatched } from './watched.ts';
+import { type Found, firstBroken } from './watched.ts';
 
 /** All of them. */
 export const plantedBugs: readonly PlantedBug[] = [
@@ -34,30 +34,14 @@ export const plantedBugs: readonly PlantedBug[] = [
 /** Seeds tried until a bug shows. */
 export const BUDGET = 60;
 
-export type Found = Pick<SimulationResult, 'seed' | 'violation'>;
-
 /** The run in which the bug was found, or null if it was not within its budget. `inHaste`: the seed that it is known for comes first. */
 export async function findBug(bug: PlantedBug, root: string, inHaste = false): Promise<Found | null> {
   const seeds = Array.from({ length: BUDGET }, (_, i) => i + 1);
   if (inHaste && bug.seed !== undefined) seeds.unshift(bug.seed);
-  if (bug.hangs) return findHanging(bug, root, seeds);
-  const broken = await simulationWith(bug, root);
-  for (const seed of seeds) {
-    const result = broken.simulate(optionsFor(bug, seed));
-    if (result.violation) return result;
-  }
-  return null;
-}
-
-/** With a bug that never comes to an end each run is watched from another thread. */
-async function findHanging(bug: PlantedBug, root: string, seeds: readonly number[]): Promise<Found | null> {
+  const runs = seeds.map((seed) => optionsFor(bug, seed));
   const file = await bundleWith(bug, root);
   try {
-    for (const seed of seeds) {
-      const violation = await simulateWatched(file, optionsFor(bug, seed));
-      if (violation) return { seed, violation };
-    }
-    return null;
+    return await firstBroken(file, runs, bug.hangs ?? false);
   } finally {
     rmSync(file, { force: true });
   }

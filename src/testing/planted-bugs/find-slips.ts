@@ -69,7 +69,8 @@ function profilesFor(file: string): readonly FaultProfile[] {
 /** Under which what is in a folder has most to do. */
 function busiestFor(file: string): readonly FaultProfile[] {
   if (/orchestrator\/(restart|taskinit|update)/.test(file)) return ['failures', 'services'];
-  if (/dispatcher|role-manager|ca-server|\/ca\//.test(file)) return ['roles', 'settings', 'services', 'mixed'];
+  if (/membership|role-manager/.test(file)) return ['roles', 'members'];
+  if (/dispatcher|ca-server|\/ca\//.test(file)) return ['roles', 'settings', 'services', 'mixed'];
   if (file.includes('/allocator')) return ['crowded', 'network'];
   return file.includes('/network') ? ['network', 'services'] : ['services', 'settings', 'mixed'];
 }

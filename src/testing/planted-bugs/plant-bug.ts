@@ -1,6 +1,6 @@
 /**
- * Builds the simulation with a bug planted in it: bundles it anew, changing one place of one file on the way, and imports the
- * bundle. The files of the project stay as they are.
+ * Builds the simulation with a bug planted in it: bundles it anew, changing one place of one file on the way. The files
+ * of the project stay as they are.
  */
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, rmSync } from 'node:fs';
@@ -12,9 +12,9 @@ import type { PlantedBug } from './planted-bug.ts';
 
 type Place = Pick<PlantedBug, 'file' | 'find' | 'replace' | 'also'>;
 
-/** The simulation on an engine with the bug; without one, on the true engine. `root` is the project's folder. */
-export async function simulationWith(bug: Place | null, root: string): Promise<typeof Simulation> {
-  const file = await bundleWith(bug, root);
+/** The simulation on the true engine, from one bundle. `root` is the project's folder. */
+export async function bundledSimulation(root: string): Promise<typeof Simulation> {
+  const file = await bundleWith(null, root);
   try {
     return await import(/* @vite-ignore */ pathToFileURL(file).href);
   } finally {
@@ -22,7 +22,7 @@ export async function simulationWith(bug: Place | null, root: string): Promise<t
   }
 }
 
-/** The same as a file, for who removes it when done. */
+/** The simulation on an engine with the bug, or with none, as a file: for who removes it when done. */
 export async function bundleWith(bug: Place | null, root: string): Promise<string> {
   const folder = join(root, 'node_modules', '.cache', 'swarmscope');
   mkdirSync(folder, { recursive: true });

@@ -1,10 +1,10 @@
 /** Seeds in a row, for tests: what failed, with what to type to see it again, and how eventful they were. */
 import { fileURLToPath } from 'node:url';
-import { simulationWith } from '../planted-bugs/plant-bug.ts';
+import { bundledSimulation } from '../planted-bugs/plant-bug.ts';
 import { type FaultProfile, optionsOfSeed, replayCommand } from './options.ts';
 
 /** The true engine in one file, as `npm run simulate` has it: the test runner makes a call of every use of an import. */
-export const { simulate } = await simulationWith(null, fileURLToPath(new URL('../../..', import.meta.url)));
+export const { simulate } = await bundledSimulation(fileURLToPath(new URL('../../..', import.meta.url)));
 
 export interface Totals {
   troubles: string[];
