@@ -10,10 +10,12 @@
  * that no checker notices.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { findPlanted } from './planted-bugs/find-planted.ts';
 import { findSlips } from './planted-bugs/find-slips.ts';
+import { bundleWith } from './planted-bugs/plant-bug.ts';
+import { PATIENCE, type WatchedThread, watching } from './planted-bugs/watched.ts';
 import { canBeOpened, linkOf, momentOf } from './simulation/moment.ts';
 import { shrink } from './simulation/shrink.ts';
 import { describeStep } from './simulation/step.ts';
@@ -24,7 +26,6 @@ import {
   replayCommand,
   type SimulationOptions,
   type SimulationResult,
-  simulate,
 } from './simulation.ts';
 
 // The whole engine runs, no part of it for long: half of the processor's time went into optimising functions with all that they call
@@ -77,7 +78,7 @@ function readFlags(args: readonly string[]): Flags | null {
   return flags;
 }
 
-async function runSeeds(flags: Flags): Promise<boolean> {
+async function runSeeds(flags: Flags, thread: WatchedThread): Promise<boolean> {
   const { seeds = 200, from = 1, ...size } = flags.numbers;
   // In seconds, without what it takes to cut failing seeds down.
   let [wall, busy] = [0, 0];
@@ -86,16 +87,21 @@ async function runSeeds(flags: Flags): Promise<boolean> {
   for (let seed = from; seed < from + seeds; seed++) {
     const options = { ...optionsOfSeed(seed, flags.profile ?? profileOf(seed, size)), ...size };
     const [begin, started] = [performance.now(), process.cpuUsage()];
-    const result = simulate(options);
+    const { result, violation } = await thread.run(options);
     const { user, system } = process.cpuUsage(started);
     wall += (performance.now() - begin) / 1000;
     busy += (user + system) / 1e6;
-    totals.virtual += result.virtualSeconds;
+    totals.virtual += result?.virtualSeconds ?? 0;
     for (const key of ['events', 'faults', 'commands', 'requests', 'answers', 'elections'] as const)
-      totals[key] += result[key];
-    if (!result.violation) continue;
+      totals[key] += result?.[key] ?? 0;
+    if (!violation) continue;
     failed++;
-    await explain(options, result, flags);
+    const { message, at, event } = violation;
+    console.log(
+      `seed ${seed}: ${message}\n  at ${at.toFixed(6)} s, event ${event}\n  again: ${replayCommand(options)}`,
+    );
+    // A run that does not end cannot be cut down.
+    if (result) await explain(options, result, flags);
   }
   const { virtual, events, faults, commands, requests, answers, elections } = totals;
   console.log(
@@ -117,12 +123,8 @@ function profileOf(seed: number, { managers, workers }: Flags['numbers']): Fault
   return managers === undefined && workers === undefined ? PROFILES[(seed - 1) % PROFILES.length]! : 'mixed';
 }
 
-/** What broke, how to see it again, and the shortest script that was found for it. */
+/** The shortest script that is found for what broke, as a test and for the page. */
 async function explain(options: SimulationOptions, result: SimulationResult, { out, whole }: Flags): Promise<void> {
-  const { message, at, event } = result.violation!;
-  console.log(
-    `seed ${options.seed}: ${message}\n  at ${at.toFixed(6)} s, event ${event}\n  again: ${replayCommand(options)}`,
-  );
   const shrunk = whole ? null : shrink(options, result, SHRINK_MS);
   if (shrunk) {
     const { violation } = shrunk.result;
@@ -153,10 +155,12 @@ async function explain(options: SimulationOptions, result: SimulationResult, { o
   if (link) console.log(`  or behind its address: ${link}`);
 }
 
-function run(flags: Flags): Promise<boolean> {
+async function run(flags: Flags): Promise<boolean> {
   const { mutate: path, only, numbers } = flags;
-  if (path !== undefined) return findSlips({ path, only, seeds: numbers.seeds ?? 2 });
-  return flags.planted ? findPlanted(only) : runSeeds(flags);
+  const root = resolve(dirname(process.argv[1]!), '../..');
+  if (path !== undefined) return findSlips({ path, only, seeds: numbers.seeds ?? 2 }, root);
+  if (flags.planted) return findPlanted(only, root);
+  return watching(await bundleWith(null, root), PATIENCE, (thread) => runSeeds(flags, thread));
 }
 
 const flags = readFlags(process.argv.slice(2));

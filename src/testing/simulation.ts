@@ -113,6 +113,9 @@ const LONG_BACKOFF = 6;
 /** Within this somebody is elected, if anybody can be. */
 const PATIENCE: Readonly<Record<string, Micros>> = { docker: 45 * SECOND, paper: 1.5 * SECOND };
 
+/** Events of one microsecond: more are a loop. */
+const MOST_AT_ONCE = 250_000;
+
 /** What is broken when the engine itself has noticed that something cannot be, and stopped. */
 export const ENGINE_ASSERTION = 'engine assertion';
 
@@ -537,6 +540,8 @@ export class Run {
     }
     if (!this.cluster.kernel.runNext(until)) return false;
     this.ranNow = this.cluster.now === now ? this.ranNow + 1 : 1;
+    if (this.ranNow > MOST_AT_ONCE)
+      throw new Violation('S13 events end', `time stands still, for ${MOST_AT_ONCE} events`);
     this.hand.deliver();
     this.invariants.observe();
     return true;

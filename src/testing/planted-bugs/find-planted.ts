@@ -3,10 +3,8 @@
  * virtual time; then the true engine runs the same seeds, and must pass.
  */
 
-import { rmSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
 import { HANDLING } from '../checkers/raft/handling-rules.ts';
-import { optionsOfSeed, type SimulationOptions, simulate } from '../simulation.ts';
+import { optionsOfSeed, type SimulationOptions, type SimulationResult, simulate } from '../simulation.ts';
 import { memberBugs } from './member-bugs.ts';
 import { placeBugs } from './place-bugs.ts';
 import { bundleWith } from './plant-bug.ts';
@@ -17,7 +15,7 @@ import { sceneBugs } from './scene-bugs.ts';
 import { settingBugs } from './setting-bugs.ts';
 import { slotBugs } from './slot-bugs.ts';
 import { swarmBugs } from './swarm-bugs.ts';
-import { type Found, firstBroken } from './watched.ts';
+import { PATIENCE, watching } from './watched.ts';
 
 /** All of them. */
 export const plantedBugs: readonly PlantedBug[] = [
@@ -33,18 +31,22 @@ export const plantedBugs: readonly PlantedBug[] = [
 
 /** Seeds tried until a bug shows. */
 export const BUDGET = 60;
+/** Wall time after which an event that is expected not to end is taken not to. */
+const HANGING_MS = 5_000;
+
+export type Found = Pick<SimulationResult, 'seed' | 'violation'>;
 
 /** The run in which the bug was found, or null if it was not within its budget. `inHaste`: the seed that it is known for comes first. */
 export async function findBug(bug: PlantedBug, root: string, inHaste = false): Promise<Found | null> {
   const seeds = Array.from({ length: BUDGET }, (_, i) => i + 1);
   if (inHaste && bug.seed !== undefined) seeds.unshift(bug.seed);
-  const runs = seeds.map((seed) => optionsFor(bug, seed));
-  const file = await bundleWith(bug, root);
-  try {
-    return await firstBroken(file, runs, bug.hangs ?? false);
-  } finally {
-    rmSync(file, { force: true });
-  }
+  return watching(await bundleWith(bug, root), bug.hangs ? { eventMs: HANGING_MS } : PATIENCE, async (thread) => {
+    for (const seed of seeds) {
+      const { violation } = await thread.run(optionsFor(bug, seed));
+      if (violation) return { seed, violation };
+    }
+    return null;
+  });
 }
 
 /** A look at each step would find most bugs in Raft at once, and nothing would show what they lead to: only where it is asked for. */
@@ -54,8 +56,7 @@ export function optionsFor(bug: PlantedBug, seed: number): SimulationOptions {
 }
 
 /** Those whose name contains `only`. Returns whether all were found by the invariants named, and the true engine passes. */
-export async function findPlanted(only: string): Promise<boolean> {
-  const root = resolve(dirname(process.argv[1]!), '../..');
+export async function findPlanted(only: string, root: string): Promise<boolean> {
   const bugs = plantedBugs.filter(({ name, source }) => `${name} ${source}`.includes(only));
   const lastSeed = new Map<PlantedBug['profile'], number>();
   let found = 0;

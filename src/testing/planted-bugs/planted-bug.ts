@@ -24,6 +24,6 @@ export interface PlantedBug {
   ignoreDisks?: boolean;
   /** The seed that showed it when this was written: looked at first where time is short. */
   seed?: number;
-  /** An event never ends: runs are watched from another thread. */
+  /** An event never ends: it is not waited for as long as others are. */
   hangs?: boolean;
 }

@@ -596,6 +596,24 @@ const slips: readonly Omit<PlantedBug, 'source'>[] = [
     invariants: ['S13 nothing is forgotten'],
     profile: 'crowded',
   },
+  // ---- runs that do not end
+  {
+    name: 'the reaper asks for another turn for ever',
+    file: 'src/engine/manager/taskreaper/task-reaper.ts',
+    find: 'if (transaction.size < CHANGES_PER_TURN) return false;',
+    replace: '',
+    invariants: ['S13 events end'],
+    profile: 'services',
+    hangs: true,
+  },
+  {
+    name: 'the role manager tries again without a pause',
+    file: 'src/engine/manager/role-manager.ts',
+    find: "this.context.schedule(this.name, RETRY, 'retry');",
+    replace: "this.context.schedule(this.name, 0, 'retry');",
+    invariants: ['S13 events end'],
+    profile: 'roles',
+  },
 ];
 
 export const sceneBugs: readonly PlantedBug[] = slips.map((slip) => ({ ...slip, source: 'invented, for scenes' }));

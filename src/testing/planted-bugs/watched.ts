@@ -1,64 +1,115 @@
 /**
- * Runs in a thread of their own. A bundle that was imported stays for as long as its thread does, and hundreds would fill the memory; and a
- * thread can be watched from outside: an event that does not end is a broken rule too (S13).
+ * Runs in a thread of their own, watched from outside: an event that does not end, or fills the memory, is a broken rule too (S13). And a
+ * bundle that was imported stays for as long as its thread does: hundreds of them would not fit into one.
  */
-import { once } from 'node:events';
+import { rmSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import type { SimulationOptions, SimulationResult } from '../simulation.ts';
+import { DIFFERENCES, SWITCH } from './slips.ts';
 
-type Broken = SimulationResult['violation'];
+type Broken = NonNullable<SimulationResult['violation']>;
 
-export type Found = Pick<SimulationResult, 'seed' | 'violation'>;
+/** A run that has come to its end, with the slips that would have changed it where those are looked for; or one that had to be ended. */
+export type Outcome =
+  | { result: SimulationResult; violation: Broken | null; differences: ReadonlySet<number> }
+  | { result: null; violation: Broken };
 
-/** Wall time for one event: the longest take milliseconds. */
-const LONGEST_EVENT_MS = 5_000;
+/** When a run is ended. */
+export interface Patience {
+  /** Wall time for one event: the longest take milliseconds. */
+  eventMs: number;
+  /** Events of one run. */
+  events?: number;
+}
+
+/** Enough for the largest swarms on a machine that stands still now and then. */
+export const PATIENCE: Patience = { eventMs: 30_000 };
+
+/** The forming of the swarm, before the first event that is counted, may take as long as so many. */
+const FORMING = 4;
 
 const IN_THREAD = `
 const { parentPort, workerData: { file, progress } } = require('node:worker_threads');
+const made = globalThis.${SWITCH} = new Int32Array(1);
+const differences = globalThis.${DIFFERENCES} = new Set();
 const simulation = import(file);
-parentPort.on('message', async (options) => {
+parentPort.on('message', async ({ slip, options }) => {
   const { simulate } = await simulation;
-  parentPort.postMessage(simulate({ ...options, progress }).violation);
+  made[0] = slip;
+  differences.clear();
+  const result = simulate({ ...options, progress });
+  parentPort.postMessage({ result, violation: result.violation, differences });
 });
 `;
 
-/** The first of the runs that breaks a rule with the bundled simulation in `file`, or null. `mayHang`: they are watched. */
-export async function firstBroken(
+/** Lets `work` run seeds with the bundled simulation in `file`, and removes that afterwards. */
+export async function watching<T>(
   file: string,
-  runs: readonly SimulationOptions[],
-  mayHang: boolean,
-): Promise<Found | null> {
-  const progress = new Float64Array(new SharedArrayBuffer(16));
-  const worker = new Worker(IN_THREAD, { eval: true, workerData: { file: pathToFileURL(file).href, progress } });
-  const watch = mayHang ? watchOver(progress) : null;
+  patience: Patience,
+  work: (thread: WatchedThread) => Promise<T>,
+): Promise<T> {
+  const thread = new WatchedThread(file, patience);
   try {
-    for (const options of runs) {
-      worker.postMessage(options);
-      const answer = once(worker, 'message').then(([violation]): Broken => violation);
-      const violation = await (watch ? Promise.race([answer, watch.stuck]) : answer);
-      if (violation) return { seed: options.seed, violation };
-    }
-    return null;
+    return await work(thread);
   } finally {
-    watch?.end();
-    await worker.terminate();
+    await thread.end();
+    rmSync(file, { force: true });
   }
 }
 
-/** Notices when a run stays at one event. */
-function watchOver(progress: Float64Array): { stuck: Promise<Broken>; end(): void } {
-  let timer: ReturnType<typeof setInterval> | undefined;
-  const stuck = new Promise<Broken>((done) => {
-    let before = -1;
-    timer = setInterval(() => {
-      const [at = 0, event = 0] = progress;
-      if (event > 0 && event === before) {
-        const message = `event ${event} has not ended after ${LONGEST_EVENT_MS / 1000} s of wall time`;
-        done({ invariant: 'S13 events end', message, at: at / 1e6, event });
-      }
-      before = event;
-    }, LONGEST_EVENT_MS);
-  });
-  return { stuck, end: () => clearInterval(timer) };
+export class WatchedThread {
+  private worker: Worker | null = null;
+  private readonly file: string;
+  private readonly patience: Patience;
+  /** Virtual time, and the number of the event under way. */
+  private readonly progress = new Float64Array(new SharedArrayBuffer(16));
+
+  constructor(file: string, patience: Patience) {
+    this.file = pathToFileURL(file).href;
+    this.patience = patience;
+  }
+
+  /** One at a time. `slip`: which one is made, if the bundle has any. Rejects if the bundle cannot be run. */
+  async run(options: SimulationOptions, slip = 0): Promise<Outcome> {
+    const { file, progress, patience } = this;
+    this.worker ??= new Worker(IN_THREAD, { eval: true, workerData: { file, progress } });
+    const { worker } = this;
+    worker.removeAllListeners('message').removeAllListeners('error');
+    progress.fill(0);
+    let timer: ReturnType<typeof setInterval> | undefined;
+    const outcome = await new Promise<Outcome>((done, failed) => {
+      worker.once('message', done);
+      worker.once('error', (error: NodeJS.ErrnoException) =>
+        error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? done(this.cutShort('has filled the memory')) : failed(error),
+      );
+      let [before, stillMs] = [0, 0];
+      timer = setInterval(() => {
+        const event = progress[1]!;
+        stillMs = event === before ? stillMs + patience.eventMs : 0;
+        before = event;
+        if (stillMs >= patience.eventMs * (event === 0 ? FORMING : 1))
+          done(this.cutShort(`has not ended after ${stillMs / 1000} s of wall time`));
+        else if (event > (patience.events ?? event)) done(this.cutShort('is far more than a run has'));
+      }, patience.eventMs);
+      worker.postMessage({ slip, options });
+    }).finally(() => clearInterval(timer));
+    if (!outcome.result) await this.end();
+    return outcome;
+  }
+
+  async end(): Promise<void> {
+    await this.worker?.terminate();
+    this.worker = null;
+  }
+
+  private cutShort(why: string): Outcome {
+    const [at = 0, event = 0] = this.progress;
+    const invariant = 'S13 events end';
+    const what = event === 0 ? 'the forming of the swarm' : `event ${event}`;
+    return {
+      result: null,
+      violation: { invariant, message: `${invariant}: ${what} ${why}`, at: at / 1e6, event },
+    };
+  }
 }
