@@ -38,6 +38,12 @@ describe('slips', () => {
     expect(results(code, 0)).toEqual([7, 7, 7, 7, 7, 1]);
   });
 
+  it('leave the code its names', () => {
+    const code = 'const f = (slip, slips, tried) => slip < slips + tried;';
+    expect(results(code, 2, 1, 1)).toEqual([false, true]);
+    expect(new Function(`${lookingForSlips(code)}\nreturn f;`)()(1, 1, 1)).toBe(true);
+  });
+
   it('say where they are, and leave words alone', () => {
     const { slips } = withSlips('let x = 0;\nfail(`${x + 1}`);\nx = 2;\n');
     expect(slips).toEqual([{ line: 3, before: 'x = 2;', after: '' }]);

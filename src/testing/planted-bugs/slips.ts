@@ -33,7 +33,7 @@ const SPEAKS = /^(assert|fail|(this\.)?([a-zA-Z]+\.)*(emit|trace)\w*)\(/;
 const ASKS =
   /^(has|get|at|(is|has|can|needs|same|parse|term|last|first)[A-Z]?\w*|some|every|find|findIndex|findLast|includes|startsWith|endsWith|test|keyOf|String|Number|min|max|floor|ceil|abs)$/;
 
-/** How a slip stands in the code: by its number, what is there, and what stands there with it. */
+/** How a slip stands in the code: by its number, what is there, and what stands there with it. The code has no names with a `$` of its own. */
 interface Making {
   header: string;
   expression(slip: number, text: string, after: string, before: string): string;
@@ -41,22 +41,22 @@ interface Making {
 }
 
 const SWITCHED: Making = {
-  header: `const slip = globalThis.${SWITCH} ?? [0];`,
-  expression: (slip, text, after) => `(slip[0] === ${slip} ? ${after} : ${text})`,
-  statement: (slip, text) => `{ if (!(slip[0] === ${slip})) { ${text} } }`,
+  header: `const $slip = globalThis.${SWITCH} ?? [0];`,
+  expression: (slip, text, after) => `($slip[0] === ${slip} ? ${after} : ${text})`,
+  statement: (slip, text) => `{ if (!($slip[0] === ${slip})) { ${text} } }`,
 };
 
 const LOOKED_AT: Making = {
   header: `
-const slips = globalThis.${DIFFERENCES} ?? new Set();
-const tried = (slip, truth, after) => {
-  if (slips.has(slip)) return truth;
-  try { if (!Object.is(truth, after())) slips.add(slip); } catch { slips.add(slip); }
+const $slips = globalThis.${DIFFERENCES} ?? new Set();
+const $tried = (slip, truth, after) => {
+  if ($slips.has(slip)) return truth;
+  try { if (!Object.is(truth, after())) $slips.add(slip); } catch { $slips.add(slip); }
   return truth;
 };`.replaceAll('\n', ' '),
   expression: (slip, text, after, before) =>
-    `tried(${slip}, (${text}), () => ${asksOnly(before) ? `(${after})` : '({})'})`,
-  statement: (slip, text) => `{ slips.add(${slip}); ${text} }`,
+    `$tried(${slip}, (${text}), () => ${asksOnly(before) ? `(${after})` : '({})'})`,
+  statement: (slip, text) => `{ $slips.add(${slip}); ${text} }`,
 };
 
 function asksOnly(code: string): boolean {
