@@ -43,6 +43,7 @@ import { drawRefit, SETTINGS_DRAWS, unlock } from './simulation/draw-settings.ts
 import { drawRequest } from './simulation/draw-traffic.ts';
 import { probeEnforcement } from './simulation/enforcement-probes.ts';
 import { Hand } from './simulation/hand.ts';
+import { probeOtherIngress } from './simulation/ingress-probes.ts';
 import { probeLogs } from './simulation/log-probes.ts';
 import { probeMembers } from './simulation/member-probes.ts';
 import {
@@ -54,6 +55,7 @@ import {
   startOf,
   timingOf,
 } from './simulation/options.ts';
+import { probePace } from './simulation/pace-probes.ts';
 import { probeLeaving, probeMesh, probeNames, probeSpread, probeSuccession } from './simulation/probes.ts';
 import { bringAboutRarities } from './simulation/rarities.ts';
 import { probeRecovery } from './simulation/recovery.ts';
@@ -440,6 +442,8 @@ export class Run {
     if (this.profile === 'services') {
       probeLogs(this);
       clear(this);
+      probePace(this);
+      clear(this);
       probeRefusals(this);
     }
     if (this.profile === 'crowded') {
@@ -448,6 +452,10 @@ export class Run {
       probePlaces(this);
       clear(this);
       probeEnforcement(this);
+      clear(this);
+    }
+    if (this.profile === 'network') {
+      probeOtherIngress(this);
       clear(this);
     }
     if (this.profile === 'failures') {

@@ -10,9 +10,12 @@ import type { Machine } from '../../engine/machine.ts';
 import type { Node } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
+import { broken } from './task-checker.ts';
 import { Violation } from './violation.ts';
 
 const SECOND = 1_000_000;
+const ASSIGNED = 192;
+const RUNNING = 512;
 /** Each period is the swarm's, give or take so much. */
 const JITTER = SECOND / 2;
 /** Until a decision is written and committed. */
@@ -25,6 +28,7 @@ type Sessions = Readonly<Record<string, { readonly id: string; readonly heardAt:
 interface Dispatcher {
   readonly sessions: Sessions;
   readonly reports: readonly unknown[];
+  readonly orphanTimers: Readonly<Record<string, unknown>>;
 }
 
 /** From when a node's silence is counted, and how long it may last by the period that was set then. */
@@ -88,6 +92,7 @@ export class BeatChecker implements HistoryListener {
       if (unmoved !== null && unmoved !== effectsOf(cluster.machine(envelope.to), id))
         throw new Violation('N8 sessions', `${envelope.to} takes a ${envelope.kind} of a session that is over`);
       this.arrived(envelope, id, was);
+      if (envelope.kind === 'dispatcher.refusal') this.checkRefused(envelope);
       if (was !== undefined && envelope.kind === 'dispatcher.heartbeat' && nextMessage === hardware.state.nextMessage)
         throw new Violation('D3 beats are answered', `${envelope.to} says nothing to a beat of ${envelope.from}`);
     };
@@ -100,6 +105,13 @@ export class BeatChecker implements HistoryListener {
     const due = kind === 'dispatcher.heartbeat' && via === undefined && this.due.get(from);
     if (!due || due.sessionId !== sessionId || departs === due.at || !this.history.hasTrueClocks) return;
     throw new Violation('D4 beats keep their period', `${from} beats ${(departs - due.at) / SECOND} s late`);
+  }
+
+  /** An agent does not wait for a beat to go unanswered when it has been told that its session is over. */
+  private checkRefused({ to, payload }: Envelope): void {
+    const { sessionId } = payload as { sessionId: string };
+    if (sessionId !== '' && this.cluster.machine(to)?.swarm.state.agent?.session?.id === sessionId)
+      throw new Violation('N8 sessions', `${to} goes on with a session that was refused`);
   }
 
   /** A beat counts in the session that is open; so does the opening of one. */
@@ -203,6 +215,7 @@ export class BeatChecker implements HistoryListener {
     const { now } = this.cluster;
     const { tables } = machine.swarm.state.manager!.store;
     for (const { id, status, description } of tables.node.values()) {
+      if (status.state === 'down') this.checkCountdown(machine, id);
       if (status.state === 'down' || description === null) continue;
       const { from, most } = heard.get(id) ?? unheard;
       const silent = now - from;
@@ -221,6 +234,18 @@ export class BeatChecker implements HistoryListener {
       if (now - removedAt > (heard.get(id) ?? unheard).most + TO_DECIDE + SECOND)
         throw new Violation('N8 sessions', `${machine.name} keeps the session of node ${id}, which was removed`);
     }
+  }
+
+  /** Hardly a run lasts the day after which the tasks of a node that is down are given up: that its end is waited for can be seen at once. */
+  private checkCountdown(leader: Machine, nodeId: string): void {
+    if (dispatcherOf(leader)?.orphanTimers[nodeId] !== undefined) return;
+    for (const task of this.history.tasksOfNode(nodeId))
+      if (task.status.state >= ASSIGNED && task.status.state <= RUNNING)
+        throw broken(
+          'S13 nothing is forgotten',
+          task,
+          `is on a node that is down, and ${leader.name} will never give it up`,
+        );
   }
 }
 

@@ -200,7 +200,9 @@ export class IdleChecker {
     for (const node of nodes)
       if (node && whyUnfit(history, task, node) === null && this.hasPlace(task, node))
         return `fits on ${node.description?.hostname}, and waits`;
-    return null;
+    // A global job's task is restarted on its node even if that was removed, and nobody is there to be asked.
+    const isAsked = task.nodeId === '' || history.tables.node.has(task.nodeId);
+    return isAsked && task.status.err === '' ? 'waits, and is not told why' : null;
   }
 
   /** Tasks that are on their way out keep the place of one of so many per node until they have ended. */

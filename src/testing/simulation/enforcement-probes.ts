@@ -18,7 +18,7 @@ export function probeEnforcement(run: Run): void {
   if (!node) return;
   loseEquipment(run, node);
   overbook(run, node);
-  loseLabelWithLeader(run, node);
+  lendLabel(run, node);
 }
 
 /** The daemon comes back with one of two cards and one of two licences. */
@@ -69,14 +69,16 @@ function overbook(run: Run, node: Node): void {
   for (const what of Object.keys(halves)) expectRunning(run, 2, ...namesOf(what));
 }
 
-/** A job's label is gone, and so is the leader that has just written that. */
-function loseLabelWithLeader(run: Run, node: Node): void {
+/** A job waits for a label under one leader, gets it under the next, and loses it. */
+function lendLabel(run: Run, node: Node): void {
   const job = { Mode: { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 1 } } };
-  create(run, 'long-job', WEB, where('node.labels.kept==yes'), job);
-  pass(run, 3);
-  run.onManager({ op: 'node update', node: node.id, change: { labels: { kept: 'no' } } });
-  const labelNow = (): string | undefined => run.history.tables.node.get(node.id)?.spec.annotations.labels.kept;
-  restartLeaderWhen(run, () => labelNow() === 'no');
+  create(run, 'long-job', WEB, where('node.labels.lent==yes'), job);
+  pass(run, 1);
+  restartLeaderWhen(run, () => true);
+  for (const lent of ['yes', 'no']) {
+    changeNode(run, node, { labels: { lent } });
+    pass(run, 7);
+  }
 }
 
 function expectRunning(run: Run, wanted: number, ...services: string[]): void {
