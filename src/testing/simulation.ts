@@ -22,7 +22,7 @@ import { Violation } from './checkers/violation.ts';
 import { sendEntriesOneByOne, stormElections } from './election-storm.ts';
 import { stormMembers } from './member-storm.ts';
 import { stormRaces } from './race-storm.ts';
-import { probeLists, probeRefusals } from './simulation/api-probes.ts';
+import { probeLists, probeNodeChanges, probeRefusals } from './simulation/api-probes.ts';
 import { clear, wrongBooks } from './simulation/clearance.ts';
 import type { Command } from './simulation/commands.ts';
 import { probePlaces, probeTemplates } from './simulation/content-probes.ts';
@@ -445,6 +445,7 @@ export class Run {
       probePace(this);
       clear(this);
       probeRefusals(this);
+      probeNodeChanges(this);
     }
     if (this.profile === 'crowded') {
       probeVolumes(this);

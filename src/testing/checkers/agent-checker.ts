@@ -44,6 +44,8 @@ export class AgentChecker implements HistoryListener {
   private readonly last = new WeakMap<object, Map<string, number>>();
   private readonly history: CommittedHistory;
   private readonly ledger: SlotLedger;
+  /** Tasks that the load balancers lead to, as far as their own machine goes. */
+  private readonly serving = new Set<string>();
   /** When tasks were taken out of the load balancers. */
   private readonly withdrawn = new Map<string, Micros>();
   /** When tasks were first found unhealthy. */
@@ -75,7 +77,10 @@ export class AgentChecker implements HistoryListener {
     kernel.onEventOf('daemon.stopped', ({ machine = '' }) => {
       this.stoppedDaemon = { machine, at: cluster.now };
     });
-    kernel.onEventOf('endpoint.disabled', (event) => this.withdrawn.set(taskOf(event), cluster.now));
+    kernel.onEventOf('endpoint.disabled', (event) => {
+      this.serving.delete(taskOf(event));
+      this.withdrawn.set(taskOf(event), cluster.now);
+    });
     kernel.onEventOf('container.health', (event) => {
       if (event.data?.status === 'unhealthy' && !this.fellIll.has(taskOf(event)))
         this.fellIll.set(taskOf(event), cluster.now);
@@ -124,6 +129,7 @@ export class AgentChecker implements HistoryListener {
 
   /** Names and load balancers lead to a task only once it is healthy. */
   private enabled(event: TraceEvent): Violation | null {
+    this.serving.add(taskOf(event));
     const container = this.cluster.machine(event.machine ?? '')?.runtime.ofTask(taskOf(event));
     if (!container?.config.health || container.state === 'exited' || container.health.status === 'healthy') return null;
     const { name } = container.config;
@@ -177,6 +183,8 @@ export class AgentChecker implements HistoryListener {
         const held = container.state === 'running' && swarm.state.agent.tasks.get(container.taskId ?? '');
         if (!held || !(held.removing || held.task.desiredState >= SHUTDOWN)) continue;
         const { task } = held;
+        if ((held.removing || held.operation === 'shutdown') && this.serving.has(task.id))
+          throw broken('N4 requests drain before a task stops', task, 'is being stopped, and still gets requests');
         const key = `${name} ${container.id}`;
         const since = this.ending.get(key) ?? now;
         seen.set(key, since);

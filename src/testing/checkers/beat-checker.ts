@@ -78,6 +78,11 @@ export class BeatChecker implements HistoryListener {
     kernel.onEventOf('manager.leader.started', ({ machine }) => this.begins(cluster.machine(machine!)!));
     kernel.onEventOf('daemon.resumed', ({ machine = '' }) => this.resumes(machine));
     kernel.onEventOf('node.silent', ({ machine = '', objects }) => this.givenUp(machine, objects));
+    const refuse = hardware.onRefused;
+    hardware.onRefused = (envelope) => {
+      if (envelope.kind.startsWith('dispatcher.')) this.torn.add(envelope.to);
+      refuse(envelope);
+    };
     const deliver = hardware.onMessage;
     hardware.onMessage = (envelope) => {
       if (!envelope.kind.startsWith('dispatcher.')) return deliver(envelope);

@@ -58,6 +58,8 @@ export class IdleChecker {
   /** Of the leader that has the duties. */
   private term = 0;
   private since = new Map<string, Micros>();
+  /** The last term whose leader was seen handing on. Raft drops what is proposed meanwhile, and nobody but the next leader does it again. */
+  private handedOn = 0;
   /** What is still to be done follows from what was decided, and is the same until the next write. */
   private known: { written: number; duties: readonly Duty[] } | null = null;
 
@@ -88,7 +90,10 @@ export class IdleChecker {
     const { machines, kernel } = this.cluster;
     const leaders = machines.filter(({ swarm }) => swarm.state.manager?.leading);
     const [leader] = leaders;
-    if (leaders.length !== 1 || !leader || kernel.isFrozen(leader.name) || !isIdle(leader)) return null;
+    if (leaders.length !== 1 || !leader) return null;
+    const { term, leadTransferee } = leader.swarm.state.manager!.raftNode.raft;
+    if (leadTransferee !== null) this.handedOn = term;
+    if (term === this.handedOn || kernel.isFrozen(leader.name) || !isIdle(leader)) return null;
     return leader.swarm.state.manager!.store.version === this.history.written ? leader : null;
   }
 
@@ -271,7 +276,8 @@ function dutyTo(object: Task | Service, { what, until, longest }: Wait): Duty {
     object.kind === 'task'
       ? `task ${object.id} (${object.serviceAnnotations.name}.${object.slot})`
       : `service ${object.spec.annotations.name}`;
-  return { key: `${object.id} ${what}`, what: `${name} ${what}`, until, longest };
+  // The next update has its own time, also if no look came in between.
+  return { key: `${object.id} ${object.specVersion} ${what}`, what: `${name} ${what}`, until, longest };
 }
 
 /** Are there completions of a job that no task works on, though more tasks may run. Where one was given up nothing more need begin. */

@@ -11,6 +11,7 @@ import type { SlotLedger } from './slot-ledger.ts';
 import { broken } from './task-checker.ts';
 import { Violation } from './violation.ts';
 
+const READY = 384;
 const RUNNING = 512;
 const COMPLETE = 576;
 
@@ -67,6 +68,8 @@ export class UpdateChecker implements HistoryListener {
   private readonly rolledNowhere = new Set<string>();
   /** By service and version of its spec: tasks that have ended, and were made by an update or by a restart, nobody can tell. */
   private readonly endedReplacements = new Map<string, number>();
+  /** Tasks that were held back in a slot with nothing left to run: updates make such. */
+  private readonly revivals = new Set<string>();
   /** When nodes that were down or drained were last ready for tasks again: the orchestrator may not have heard of it yet. */
   private readonly backAt = new Map<string, Micros>();
   /** Slots that run, of services whose tasks change with the entry. */
@@ -216,6 +219,7 @@ export class UpdateChecker implements HistoryListener {
   private taskMade(entry: CommittedEntry, task: Task): boolean {
     const record = this.ledger.record(task.id);
     const service = this.history.tables.service.get(task.serviceId);
+    if (record?.how === 'new' && task.desiredState === READY) this.revivals.add(task.id);
     // A global service's tasks are also replaced, all at once, when their node changes.
     if (record?.how !== 'update' || service?.spec.mode.kind !== 'replicated') return false;
     if (this.rolledNowhere.has(service.id)) return false;
@@ -300,7 +304,7 @@ export class UpdateChecker implements HistoryListener {
     const campaign = this.campaigns.get(task.serviceId);
     const service = this.history.tables.service.get(task.serviceId);
     const record = this.ledger.record(task.id);
-    if (record?.how === 'replacement') {
+    if (record?.how === 'replacement' || this.revivals.delete(task.id)) {
       const key = `${task.serviceId}/${task.specVersion}`;
       this.endedReplacements.set(key, (this.endedReplacements.get(key) ?? 0) + 1);
     }

@@ -38,6 +38,8 @@ export class WireChecker {
   private readonly asked = new Map<string, Set<string>>();
   /** Tasks that daemons found on their disks when they started: files are not kept there, and come after the first report. */
   private readonly resumed = new Set<string>();
+  /** What leaders have told by way of another manager. */
+  private readonly relayed = new WeakSet<object>();
 
   constructor(cluster: Cluster, roster: Roster, history: CommittedHistory) {
     this.cluster = cluster;
@@ -65,8 +67,9 @@ export class WireChecker {
 
   private look({ kind, from, to, payload }: Envelope): void {
     if (kind.startsWith('relay.')) {
-      const inner = payload as { to: string; payload: unknown };
+      const inner = payload as { to: string; payload: object };
       this.told(kind.slice('relay.'.length), from, inner.to, inner.payload);
+      this.relayed.add(inner.payload);
     } else if (kind === 'ca.request') this.askedFor(payload as CertificateRequest);
     else if (kind === 'dispatcher.status') this.reported(from, payload as StatusRequest);
     else if (kind === 'dispatcher.assignments' || kind === 'dispatcher.session-message' || kind === 'ca.reply')
@@ -77,8 +80,8 @@ export class WireChecker {
 
   private told(kind: string, from: string, to: string, payload: unknown): void {
     const manager = this.cluster.machine(from);
-    // Whoever only passes it on has nothing to answer for.
-    if (!manager?.swarm.state.manager?.leading) return;
+    // Whoever only passes it on has nothing to answer for, even if it believes that it leads.
+    if (!manager?.swarm.state.manager?.leading || this.relayed.has(payload as object)) return;
     if (kind === 'dispatcher.assignments') this.assigned(manager, to, payload as Assignments);
     else if (kind === 'dispatcher.session-message') this.session(manager, to, payload as SessionMessage);
     else if (kind === 'ca.reply') this.certified(manager, to, payload as CertificateReply);

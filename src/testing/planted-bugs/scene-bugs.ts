@@ -677,6 +677,22 @@ const slips: readonly Omit<PlantedBug, 'source'>[] = [
     invariants: ['N4 addresses as asked for'],
     profile: 'network',
   },
+  {
+    name: 'a task gets requests until it has stopped',
+    file: 'src/engine/runtime/task-executor.ts',
+    find: '    }\n    this.network?.disable(task.id);',
+    replace: '    }',
+    invariants: ['N4 requests drain before a task stops'],
+    profile: 'network',
+  },
+  {
+    name: 'no force removes a node that is ready',
+    file: 'src/engine/manager/controlapi/node.ts',
+    find: "!force && node.status.state === 'ready'",
+    replace: "node.status.state === 'ready'",
+    invariants: ['settled: writes succeed'],
+    profile: 'services',
+  },
   // ---- runs that do not end
   {
     name: 'the reaper asks for another turn for ever',

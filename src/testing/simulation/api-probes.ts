@@ -74,6 +74,32 @@ export function probeRefusals(run: Run): void {
   expectRefusal(run, 'the removal of the ingress network in use', { method: 'DELETE', path: '/networks/ingress' });
 }
 
+/** Nodes are not removed while they are in use, nor the last manager demoted; by force, or with others there, they are. Throws `Violation`. */
+export function probeNodeChanges(run: Run): void {
+  const { node: nodes } = run.history.tables;
+  const ready = [...nodes.values()].filter(({ status }) => status.state === 'ready');
+  const managers = [...nodes.values()].filter(({ role }) => role === 'manager');
+  const removal = ({ id }: StoreObject, force: boolean): ApiRequest => ({
+    method: 'DELETE',
+    path: `/nodes/${id}`,
+    query: { force: force ? '1' : '0' },
+  });
+  const demotion = ({ id }: StoreObject): ApiRequest =>
+    update(nodes.get(id)!, { Role: 'worker', Availability: 'active' });
+  const [manager] = managers;
+  const worker = ready.find(({ role }) => role === 'worker');
+  if (!manager) return;
+  expectRefusal(run, 'the removal of a manager', removal(manager, true));
+  if (worker) {
+    expectRefusal(run, 'the removal of a node that is ready', removal(worker, false));
+    expectSuccess(run, 'the removal of a worker by force', removal(worker, true));
+    run.advance(run.cluster.now + SECOND);
+  }
+  if (managers.length === 1) expectRefusal(run, 'the demotion of the last manager', demotion(manager));
+  else if (managers.every((one) => ready.includes(one)))
+    expectSuccess(run, 'the demotion of one manager of several', demotion(manager));
+}
+
 function create(kinds: string, body: object): ApiRequest {
   return { method: 'POST', path: `/${kinds}/create`, body };
 }
@@ -122,6 +148,11 @@ function expectRefusal(run: Run, what: string, request: ApiRequest): void {
   const status = ask(run, request)?.status;
   if (status === undefined || status < 400 || run.history.written !== written)
     throw new Violation('A7 what cannot be is refused', `${what} is answered with ${status}`);
+}
+
+function expectSuccess(run: Run, what: string, request: ApiRequest): void {
+  const status = ask(run, request)?.status;
+  if (status !== 200) throw new Violation('settled: writes succeed', `${what} is answered with ${status}`);
 }
 
 /** Asks the leader's daemon, and runs until right after the answer; null if none comes within a second. */
