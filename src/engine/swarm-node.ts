@@ -579,7 +579,7 @@ export class SwarmNode {
     const { kind } = envelope;
     if (kind === 'ca.reply') this.certificate(envelope.payload as CertificateReply);
     else if (kind === 'raft.join-reply') this.joinedRaft(envelope.payload as RaftJoinReply);
-    else if (kind.startsWith('relay.')) this.manager?.relay(envelope);
+    else if (kind.startsWith('relay.') && this.manager) this.manager.relay(envelope);
     else if (AGENT_MESSAGES.has(kind)) this.agent?.receive(envelope);
     else if (kind === HEALTH.ask && this.manager === null && this.state.joinLife !== '') this.answerHealth(envelope);
     else if (this.manager === null || (kind === 'ca.request' && !this.listensOn(envelope.port)))

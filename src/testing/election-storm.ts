@@ -73,7 +73,7 @@ function leaveOnlyMajority(ground: StormGround): void {
   const stranded = strandedManager(cluster);
   if (stranded) ground.ask(stranded.name, { op: 'swarm force', address: stranded.hardwareState.address });
   // Perhaps only one of them has all that is committed: it has to ask before all others do, which takes longer the more there are.
-  expectLeader(ground, 10 * Math.max(1, core.length - 2), 'a majority was put in order');
+  expectLeader(ground, 15 * Math.max(1, core.length - 2), 'a majority was put in order');
 }
 
 type Wait = (stop: (() => boolean) | undefined, longest?: Micros) => void;

@@ -21,6 +21,8 @@ const JITTER = SECOND / 2;
 /** Until a decision is written and committed. */
 const TO_DECIDE = 3 * SECOND;
 const LOOK = SECOND;
+/** Kinds of messages between dispatcher and agents, also by way of another manager. */
+const OF_SESSIONS = /^(relay\.)?dispatcher\./;
 
 type Sessions = Readonly<Record<string, { readonly id: string; readonly heardAt: Micros }>>;
 
@@ -60,8 +62,8 @@ export class BeatChecker implements HistoryListener {
   private readonly cluster: Cluster;
   private readonly history: CommittedHistory;
   private readonly terms = new Map<string, Term>();
-  /** By node: when it was last given up, and last heard of before that. Until this is committed it may be heard of again. */
-  private readonly gaveUp = new Map<string, { at: Micros; last: Grace | undefined }>();
+  /** By node: when it was last given up, and last heard of before that. Until this is committed it may be heard of, and given up, again: so many `times`. */
+  private readonly gaveUp = new Map<string, { at: Micros; last: Grace | undefined; times: number }>();
   /** Machines whose agents have missed something that was sent to them since their session began. */
   private readonly torn = new Set<string>();
   /** By machine: when the next beat of its session is to leave. */
@@ -73,14 +75,14 @@ export class BeatChecker implements HistoryListener {
     this.history = history;
     const { hardware, kernel } = cluster;
     kernel.onEventOf('net.dropped', ({ data }) => {
-      if (String(data?.message).startsWith('dispatcher.')) this.torn.add(String(data?.to));
+      if (OF_SESSIONS.test(String(data?.message))) this.torn.add(String(data?.to));
     });
     kernel.onEventOf('manager.leader.started', ({ machine }) => this.begins(cluster.machine(machine!)!));
     kernel.onEventOf('daemon.resumed', ({ machine = '' }) => this.resumes(machine));
     kernel.onEventOf('node.silent', ({ machine = '', objects }) => this.givenUp(machine, objects));
     const refuse = hardware.onRefused;
     hardware.onRefused = (envelope) => {
-      if (envelope.kind.startsWith('dispatcher.')) this.torn.add(envelope.to);
+      if (OF_SESSIONS.test(envelope.kind)) this.torn.add(envelope.to);
       refuse(envelope);
     };
     const deliver = hardware.onMessage;
@@ -177,7 +179,8 @@ export class BeatChecker implements HistoryListener {
 
   private givenUp(machine: string, objects: readonly string[]): void {
     const id = objects.find((object) => object.startsWith('node:'))?.slice('node:'.length) ?? '';
-    this.gaveUp.set(id, { at: this.cluster.now, last: this.terms.get(machine)?.counted.get(id) });
+    const times = (this.gaveUp.get(id)?.times ?? 0) + 1;
+    this.gaveUp.set(id, { at: this.cluster.now, last: this.terms.get(machine)?.counted.get(id), times });
   }
 
   before({ writer, term, changes }: CommittedEntry): void {
@@ -191,8 +194,9 @@ export class BeatChecker implements HistoryListener {
   }
 
   private checkSilence(node: Node, { counted, unheard, unknown }: Term): void {
-    const { at, last } = this.gaveUp.get(node.id) ?? { at: this.cluster.now, last: counted.get(node.id) };
-    this.gaveUp.delete(node.id);
+    const known = this.gaveUp.get(node.id);
+    const { at, last } = known ?? { at: this.cluster.now, last: counted.get(node.id) };
+    if (known && --known.times === 0) this.gaveUp.delete(node.id);
     if (last === undefined && unknown.has(node.id)) return;
     const { from, least } = last ?? unheard;
     const silent = at - from;

@@ -12,14 +12,18 @@ const COMPLETE = 576;
 
 export class JobChecker implements HistoryListener {
   private readonly history: CommittedHistory;
+  /** Jobs of which a completed task has failed after all, as its agent's disk had not kept its end: it is restarted beside the others. */
+  private readonly undone = new Set<string>();
 
   constructor(history: CommittedHistory) {
     this.history = history;
   }
 
   after({ changes }: CommittedEntry): void {
-    for (const { kind, action, object } of changes) {
+    for (const { kind, action, object, old } of changes) {
       const task = object as Task;
+      if (kind === 'task' && (old as Task | undefined)?.status.state === COMPLETE && task.status.state > COMPLETE)
+        this.undone.add(task.serviceId);
       if (kind !== 'task' || action !== 'create' || task.jobIteration === null) continue;
       const service = this.history.tables.service.get(task.serviceId);
       if (service?.jobIteration === task.jobIteration) this.checkNew(service, task);
@@ -41,7 +45,7 @@ export class JobChecker implements HistoryListener {
     if (task.slot >= mode.totalCompletions)
       throw broken('S4 jobs', task, `is made for a job of ${mode.totalCompletions} completions`);
     const busy = tasks.filter(({ desiredState, status }) => desiredState <= COMPLETE && status.state <= RUNNING).length;
-    if (busy > mode.maxConcurrent)
+    if (busy > mode.maxConcurrent && !this.undone.has(service.id))
       throw broken('S4 jobs', task, `is one of ${busy} at a time, ${mode.maxConcurrent} are allowed`);
   }
 }

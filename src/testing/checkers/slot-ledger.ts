@@ -117,7 +117,7 @@ export class SlotLedger implements HistoryListener {
     );
     const ended = live.find((other) => isOver(other, tables.node.get(other.nodeId)));
     const older = live.find((other) => other.specVersion !== task.specVersion);
-    const forOlder = older && this.wasLost(older, entry.at) ? 'replacement' : 'update';
+    const forOlder = older && live.some((other) => this.wasLost(other, entry.at)) ? 'replacement' : 'update';
     const replaces = ended ?? older ?? null;
     const node = replaces && tables.node.get(replaces.nodeId);
     this.records.set(task.id, {

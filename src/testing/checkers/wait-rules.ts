@@ -68,6 +68,8 @@ export function waitOfUpdate(history: CommittedHistory, service: Service): Wait 
   for (const tasks of slotsOf(history, service).values()) {
     if (tasks.some(({ status }) => status.state < RUNNING)) return null;
     const live = tasks.filter(({ desiredState }) => desiredState <= COMPLETE);
+    // A task that is to stop is waited for, also when the one that was to follow it has ended already.
+    if (live.length === 0 && tasks.some(({ status }) => status.state === RUNNING)) return null;
     if (live.length > 1 || live.some(({ status }) => status.state !== RUNNING)) return null;
     // Those of nodes that are paused stay as they are, where there is one per node.
     outdated += live.filter(

@@ -281,6 +281,7 @@ export class Fabric implements FabricApi, Ground {
       cargo,
       cause: path ? flow.event : this.kernel.cause,
       attempts: 0,
+      message: null,
     };
     this.state.walks.set(id, walk);
     return walk;
@@ -342,6 +343,8 @@ export class Fabric implements FabricApi, Ground {
       this.kernel.schedule(delay, 'flow.outside', 'world', walk.id, walk.cause);
       return 'wait';
     }
+    // Before it is sent: a broken wire drops it at once.
+    walk.message = this.hardware.state.nextMessage;
     this.kernel.because(walk.cause, () =>
       this.hardware.send(channel({ protocol: wire.protocol, quiet: !flow.traced, dice: 'packet-wires' }), {
         from: wire.from,
@@ -357,7 +360,17 @@ export class Fabric implements FabricApi, Ground {
 
   /** A packet has come over a wire. */
   receive(envelope: Envelope): void {
-    this.crossed(envelope.payload as number);
+    const walk = this.walkOf(envelope);
+    if (walk) this.crossed(walk.id);
+  }
+
+  /**
+   * The packet that a message is. None for a copy that a link has made of it: by then the packet may be anywhere.
+   * Simplified: such a copy ends at the far end of its wire, and never stands in for a packet that was lost.
+   */
+  private walkOf({ id, payload }: Envelope): Walk | undefined {
+    const walk = this.state.walks.get(payload as number);
+    return walk?.message === id ? walk : undefined;
   }
 
   private crossed(id: number): void {
@@ -400,7 +413,7 @@ export class Fabric implements FabricApi, Ground {
 
   /** Nobody listens on the machine: its daemon is not there, and so are none of its rules. */
   refused(envelope: Envelope): void {
-    const walk = this.state.walks.get(envelope.payload as number);
+    const walk = this.walkOf(envelope);
     const flow = walk && this.state.flows.get(walk.flow);
     if (!walk || !flow) return;
     const wire = this.wireOf(flow, walk);
@@ -426,7 +439,7 @@ export class Fabric implements FabricApi, Ground {
 
   private dropped(envelope: Envelope): void {
     if (!envelope.kind.startsWith('packet.')) return;
-    const walk = this.state.walks.get(envelope.payload as number);
+    const walk = this.walkOf(envelope);
     const flow = walk && this.state.flows.get(walk.flow);
     if (!walk || !flow) return;
     const detail = envelope.dropped!.reason;

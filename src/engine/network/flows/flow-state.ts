@@ -106,6 +106,8 @@ export interface Walk {
   cause: EventId;
   /** How often it was sent over the present wire. */
   attempts: number;
+  /** Id of the message as which it was last put on a wire; null before that. */
+  message: number | null;
 }
 
 export interface Flow {
