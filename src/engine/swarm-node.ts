@@ -343,6 +343,7 @@ export class SwarmNode {
     else if (this.state.renewing) this.renewed(reply);
   }
 
+  /** Simplified: an answer does not say which request it is to; a real one would have ended with the connection of an earlier attempt. */
   private admitted(reply: CertificateReply): void {
     const { joining } = this.state;
     if (!joining) return;

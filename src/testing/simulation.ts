@@ -395,6 +395,9 @@ export class Run {
       if (localState === 'inactive' && managers[0])
         this.hand.command(machine.name, joinBy(machine, managers[0], 'Worker'));
     }
+    // Two managers that are demoted at once each pass as not the last one.
+    if (![...this.history.tables.node.values()].some(({ spec }) => spec.desiredRole === 'manager'))
+      this.promoteAnother();
     for (const { id, role, spec, status } of staleNodes(this)) {
       if (spec.desiredRole === 'manager') this.onManager({ op: 'node update', node: id, change: { role: 'worker' } });
       // One that was promoted, and went before it was a member of the raft group, cannot be demoted, but removed.
@@ -422,7 +425,13 @@ export class Run {
   private unsettled(): Violation | null {
     const networks = this.networkRest.look();
     if (isRaftProfile(this.profile)) return raftUnrest(this.cluster);
-    return raftUnrest(this.cluster) ?? unrest(this.cluster, this.history) ?? networks;
+    return raftUnrest(this.cluster) ?? unrest(this.cluster, this.history) ?? this.notMissedYet() ?? networks;
+  }
+
+  /** With long heartbeats a node that no machine is any more counts as ready for longer than a rest lasts. */
+  private notMissedYet(): Violation | null {
+    const node = staleNodes(this).find(({ status }) => status.state === 'ready');
+    return node ? new Violation('nodes come to rest', `${node.description?.hostname} is gone, and still ready`) : null;
   }
 
   /** At rest: asks what has known answers, then removes everything. */

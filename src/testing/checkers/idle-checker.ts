@@ -68,6 +68,8 @@ export class IdleChecker {
     this.history = history;
     this.ledger = ledger;
     this.verdicts = verdicts;
+    // Where nobody else ran either, nothing happened, and no look has seen it held still.
+    cluster.kernel.onEventOf('daemon.resumed', () => this.since.clear());
   }
 
   /** To be called after every event. */

@@ -55,7 +55,7 @@ export class PlacementChecker implements HistoryListener {
       task,
       isPreassigned ? [this.nodeOf(task)] : [...history.tables.node.values()],
     );
-    const wanted = isPreassigned ? reasons : `no suitable node (${reasons})`;
+    const wanted = isPreassigned ? reasons : `no suitable node${reasons && ` (${reasons})`}`;
     if (task.status.err !== wanted) throw broken(EXPLAINED, task, `is told "${task.status.err}", not "${wanted}"`);
   }
 

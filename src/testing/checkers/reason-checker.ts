@@ -17,10 +17,14 @@ const COMPLETE = 576;
 const REMOVE = 800;
 /** What was begun when a node was lost may be written when it is back. */
 const TURN = 1_000_000;
+/** Or with the writer's very next turn, which slow disks and lossy links put off. */
+const LATE_TURN = 30_000_000;
 
 export class ReasonChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   private readonly ledger: SlotLedger;
+  /** Index of the last entry of each writer. */
+  private readonly wrote = new Map<string, number>();
 
   constructor(history: CommittedHistory, ledger: SlotLedger) {
     this.history = history;
@@ -34,19 +38,20 @@ export class ReasonChecker implements HistoryListener {
       if (was.desiredState > COMPLETE || task.desiredState <= COMPLETE) continue;
       const service = this.history.tables.service.get(task.serviceId);
       if (!service || this.hasReason(service, was)) continue;
-      if (this.lostOfLate(was, { at: task.meta.updatedAt, truly: entry.at })) continue;
+      if (this.lostOfLate(was, { at: task.meta.updatedAt, truly: entry.at }, entry.writer)) continue;
       if (task.desiredState < REMOVE || !isSurplus(service, was))
         throw broken('S9 healthy tasks go on', task, 'is told to stop for no reason');
     }
   }
 
   /** Does a loss of the node count still: what is held back is replaced only when its delay is over. */
-  private lostOfLate(was: Task, now: { at: Micros; truly: Micros }): boolean {
+  private lostOfLate(was: Task, now: { at: Micros; truly: Micros }, writer: string): boolean {
     const lost = this.ledger.lastLost(was.nodeId);
     if (!lost) return false;
     const heldBack = was.desiredState === READY;
     if (heldBack) return lost.index > (this.ledger.record(was.id)?.created.index ?? 0);
-    return Math.min(now.at - lost.at, now.truly - lost.truly) < TURN;
+    const isNextTurn = lost.index > (this.wrote.get(writer) ?? 0);
+    return Math.min(now.at - lost.at, now.truly - lost.truly) < (isNextTurn ? LATE_TURN : TURN);
   }
 
   private hasReason(service: Service, task: Task): boolean {
@@ -60,6 +65,7 @@ export class ReasonChecker implements HistoryListener {
   }
 
   after(entry: CommittedEntry): void {
+    this.wrote.set(entry.writer, entry.index);
     const services = new Set<string>();
     for (const { kind, action, object, old } of entry.changes) {
       if (kind !== 'task') continue;

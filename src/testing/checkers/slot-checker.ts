@@ -88,6 +88,8 @@ export class SlotChecker implements HistoryListener {
       this.restarts.set(key, { specVersion: task.specVersion, made: [], more });
     }
     if (record.how !== 'restart' || !replaces) return;
+    // A rollback counts no slot whose task has ended, and fills it as one that is missing. `swarmkit: restart.go UpdatableTasksInSlot`
+    if (task.desiredState === RUNNING && service.updateStatus?.state === 'rollback_started') return;
     const { condition, maxAttempts, delay } = replaces.spec.restart;
     const isJob = replaces.jobIteration !== null;
     if (condition === 'none')
