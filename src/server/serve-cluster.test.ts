@@ -12,7 +12,8 @@ import { type ServedCluster, serveCluster } from './serve-cluster.ts';
 /** So many ports in a row that nobody has now. */
 async function freePorts(count: number): Promise<number> {
   for (;;) {
-    const base = 20_000 + Math.floor(Math.random() * 30_000);
+    // Below those that the system gives to outgoing connections: one could take the port of a daemon that is away.
+    const base = 10_000 + Math.floor(Math.random() * 20_000);
     const isFree = (port: number) =>
       new Promise<boolean>((resolve) => {
         const probe = createServer();

@@ -18,8 +18,8 @@ export class VerdictChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   /** When each node last went down, by the clock of the leader that wrote it. */
   private readonly downSince = new Map<string, Micros>();
-  /** By node, where one of them did not belong there: the tasks that it had when it was last written. */
-  private readonly suspects = new Map<string, ReadonlySet<string>>();
+  /** By node, where one of them did not belong there: the tasks that it had when it was last written, with the versions of their services. */
+  private readonly suspects = new Map<string, ReadonlyMap<string, number>>();
 
   constructor(history: CommittedHistory) {
     this.history = history;
@@ -40,7 +40,7 @@ export class VerdictChecker implements HistoryListener {
       if (object.kind !== 'node') continue;
       const tasks = action === 'update' ? this.liveOn(object) : [];
       if (tasks.some((task) => this.whyMisplaced(task, object, tasks)))
-        this.suspects.set(object.id, new Set(tasks.map(({ id }) => id)));
+        this.suspects.set(object.id, new Map(tasks.map((task) => [task.id, this.versionOfService(task)])));
       else this.suspects.delete(object.id);
     }
   }
@@ -49,7 +49,8 @@ export class VerdictChecker implements HistoryListener {
   owedOn(node: Node): string | null {
     const suspects = this.suspects.get(node.id);
     if (!suspects) return null;
-    const tasks = this.liveOn(node).filter(({ id }) => suspects.has(id));
+    // What a service has asked for since is its update's business.
+    const tasks = this.liveOn(node).filter((task) => suspects.get(task.id) === this.versionOfService(task));
     for (const task of tasks) {
       const why = this.whyMisplaced(task, node, tasks);
       if (why) return `keeps task ${task.id}, though ${why}`;
@@ -63,6 +64,10 @@ export class VerdictChecker implements HistoryListener {
     if (node.spec.availability !== 'active') throw wrong(`its node is on ${node.spec.availability}`);
     if (!isLive(task)) throw wrong('it has ended, or is to');
     if (!this.whyMisplaced(task, node, this.liveOn(node))) throw wrong('it fits its node');
+  }
+
+  private versionOfService({ serviceId }: Task): number {
+    return this.history.tables.service.get(serviceId)?.specVersion ?? 0;
   }
 
   private liveOn({ id }: Node): Task[] {
