@@ -78,7 +78,7 @@ describe('what has failed once does not fail again', () => {
     ['a piece of a log that a power cut has spared', 'roles', 21049],
     ['a restart that a rollback keeps in place of a task that started first', 'failures', 21179],
     ['managers that a full disk could not take', 'crowded', 50087],
-    ['the only one who can win asks first only after many rounds', 'elections', 94773],
+    ['many rounds until the one who can win asks first', 'elections', 94773],
   ] as const)('%s', { timeout: TIMEOUT }, (_, profile, seed) => {
     expect(runSeeds(seed, 1, profile).troubles).toEqual([]);
   });

@@ -87,8 +87,9 @@ export class ChoiceChecker implements HistoryListener {
     const [first] = placed;
     const all = [...this.history.tasksOfService(first!.serviceId)];
     if (all.some(({ nodeId, id }) => nodeId !== '' && !placed.some((task) => task.id === id))) return;
-    // Nodes on which it has failed come last, and the round through the nodes stops at the one before them.
-    if ([...this.history.tables.node.keys()].some((id) => this.failures.has(keyOf(first!, id)))) return;
+    // Nodes on which it has failed often come last, and the round through the nodes stops at the one before them.
+    for (const id of this.history.tables.node.keys())
+      if ((this.failures.get(keyOf(first!, id))?.length ?? 0) >= MOST_FAILURES) return;
     const onNode = (id: string): number => placed.filter(({ nodeId }) => nodeId === id).length;
     const others = (id: string): number =>
       [...occupants(this.history, id)].filter(
