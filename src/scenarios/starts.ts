@@ -2,7 +2,8 @@
  * The worlds one can begin with, as data: the one the page opens on, those of the chooser, and any size by number
  * (`50x1000` = 50 machines, 1,000 tasks).
  */
-import type { Start, StartService } from '../protocol/start.ts';
+import type { Start, StartRequest, StartService } from '../protocol/start.ts';
+import { votingAppRequests } from './voting-app-requests.ts';
 
 /** The start the page opens on: a running swarm with something to kill. */
 export const defaultStart = 'first-swarm';
@@ -32,6 +33,7 @@ interface Shape {
   blank?: number;
   seed?: number;
   services?: StartService[];
+  requests?: readonly StartRequest[];
 }
 
 function createStart(shape: Shape): Start {
@@ -44,6 +46,7 @@ function createStart(shape: Shape): Start {
     managers: shape.managers,
     workers: shape.workers,
     services: shape.services ?? [],
+    ...(shape.requests && { requests: shape.requests }),
   };
 }
 
@@ -64,6 +67,7 @@ export const starts: readonly Start[] = [
       },
     ],
   }),
+  createStart({ name: 'voting-app', title: 'Voting app', managers: 3, workers: 2, requests: votingAppRequests }),
   createStart({ name: 'blank', title: 'Blank hosts', managers: 0, workers: 0, blank: 5 }),
   createStart({ name: '1+2', title: '1 manager, 2 workers', managers: 1, workers: 2 }),
   createStart({ name: '3+2', title: '3 managers, 2 workers', managers: 3, workers: 2 }),
