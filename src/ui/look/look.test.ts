@@ -35,6 +35,10 @@ describe.each(['dark', 'light'] as const)('the %s theme', (theme) => {
     ['t3', 'stage', 4.5],
     ['line2', 'chrome', 3],
     ['onInverse', 'inverse', 7],
+    ['onInverse', 'accent', 4.5],
+    ['accent', 'accentSoft', 4.5],
+    ['danger', 'dangerSoft', 4.5],
+    ['danger', 'raise', 4.5],
   ] as const)('%s on %s has at least %d:1', (ink, ground, least) => {
     expect(contrast(palette[ink], palette[ground])).toBeGreaterThanOrEqual(least);
   });
@@ -46,7 +50,7 @@ describe.each(['dark', 'light'] as const)('the %s theme', (theme) => {
   });
 });
 
-describe.each(['dark', 'light'] as const)('the %s theme for a room', (theme) => {
+describe.each(['dark', 'light'] as const)('the %s theme in presentation mode', (theme) => {
   const block = css.slice(css.indexOf(`[data-projector][data-theme="${theme}"]`));
   const palette = projectorPalettes[theme];
 
@@ -59,7 +63,7 @@ describe.each(['dark', 'light'] as const)('the %s theme for a room', (theme) => 
   });
 
   it.each(['stage', 'chrome', 'node'] as const)('all text on %s has 7:1', (ground) => {
-    for (const ink of ['t1', 't2', 't3'] as const)
+    for (const ink of ['t1', 't2', 't3', 'accent', 'danger'] as const)
       expect(contrast(palette[ink], palette[ground]), ink).toBeGreaterThanOrEqual(7);
   });
 

@@ -13,10 +13,10 @@ export interface Palette {
   line: string;
   /** Edges of controls, at least 3:1. */
   line2: string;
-  /** Fill and edge of a machine. */
+  /** Fill and edge of a node. */
   node: string;
   nodeEdge: string;
-  /** Hatching of what is dead. */
+  /** Hatching of dead objects. */
   ghost: string;
   /** Text, secondary text, captions. */
   t1: string;
@@ -24,6 +24,12 @@ export interface Palette {
   t3: string;
   inverse: string;
   onInverse: string;
+  /** Raft and the primary action, and a tinted background for them. */
+  accent: string;
+  accentSoft: string;
+  /** Anything dead or failing, and a tinted background for it. */
+  danger: string;
+  dangerSoft: string;
 }
 
 export const palettes: Readonly<Record<Theme, Palette>> = {
@@ -41,6 +47,10 @@ export const palettes: Readonly<Record<Theme, Palette>> = {
     t3: '#8f969d',
     inverse: '#eceef0',
     onInverse: '#101214',
+    accent: '#8ab4ff',
+    accentSoft: '#18222f',
+    danger: '#ff8a80',
+    dangerSoft: '#2b1a1a',
   },
   light: {
     stage: '#ffffff',
@@ -56,10 +66,14 @@ export const palettes: Readonly<Record<Theme, Palette>> = {
     t3: '#5f666d',
     inverse: '#16191b',
     onInverse: '#ffffff',
+    accent: '#1a56db',
+    accentSoft: '#edf2fd',
+    danger: '#b42318',
+    dangerSoft: '#fdf0ee',
   },
 };
 
-/** The same for a room (`[data-projector]` in `tokens.css`). */
+/** The palettes of presentation mode (`[data-projector]` in `tokens.css`). */
 export const projectorPalettes: Readonly<Record<Theme, Palette>> = {
   dark: {
     ...palettes.dark,
@@ -76,6 +90,8 @@ export const projectorPalettes: Readonly<Record<Theme, Palette>> = {
     line2: '#5f666d',
     nodeEdge: '#454b51',
     ghost: '#5f666d',
+    accent: '#1443ad',
+    danger: '#951c13',
     t2: '#2f3438',
     t3: '#454b51',
   },

@@ -1,0 +1,69 @@
+/** The page's button. It is a native element, so the first picture needs no library code for it. */
+import type { LucideIcon } from 'lucide-react';
+import type { ComponentProps, ReactNode } from 'react';
+import { useTooltip } from './tooltip.tsx';
+
+export type ButtonVariant = 'primary' | 'default' | 'quiet' | 'danger';
+export type ButtonSize = 'small' | 'medium' | 'large';
+
+export interface ButtonProps extends Omit<ComponentProps<'button'>, 'title'> {
+  variant?: ButtonVariant;
+  /** 24, 32 or 36 px high; at least 44 px on a phone. */
+  size?: ButtonSize;
+  /** A button with only an icon needs an `aria-label`, which is also its default tooltip. */
+  icon?: LucideIcon;
+  tooltip?: ReactNode;
+  /** The key that does the same. It is announced, and shown in the tooltip. */
+  shortcut?: string;
+}
+
+const variants: Record<ButtonVariant, string> = {
+  primary: 'bg-accent font-semibold text-on-inverse focus-visible:outline-offset-2 enabled:hover:brightness-110',
+  default: 'border border-line2 bg-stage text-t1 enabled:hover:bg-raise aria-pressed:bg-raise',
+  quiet:
+    'text-t2 enabled:hover:bg-raise enabled:hover:text-t1 aria-expanded:bg-raise aria-expanded:text-t1 aria-pressed:bg-raise aria-pressed:text-t1',
+  danger:
+    'border border-line2 bg-stage font-semibold text-danger enabled:hover:border-danger enabled:hover:bg-danger-soft',
+};
+
+const sizes: Record<ButtonSize, { text: string; square: string; icon: number }> = {
+  small: { text: 'h-6 gap-1 px-2 text-small', square: 'size-6', icon: 14 },
+  medium: { text: 'h-8 gap-1.5 px-2.5 text-body', square: 'size-8', icon: 16 },
+  large: { text: 'h-9 gap-2 px-5 text-lens', square: 'size-9', icon: 18 },
+};
+
+export function Button(props: ButtonProps) {
+  const {
+    variant = 'default',
+    size = 'medium',
+    icon: Icon,
+    tooltip,
+    shortcut,
+    className = '',
+    children,
+    ...rest
+  } = props;
+  const isIconOnly = children === undefined;
+  const hint = tooltip ?? (isIconOnly ? rest['aria-label'] : undefined);
+  const { triggerProps, overlay } = useTooltip(
+    rest['aria-expanded'] && rest['aria-haspopup'] ? undefined : hint,
+    shortcut,
+    rest,
+  );
+  const shape = sizes[size];
+  return (
+    <>
+      <button
+        type="button"
+        aria-keyshortcuts={shortcut}
+        {...rest}
+        {...triggerProps}
+        className={`inline-flex flex-none items-center justify-center rounded-control whitespace-nowrap transition-colors duration-120 ease-chrome disabled:opacity-45 max-[720px]:min-h-11 max-[720px]:min-w-11 ${variants[variant]} ${isIconOnly ? shape.square : shape.text} ${className}`}
+      >
+        {Icon && <Icon size={shape.icon} aria-hidden="true" className="flex-none" />}
+        {children}
+      </button>
+      {overlay}
+    </>
+  );
+}

@@ -1,0 +1,121 @@
+/** The open menu, popover and tooltip. React Aria positions them and handles focus, keys and dismissal. */
+import { Check } from 'lucide-react';
+import { type ReactNode, useMemo } from 'react';
+import { Dialog, Header, Keyboard, Menu, MenuItem, MenuSection, Popover, Text, Tooltip } from 'react-aria-components';
+import { useReplayedKeys } from './early-keys.ts';
+import type { AnchoredMenuProps, AnchoredPopoverProps, MenuItem as Item } from './overlay-props.ts';
+
+const surface =
+  'max-w-[calc(100vw-24px)] overflow-auto rounded-card border border-line2 bg-stage text-t1 shadow-overlay outline-none';
+
+/** Everything outside a modal `<dialog>` is inert, so an overlay that opens from one is rendered inside it. */
+function useAnchor(anchor: Element) {
+  return useMemo(
+    () => ({ triggerRef: { current: anchor }, UNSTABLE_portalContainer: anchor.closest('dialog') ?? document.body }),
+    [anchor],
+  );
+}
+
+export function MenuOverlay(props: AnchoredMenuProps) {
+  const { anchor, label, sections, placement = 'bottom start', focus = true, onClose } = props;
+  useReplayedKeys();
+  return (
+    <Popover
+      {...useAnchor(anchor)}
+      isOpen
+      onOpenChange={onClose}
+      placement={placement}
+      offset={4}
+      aria-label={label}
+      data-overlay=""
+      className={surface}
+    >
+      <Menu aria-label={label} autoFocus={focus} onClose={onClose} shouldFocusWrap className="min-w-44 outline-none">
+        {sections
+          .filter(({ items }) => items.length > 0)
+          .map(({ title, selection, items }, index) => {
+            const idOf = (item: Item) => `${index}:${item.id ?? item.label}`;
+            return (
+              <MenuSection
+                // biome-ignore lint/suspicious/noArrayIndexKey: sections have no identity besides their position.
+                key={index}
+                selectionMode={selection ?? 'none'}
+                selectedKeys={items.filter((item) => item.checked).map(idOf)}
+                shouldCloseOnSelect
+                className="border-line p-1 not-first:border-t"
+              >
+                {title && <Header className="px-2 pt-1 pb-0.5 text-caption font-semibold text-t3">{title}</Header>}
+                {items.map((item) => (
+                  <Row key={idOf(item)} id={idOf(item)} item={item} isSelectable={selection !== undefined} />
+                ))}
+              </MenuSection>
+            );
+          })}
+      </Menu>
+    </Popover>
+  );
+}
+
+function Row({ id, item, isSelectable }: { id: string; item: Item; isSelectable: boolean }) {
+  const { label, description, shortcut, href, onAction, onHighlight } = item;
+  const Icon = item.checked ? Check : item.icon;
+  return (
+    <MenuItem
+      id={id}
+      textValue={label}
+      isDisabled={item.disabled ?? false}
+      {...(href !== undefined && { href })}
+      {...(onAction && { onAction })}
+      {...(onHighlight && { onFocusChange: onHighlight })}
+      className={`flex min-h-7 cursor-pointer items-center gap-2 rounded-control px-2 py-1 data-disabled:cursor-default data-disabled:opacity-45 data-focused:bg-raise max-[720px]:min-h-11 ${item.danger ? 'text-danger' : ''}`}
+    >
+      {Icon ? (
+        <Icon size={16} aria-hidden="true" className="flex-none" />
+      ) : (
+        isSelectable && <span className="w-4 flex-none" />
+      )}
+      <span className="grid min-w-0 flex-1">
+        <Text slot="label">{label}</Text>
+        {description && (
+          <Text slot="description" className="max-w-80 text-caption text-t2">
+            {description}
+          </Text>
+        )}
+      </span>
+      {shortcut && <Keyboard className="pl-4 text-caption text-t2">{shortcut}</Keyboard>}
+    </MenuItem>
+  );
+}
+
+export function PopoverOverlay({ anchor, title, placement = 'bottom start', onClose, children }: AnchoredPopoverProps) {
+  useReplayedKeys();
+  return (
+    <Popover
+      {...useAnchor(anchor)}
+      isOpen
+      onOpenChange={onClose}
+      placement={placement}
+      offset={6}
+      data-overlay=""
+      className={surface}
+    >
+      <Dialog aria-label={title} className="p-3 outline-none">
+        {children}
+      </Dialog>
+    </Popover>
+  );
+}
+
+export function TooltipOverlay(props: { id: string; anchor: Element; onClose: () => void; children: ReactNode }) {
+  return (
+    <Tooltip
+      {...useAnchor(props.anchor)}
+      isOpen
+      onOpenChange={props.onClose}
+      offset={6}
+      className="pointer-events-none max-w-[min(420px,calc(100vw-24px))] rounded-control bg-inverse px-2 py-1 text-small text-on-inverse"
+    >
+      <span id={props.id}>{props.children}</span>
+    </Tooltip>
+  );
+}

@@ -1,0 +1,88 @@
+/** A hint that appears on hover or keyboard focus, and goes on Escape or a press. */
+import {
+  cloneElement,
+  type DOMAttributes,
+  type ReactElement,
+  type ReactNode,
+  Suspense,
+  useEffect,
+  useId,
+  useRef,
+  useState,
+} from 'react';
+import { TooltipOverlay } from './lazy-overlays.ts';
+
+const HOVER_DELAY_MS = 450;
+
+type Handlers = Pick<
+  DOMAttributes<never>,
+  'onPointerEnter' | 'onPointerLeave' | 'onPointerDown' | 'onFocus' | 'onBlur'
+>;
+type TriggerProps = Pick<DOMAttributes<Element>, keyof Handlers> & { 'aria-describedby'?: string };
+
+/** Returns the props for the trigger, which also call its `own` handlers, and the tooltip to render beside it. */
+export function useTooltip(
+  content: ReactNode,
+  shortcut: string | undefined,
+  own: Handlers,
+): { triggerProps: TriggerProps; overlay: ReactNode } {
+  const id = useId();
+  const [anchor, setAnchor] = useState<Element | null>(null);
+  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  useEffect(() => () => clearTimeout(timer.current), []);
+  useEffect(() => {
+    if (!anchor) return;
+    const hideOnKey = () => setAnchor(null);
+    addEventListener('keydown', hideOnKey, true);
+    return () => removeEventListener('keydown', hideOnKey, true);
+  }, [anchor]);
+  const hide = () => {
+    clearTimeout(timer.current);
+    setAnchor(null);
+  };
+  if (!content) return { triggerProps: {}, overlay: null };
+  const triggerProps: TriggerProps = {
+    ...(anchor && { 'aria-describedby': id }),
+    onPointerEnter(event) {
+      own.onPointerEnter?.(event as never);
+      const target = event.currentTarget;
+      if (event.pointerType === 'mouse') timer.current = setTimeout(() => setAnchor(target), HOVER_DELAY_MS);
+    },
+    onPointerLeave(event) {
+      own.onPointerLeave?.(event as never);
+      hide();
+    },
+    onPointerDown(event) {
+      own.onPointerDown?.(event as never);
+      hide();
+    },
+    onFocus(event) {
+      own.onFocus?.(event as never);
+      if (event.currentTarget.matches(':focus-visible')) setAnchor(event.currentTarget);
+    },
+    onBlur(event) {
+      own.onBlur?.(event as never);
+      hide();
+    },
+  };
+  const overlay = anchor && (
+    <Suspense fallback={null}>
+      <TooltipOverlay id={id} anchor={anchor} onClose={hide}>
+        {content}
+        {shortcut && <kbd className="ml-2 opacity-80">{shortcut}</kbd>}
+      </TooltipOverlay>
+    </Suspense>
+  );
+  return { triggerProps, overlay };
+}
+
+/** Adds a tooltip to one HTML or SVG element. A `Button` has its own `tooltip` prop. */
+export function Tooltip(props: { content: ReactNode; shortcut?: string; children: ReactElement<Handlers> }) {
+  const { triggerProps, overlay } = useTooltip(props.content, props.shortcut, props.children.props);
+  return (
+    <>
+      {cloneElement(props.children, triggerProps)}
+      {overlay}
+    </>
+  );
+}
