@@ -44,7 +44,7 @@ const noNetwork: NetworkView = {
   loads: [],
 };
 
-function mergeNetwork(before: NetworkView, { flows, loads, ...tables }: NetworkDelta): NetworkView {
+function mergeNetwork(before: NetworkView, { flows, loads, sample, ...tables }: NetworkDelta): NetworkView {
   const merged = Object.entries(tables).map(([name, changes]) => {
     const table = name as NetworkTable;
     const { changed, removed } = changes as RowChanges<object, string>;
@@ -53,7 +53,13 @@ function mergeNetwork(before: NetworkView, { flows, loads, ...tables }: NetworkD
       mergeRows<object, string>(before[table], networkKeys[table] as (row: object) => string, changed, removed),
     ];
   });
-  return { ...before, ...(flows && { flows }), ...(loads && { loads }), ...Object.fromEntries(merged) };
+  return {
+    ...before,
+    ...(flows && { flows }),
+    ...(loads && { loads }),
+    ...(sample && { sample }),
+    ...Object.fromEntries(merged),
+  };
 }
 
 /** Puts changed rows in place, appends new ones, drops removed ones. */

@@ -247,4 +247,6 @@ export interface NetworkView {
   /** Watched flows in flight, then those that ended last. */
   readonly flows: readonly FlowView[];
   readonly loads: readonly LoadView[];
+  /** One finished request of a load generator with its hops, replaced every few seconds. It has no events and is not in `flows`. */
+  readonly sample?: FlowView;
 }

@@ -332,7 +332,7 @@ export interface RowChanges<Row, Key> {
 
 /** Changes of the network's part: rows of the long lists; flows and loads, whose order means something, each whole. */
 export type NetworkDelta = { [Table in NetworkTable]?: RowChanges<NetworkView[Table][number], string> } & Partial<
-  Pick<NetworkView, 'flows' | 'loads'>
+  Pick<NetworkView, 'flows' | 'loads' | 'sample'>
 >;
 
 /**

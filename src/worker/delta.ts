@@ -82,6 +82,7 @@ function diffNetwork(before: Partial<NetworkView> = {}, after: Partial<NetworkVi
     ...Object.fromEntries(tables),
     ...(after.flows && before.flows !== after.flows && { flows: after.flows }),
     ...(after.loads && before.loads !== after.loads && { loads: after.loads }),
+    ...(after.sample && before.sample !== after.sample && { sample: after.sample }),
   };
 }
 

@@ -28,6 +28,8 @@ export interface FlowRequest {
   readonly firstAddressOnly?: boolean;
   /** Each hop is an event of the trace. Without: the same decisions, only counted. */
   readonly traced: boolean;
+  /** Records the hops of an untraced flow, without emitting events or changing its timing. */
+  readonly sampled?: boolean;
   readonly reply: ReplyTo | null;
   /** Takes its counts to this load generator. */
   readonly load?: number;

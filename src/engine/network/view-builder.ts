@@ -50,6 +50,7 @@ export class NetworkViewBuilder {
     const isMoved = this.flowsAt !== fabric.moves;
     if (isMoved) next.flows = fabric.flows();
     if (fabric.state.loads.size > 0) next.loads = fabric.loads();
+    if (fabric.state.sample) next.sample = fabric.state.sample;
     this.flowsAt = fabric.moves;
     if (changed.size > 0 || isMoved || fabric.state.loads.size > 0) this.view = next;
     return this.view;

@@ -494,7 +494,7 @@ function mark(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
 
 function ipvs(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   const service = serviceOf(ground, path);
-  const candidates = flow.traced
+  const candidates = flow.recorded
     ? service?.destinations.map(({ endpoint, name, address, weight }) => ({ endpoint, name, address, weight }))
     : undefined;
   const chosen = service ? choose(service) : null;

@@ -133,6 +133,7 @@ export class Fabric implements FabricApi, Ground {
       target,
       hold: request.hold ?? false,
       traced: request.traced,
+      recorded: request.traced || request.sampled === true,
       within: this.handling,
       load: request.load ?? null,
       reply,
@@ -322,7 +323,7 @@ export class Fabric implements FabricApi, Ground {
   }
 
   private passedBy(flow: Flow, walk: Walk, leg: Leg): void {
-    if (!flow.traced) return;
+    if (!flow.recorded) return;
     const back = walk.way === 'back';
     if (back && leg.back === null) return;
     const wire = leg.wire && this.onWay(leg.wire, walk.way);
@@ -426,7 +427,7 @@ export class Fabric implements FabricApi, Ground {
     const detail = `the daemon of ${machine} does not run`;
     this.noteDrop(flow, machine, 'eth0', 'connection refused', detail);
     const arrived = walk.path ? header(walk.path.packet) : EMPTY;
-    if (flow.traced && walk.way === 'out')
+    if (flow.recorded && walk.way === 'out')
       this.record(flow, walk, machine, arrived, arrived, {
         room: 'eth0',
         rule: 'nothing listens on this machine',
@@ -456,7 +457,7 @@ export class Fabric implements FabricApi, Ground {
     flow.dropped = { machine: wire.from || wire.to, room: 'wire', reason, detail };
     const legAt = walk.path ? flow.legs.at(-1) : flow.legs[walk.at];
     const outside = flow.origin.kind === 'outside' ? 'the client' : 'the internet';
-    if (flow.traced) {
+    if (flow.recorded) {
       const packet = legAt ? header(walk.way === 'out' ? legAt.after : turned(legAt.after)) : EMPTY;
       this.record(flow, walk, wire.from || wire.to, packet, packet, {
         room: 'wire',
@@ -484,7 +485,7 @@ export class Fabric implements FabricApi, Ground {
     }
     const wire = this.wireOf(flow, walk);
     const leg = walk.path ? flow.legs.at(-1) : flow.legs[walk.at];
-    if (flow.traced && leg) {
+    if (flow.recorded && leg) {
       const packet = header(walk.way === 'out' ? leg.after : turned(leg.after));
       this.record(flow, walk, wire.from || wire.to, packet, packet, {
         room: 'wire',
@@ -670,7 +671,7 @@ export class Fabric implements FabricApi, Ground {
     flow.remote = { address, port: remote.port };
     const path = pathFrom(flow, 'leave', address);
     const walk = this.walk(flow, 'out', { kind: 'question', payload: choice.question }, path);
-    if (flow.traced) {
+    if (flow.recorded) {
       const packet = header(path.packet);
       const rule = `${remote.address}: ${reason}; the client takes the next address of ${flow.target.host}: ${address}`;
       this.record(flow, walk, path.machine, packet, packet, { room: 'client', rule });
@@ -730,10 +731,14 @@ export class Fabric implements FabricApi, Ground {
 
   private forget(flow: Flow, outcome: string): void {
     this.kernel.cancel(flow.timer);
-    if (!this.state.flows.delete(flow.id) || !flow.traced) return;
+    if (!this.state.flows.delete(flow.id) || !flow.recorded) return;
     const { recent } = this.state;
-    this.moves++;
     flow.state = outcome.startsWith('answered') ? 'done' : 'failed';
+    if (!flow.traced) {
+      this.state.sample = viewOf(flow, outcome);
+      return;
+    }
+    this.moves++;
     recent.push(viewOf(flow, outcome));
     if (recent.length > RECENT_KEPT) recent.shift();
   }
@@ -785,7 +790,7 @@ export class Fabric implements FabricApi, Ground {
     const after = facts.change ? { ...before, ...facts.change } : before;
     path.packet = after;
     if (flow.state === 'resolving') flow.state = 'out';
-    if (flow.traced || facts.wire)
+    if (flow.recorded || facts.wire)
       flow.legs.push({
         machine: path.machine,
         room: facts.room,
@@ -796,7 +801,7 @@ export class Fabric implements FabricApi, Ground {
         network: facts.network ?? null,
         wire: facts.wire ?? null,
       });
-    if (flow.traced) this.record(flow, walk, path.machine, header(before), header(after), facts);
+    if (flow.recorded) this.record(flow, walk, path.machine, header(before), header(after), facts);
     if (facts.result === 'dropped')
       this.noteDrop(flow, path.machine, facts.room, facts.reason ?? 'timed out', facts.detail ?? '');
   }
@@ -813,7 +818,6 @@ export class Fabric implements FabricApi, Ground {
     after: PacketHeader,
     facts: HopFacts,
   ): void {
-    this.moves++;
     const { change: _change, wire: _wire, back: _back, ...told } = facts;
     const step = ++flow.steps;
     const hop: Omit<Hop, 'event'> = {
@@ -827,6 +831,12 @@ export class Fabric implements FabricApi, Ground {
       after,
       ...told,
     };
+    if (!flow.traced) {
+      // A sampled request emits no events, so its hops point to the event that started its load generator.
+      if (flow.hops.length < HOPS_KEPT) flow.hops.push(extended(hop, { event: flow.event }));
+      return;
+    }
+    this.moves++;
     const event = this.kernel.emit(
       'packet.hop',
       machine === '' ? undefined : machine,

@@ -116,6 +116,8 @@ export interface Flow {
   readonly target: FlowTarget;
   readonly hold: boolean;
   readonly traced: boolean;
+  /** Its hops are kept, because it is traced or is a load generator's sample. */
+  readonly recorded: boolean;
   /** Flow that was being handled when this one was opened. */
   readonly within: number | null;
   readonly load: number | null;
@@ -172,6 +174,8 @@ export interface Load {
   last: { sent: number; answered: number; failed: number };
   /** Of the last answers: a ring. */
   latencies: number[];
+  /** When the last sampled request was sent, and the index of its target. Null before the first. */
+  sampled: { at: Micros; target: number } | null;
 }
 
 export interface FabricState {
@@ -181,6 +185,8 @@ export interface FabricState {
   nextWalk: number;
   /** Traced flows that ended last, newest last. */
   recent: FlowView[];
+  /** The sampled load generator request that ended last. */
+  sample: FlowView | null;
   loads: Map<number, Load>;
   nextLoad: number;
   outsidePort: number;
@@ -193,6 +199,7 @@ export function initialFabric(): FabricState {
     nextFlow: 1,
     nextWalk: 1,
     recent: [],
+    sample: null,
     loads: new Map(),
     nextLoad: 1,
     outsidePort: 40_000,

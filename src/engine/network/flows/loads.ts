@@ -1,6 +1,6 @@
 /**
- * Load generators: so many requests per second, counted by who answered and how it failed. Their flows leave no hops, but go
- * the same way as any other. Open loop: a slow answer does not hold the next question back.
+ * Load generators: so many requests per second, counted by who answered and how it failed. Their flows emit no events, but go
+ * the same way as any other; the hops of one request every few seconds are kept as a sample. Open loop: a slow answer does not hold the next question back.
  */
 import type { Micros } from '../../../protocol/events.ts';
 import type { LoadView } from '../../../protocol/network-view.ts';
@@ -14,6 +14,8 @@ const SECOND: Micros = 1_000_000;
 const SAMPLES = 256;
 /** Requests are sent at most so often; faster ones go several at once. */
 const SHORTEST_TICK: Micros = 1_000;
+/** Time between sampled requests: long enough to read the explanation of one. */
+const SAMPLE_INTERVAL: Micros = 4 * SECOND;
 
 export class Loads {
   private readonly kernel: Kernel;
@@ -46,6 +48,7 @@ export class Loads {
       second,
       last: { sent: 0, answered: 0, failed: 0 },
       latencies: [],
+      sampled: null,
     });
     this.kernel.schedule(0, 'flow.load', 'world', id, cause);
     return id;
@@ -66,13 +69,24 @@ export class Loads {
     const batch = Math.max(1, Math.round((perSecond * pause) / SECOND));
     this.turn(load);
     for (let i = 0; i < batch; i++) {
-      const target = targets[load.next++ % targets.length]!;
+      const index = load.next++ % targets.length;
+      const target = targets[index]!;
+      const sampled = this.takeSample(load, index);
       load.sent++;
       load.second.sent++;
       load.inFlight++;
-      this.open({ origin, target, payload, timeout, traced: false, reply: null, load: id });
+      this.open({ origin, target, payload, timeout, traced: false, sampled, reply: null, load: id });
     }
     this.kernel.schedule(pause, 'flow.load', 'world', id, load.cause);
+  }
+
+  /** Returns true if this request is the next sample. Consecutive samples go to different targets where there are several. */
+  private takeSample(load: Load, target: number): boolean {
+    const { sampled, request } = load;
+    if (sampled && this.kernel.now - sampled.at < SAMPLE_INTERVAL) return false;
+    if (sampled?.target === target && request.targets.length > 1) return false;
+    load.sampled = { at: this.kernel.now, target };
+    return true;
   }
 
   ended(id: number, result: FlowResult): void {
