@@ -1,9 +1,12 @@
-// The direction of imports between the worlds under src/ (see README, "How it is built").
+// The direction of imports between the worlds under src/ (see docs/architecture.md).
 // A broken rule fails `npm test`.
 const engineOrder = ['kernel', 'hardware', 'raft', 'store', 'manager', 'agent', 'runtime', 'network', 'dockerd'];
 
 /** Folders of the engine that may not be imported from `folder`: those below it in the list. */
 const below = (folder) => engineOrder.slice(engineOrder.indexOf(folder) + 1).join('|');
+
+/** The layers of `src/ui`, from the top. A layer imports only from those after it. */
+const uiLayers = ['app', 'features', 'views', 'actions', 'narration', 'state', 'components', 'look'];
 
 module.exports = {
   forbidden: [
@@ -90,6 +93,30 @@ module.exports = {
       severity: 'error',
       from: { path: '^src/ui/', pathNot: '\\.(test|bench)\\.ts$' },
       to: { path: '^src/(engine|cli|server|watch|testing)/' },
+    },
+    ...uiLayers.slice(1).map((layer, index) => ({
+      name: `ui-${layer}-imports-only-lower-layers`,
+      severity: 'error',
+      from: { path: `^src/ui/${layer}/` },
+      to: { path: `^src/ui/(${uiLayers.slice(0, index + 1).join('|')})/` },
+    })),
+    {
+      name: 'ui-files-belong-to-a-layer',
+      severity: 'error',
+      from: {},
+      to: { path: `^src/ui/(?!(${uiLayers.join('|')})/)` },
+    },
+    {
+      name: 'features-do-not-import-each-other',
+      severity: 'error',
+      from: { path: '^src/ui/features/([^/]+)/' },
+      to: { path: '^src/ui/features/', pathNot: '^src/ui/features/$1/' },
+    },
+    {
+      name: 'views-share-only-the-canvas',
+      severity: 'error',
+      from: { path: '^src/ui/views/([^/]+)/' },
+      to: { path: '^src/ui/views/', pathNot: '^src/ui/views/($1|canvas)/' },
     },
     {
       name: 'server-does-not-know-the-page',

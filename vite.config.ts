@@ -80,7 +80,7 @@ const offline: Plugin = {
         .update(files.join() + (page?.type === 'asset' ? page.source : ''))
         .digest('hex')
         .slice(0, 16);
-      const source = readFileSync('src/ui/offline/service-worker.js', 'utf8')
+      const source = readFileSync('src/ui/features/sharing/offline/service-worker.js', 'utf8')
         .replace("['FILES']", JSON.stringify(files))
         .replace('VERSION', version);
       this.emitFile({ type: 'asset', fileName: 'sw.js', source });
@@ -97,7 +97,7 @@ const firstWorld: Plugin = {
   name: 'first-world',
   apply: 'build',
   async transform(_, id) {
-    if (!id.endsWith('src/ui/first-world.ts')) return null;
+    if (!id.endsWith('src/ui/app/first-world.ts')) return null;
     const bundle = await rolldown({ input: 'src/worker/first-world.ts', plugins: words(), logLevel: 'warn' });
     const { output } = await bundle.generate({ format: 'esm', codeSplitting: false });
     await bundle.close();
@@ -111,7 +111,7 @@ const firstWorld: Plugin = {
 
 /** What the first picture needs comes in two files instead of thirty: what `boot.ts` needs, which runs at once, and the rest. */
 function firstFiles(id: string, graph: { getModuleInfo(id: string): { importedIds: string[] } | null }) {
-  const boot = join(import.meta.dirname, 'src/ui/boot.ts');
+  const boot = join(import.meta.dirname, 'src/ui/app/boot.ts');
   const first = new Set([boot]);
   for (const one of first) for (const needed of graph.getModuleInfo(one)?.importedIds ?? []) first.add(needed);
   if (id === boot) return null;
@@ -126,13 +126,13 @@ const workerInside: Plugin = {
   name: 'worker-inside',
   enforce: 'pre',
   transform(code, id) {
-    if (!id.endsWith('src/ui/boot.ts')) return null;
+    if (!id.endsWith('src/ui/app/boot.ts')) return null;
     const started = code.replace(
       /new Worker\(new URL\('(.+?)', import\.meta\.url\), \{ type: 'module' \}\)/,
       'new WorkerInside()',
     );
     if (started === code) throw new Error('boot.ts starts its worker in another way than is expected here');
-    return `import WorkerInside from '../worker/worker.ts?worker&inline';\n${started}`;
+    return `import WorkerInside from '../../worker/worker.ts?worker&inline';\n${started}`;
   },
 };
 
@@ -190,7 +190,7 @@ const folder = {
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     rolldownOptions: {
-      input: { index: 'index.html', boot: 'src/ui/boot.ts' },
+      input: { index: 'index.html', boot: 'src/ui/app/boot.ts' },
       output: { codeSplitting: { groups: [{ name: firstFiles, tags: ['$initial'] }] } },
     },
   },

@@ -1,7 +1,7 @@
 /** The page without eyes or mouse: axe on its main states, the main job by keyboard alone, the outline as a mirror of the stage. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
-import { isVisible } from '../src/ui/stage/task-facts.ts';
+import { isVisible } from '../src/ui/views/canvas/task-facts.ts';
 import { type SwarmPage, test } from './swarm-page.ts';
 
 /** What axe finds that is serious or critical, in words; in a part of the page only, if one is named. */

@@ -1,7 +1,7 @@
 /** Direct manipulation: cables that are pulled, scissors and lasso on the stage, links by sliders, several things at once; the same by keys. */
 import { expect, type Page } from '@playwright/test';
-import { plugOf } from '../src/ui/stage/hands/plug.ts';
-import { layoutRaft } from '../src/ui/stage/raft-layout.ts';
+import { plugOf } from '../src/ui/views/canvas/hands/plug.ts';
+import { layoutRaft } from '../src/ui/views/canvas/raft-layout.ts';
 import { type Spot, type SwarmPage, test } from './swarm-page.ts';
 
 /** Where the plug of a machine is. */

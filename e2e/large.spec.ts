@@ -1,6 +1,6 @@
 /** Many machines: semantic zoom, the mini-map, the keys for both, and places that stay. */
 import { expect } from '@playwright/test';
-import { layoutScene } from '../src/ui/stage/layout.ts';
+import { layoutScene } from '../src/ui/views/canvas/layout.ts';
 import { test } from './swarm-page.ts';
 
 test('the mini-map shows what is in sight, and moves it', async ({ swarm }) => {

@@ -1,6 +1,6 @@
 /** The stage: what is selected shows everywhere, and what can be done to machines and containers, by mouse and by keyboard. */
 import { expect } from '@playwright/test';
-import { layoutRaft } from '../src/ui/stage/raft-layout.ts';
+import { layoutRaft } from '../src/ui/views/canvas/raft-layout.ts';
 import { type SwarmPage, test } from './swarm-page.ts';
 
 /** The first task that is wanted on a machine. */

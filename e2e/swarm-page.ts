@@ -7,11 +7,11 @@ import { test as base, expect, type Locator, type Page } from '@playwright/test'
 import type { ObjectRef } from '../src/protocol/events.ts';
 import type { MachineView, NodeView, Snapshot, TaskView } from '../src/protocol/snapshot.ts';
 import type { AdvanceResult, RunResult } from '../src/protocol/worker-messages.ts';
-import type { Swarmscope } from '../src/ui/scripting.ts';
-import { clusterTargets, indexTargets, legendTargets } from '../src/ui/stage/hit-test.ts';
-import { layoutScene, type Measure } from '../src/ui/stage/layout.ts';
-import type { Box } from '../src/ui/stage/scene.ts';
-import { fontOf } from '../src/ui/stage/stage-look.ts';
+import type { Swarmscope } from '../src/ui/app/scripting.ts';
+import { clusterTargets, indexTargets, legendTargets } from '../src/ui/views/canvas/hit-test.ts';
+import { layoutScene, type Measure } from '../src/ui/views/canvas/layout.ts';
+import type { Box } from '../src/ui/views/canvas/scene.ts';
+import { fontOf } from '../src/ui/views/canvas/stage-look.ts';
 import { TerminalPane } from './terminal-pane.ts';
 
 declare global {

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { Cluster } from '../engine/cluster.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
 import { startNamed } from '../scenarios/starts.ts';
-import { differences, marked } from '../ui/compare/differences.ts';
-import { comparisons, settingWords, withSetting } from '../ui/compare/ready-made.ts';
+import { differences, marked } from '../ui/features/comparison/differences.ts';
+import { comparisons, settingWords, withSetting } from '../ui/features/comparison/ready-made.ts';
 
 const SECOND = 1_000_000;
 const start = startNamed('first-swarm')!;

@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '../engine/cluster.ts';
 import { startNamed } from '../scenarios/starts.ts';
-import { electionOf } from '../ui/inspector/elections.ts';
-import { readDecision } from '../ui/inspector/read-decision.ts';
-import { updateOf } from '../ui/inspector/updates.ts';
-import { beatsOf } from '../ui/stage/orchestration/beats.ts';
+import { electionOf } from '../ui/features/inspector/elections.ts';
+import { updateOf } from '../ui/features/inspector/updates.ts';
+import { readDecision } from '../ui/narration/read-decision.ts';
+import { beatsOf } from '../ui/views/scheduler/beats.ts';
 
 const SECOND = 1_000_000;
 

@@ -6,11 +6,11 @@ import { describe, expect, test } from 'vitest';
 import { Cluster } from '../engine/cluster.ts';
 import type { TraceEvent } from '../protocol/events.ts';
 import { startNamed } from '../scenarios/starts.ts';
-import { type Question, questionsOf, requestQuestion } from '../ui/inspector/questions.ts';
-import { inspect, objectsOf } from '../ui/inspector/subject.ts';
-import { mergeChains, walkCauses, withDecision, withoutSmallSteps } from '../ui/inspector/why-chain.ts';
-import { namesOf } from '../ui/narrator/facts.ts';
-import { isTold, sentenceText } from '../ui/narrator/sentences.ts';
+import { type Question, questionsOf, requestQuestion } from '../ui/features/inspector/questions.ts';
+import { inspect, objectsOf } from '../ui/features/inspector/subject.ts';
+import { mergeChains, walkCauses, withDecision, withoutSmallSteps } from '../ui/features/inspector/why-chain.ts';
+import { namesOf } from '../ui/narration/facts.ts';
+import { isTold, sentenceText } from '../ui/narration/sentences.ts';
 import { Replayer } from '../worker/recording.ts';
 import { optionsOfSeed, PROFILES, simulate } from './simulation.ts';
 

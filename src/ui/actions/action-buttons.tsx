@@ -1,6 +1,6 @@
 /** The actions of the selected thing as buttons, with their keys. */
 import type { ObjectRef } from '../../protocol/events.ts';
-import { useWorld } from '../store/world.ts';
+import { useWorld } from '../state/world.ts';
 import { actionsFor, subjectOf } from './actions.ts';
 import { performAction } from './perform.ts';
 

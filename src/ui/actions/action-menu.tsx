@@ -1,6 +1,6 @@
 /** The context menu of a machine or a task: the same actions as the buttons, where the pointer is. */
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { type OpenMenu, useWorld } from '../store/world.ts';
+import { type OpenMenu, useWorld } from '../state/world.ts';
 import { actionsFor, subjectName, subjectOf } from './actions.ts';
 import { performAction } from './perform.ts';
 

@@ -15,8 +15,8 @@ import {
   splitRef,
   taskName,
   taskWithId,
-} from '../store/rows.ts';
-import { watchedNow } from '../store/watched.ts';
+} from '../state/rows.ts';
+import { watchedNow } from '../state/watched.ts';
 import { partitionActs } from './link-acts.ts';
 
 /** What an action does to the world. `host` null: the terminal of any manager that can be reached. */

@@ -6,13 +6,13 @@
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { retrying } from '../../worker/retrying.ts';
-import { addBookmark } from '../dock/bookmarks.ts';
-import { clearPreview } from '../preview/preview-state.ts';
-import { toggleTool, useTools } from '../stage/hands/tools.ts';
-import { firstPicture } from '../store/first-picture.ts';
-import { usePanels } from '../store/panels.ts';
-import { containerWithId, machineNamed, splitRef, taskWithId } from '../store/rows.ts';
-import { useWorld } from '../store/world.ts';
+import { firstPicture } from '../state/first-picture.ts';
+import { usePanels } from '../state/panels.ts';
+import { clearPreview } from '../state/preview-state.ts';
+import { containerWithId, machineNamed, splitRef, taskWithId } from '../state/rows.ts';
+import { toggleTool, useTools } from '../state/tools.ts';
+import { useWorld } from '../state/world.ts';
+import { addBookmark } from './bookmarks.ts';
 import { changeSpeed, lookAt, lookNow, stepToNextEvent, togglePlaying } from './time-control.ts';
 
 /** For the help: what is printed there and what happens is kept together. */

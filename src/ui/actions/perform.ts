@@ -1,10 +1,10 @@
 /** Carries out an action's effects: commands through a terminal, faults through their own door; both print themselves. */
 import type { ObjectRef } from '../../protocol/events.ts';
-import { useTools } from '../stage/hands/tools.ts';
-import { usePanels } from '../store/panels.ts';
-import { causeFault } from '../store/worker-client.ts';
-import { useWorld } from '../store/world.ts';
-import { printNote, typeCommand } from '../terminal/sessions.ts';
+import { usePanels } from '../state/panels.ts';
+import { printNote, typeCommand } from '../state/terminal-sessions.ts';
+import { useTools } from '../state/tools.ts';
+import { causeFault } from '../state/worker-client.ts';
+import { useWorld } from '../state/world.ts';
 import { type Action, actionForKey, actionsFor, commandHost, type Effect, subjectOf } from './actions.ts';
 import { faultCommand } from './fault-command.ts';
 

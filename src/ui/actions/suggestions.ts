@@ -1,7 +1,7 @@
 /** Commands worth offering where typing is hard. */
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { splitRef, taskWithId } from '../store/rows.ts';
+import { splitRef, taskWithId } from '../state/rows.ts';
 
 /** What one would type next, with the selected thing first. */
 export function suggestions(snapshot: Snapshot, selection: ObjectRef | null): string[] {

@@ -1,9 +1,9 @@
 /** What the transport's buttons and keys do to virtual time. */
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { LookTarget, Pace, PaceChange } from '../../protocol/worker-messages.ts';
-import { readSetting, writeSetting } from '../store/panels.ts';
-import { askTime, call } from '../store/worker-client.ts';
-import { useWorld, wantedTime } from '../store/world.ts';
+import { readSetting, writeSetting } from '../state/panels.ts';
+import { askTime, call } from '../state/worker-client.ts';
+import { useWorld, wantedTime } from '../state/world.ts';
 
 /** Slowest and fastest rate of virtual time. */
 export const minSpeed = 0.001;

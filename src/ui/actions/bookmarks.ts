@@ -1,0 +1,74 @@
+/** Moments with names: where one wants to come back to, on any branch of the world. They go with the world they are of. */
+import { create } from 'zustand';
+import type { Micros } from '../../protocol/events.ts';
+import type { Mark } from '../../protocol/kept.ts';
+import { timeText } from '../narration/time-text.ts';
+import { type Lens, useWorld } from '../state/world.ts';
+import { lookAt, showBranch } from './time-control.ts';
+
+export interface Bookmark {
+  id: number;
+  name: string;
+  at: Micros;
+  branch: number;
+  /** The lens through which it was seen; null: it came from elsewhere. */
+  lens: Lens | null;
+}
+
+interface BookmarkState {
+  /** In order of time. */
+  list: readonly Bookmark[];
+  worldNumber: number;
+}
+
+export const useBookmarks = create<BookmarkState>()(() => ({ list: [], worldNumber: -1 }));
+
+let last = 0;
+
+/** The bookmarks of the world that is loaded. */
+export function bookmarksOf(state: BookmarkState, worldNumber: number): readonly Bookmark[] {
+  return state.worldNumber === worldNumber ? state.list : none;
+}
+const none: readonly Bookmark[] = [];
+
+/** What a bookmark is called until somebody gives it a name. */
+export const usualName = (at: Micros): string => `Moment ${timeText(at, 1)}`;
+
+/** Keeps the moment that is shown. Returns its number. */
+export function addBookmark(name?: string): number {
+  const { snapshot, branch, worldNumber, lens } = useWorld.getState();
+  const at = snapshot?.now ?? 0;
+  last += 1;
+  const bookmark = { id: last, name: name ?? usualName(at), at, branch, lens };
+  const list = [...bookmarksOf(useBookmarks.getState(), worldNumber), bookmark].sort((a, b) => a.at - b.at);
+  useBookmarks.setState({ list, worldNumber });
+  return last;
+}
+
+/** Moments that came with the world that is loaded, or was kept. */
+export function takeBookmarks(marks: readonly Mark[]): void {
+  const { branch, worldNumber } = useWorld.getState();
+  const list = marks.map(({ at, name }) => ({ id: ++last, name, at, branch, lens: null }));
+  useBookmarks.setState({ list, worldNumber });
+}
+
+/** The bookmarks on the branch that is shown, to be handed on or kept. */
+export function marksNow(): Mark[] {
+  const { branch, worldNumber } = useWorld.getState();
+  const own = bookmarksOf(useBookmarks.getState(), worldNumber).filter((one) => one.branch === branch);
+  return own.map(({ at, name }) => ({ at, name }));
+}
+
+export function renameBookmark(id: number, name: string): void {
+  useBookmarks.setState(({ list }) => ({ list: list.map((one) => (one.id === id ? { ...one, name } : one)) }));
+}
+
+export function removeBookmark(id: number): void {
+  useBookmarks.setState(({ list }) => ({ list: list.filter((one) => one.id !== id) }));
+}
+
+/** Shows it: its branch, and its moment there. */
+export async function goToBookmark({ branch, at }: Bookmark): Promise<void> {
+  if (useWorld.getState().branch !== branch) await showBranch(branch);
+  await lookAt({ at });
+}

@@ -1,0 +1,50 @@
+/** The page in the frame: the other world's stage, and what is selected on it. Time, lens and theme are the outer page's. */
+import { Suspense, useEffect, useMemo } from 'react';
+import { listenToKeys } from '../actions/keyboard.ts';
+import { part } from '../components/part.tsx';
+import { DifferenceMarks } from '../features/comparison/difference-marks.tsx';
+import { differences, marked } from '../features/comparison/differences.ts';
+import { useAfterFirstPicture } from '../state/first-picture.ts';
+import { useThrottled } from '../state/hooks.ts';
+import { useWorld } from '../state/world.ts';
+import { StageView } from './stage-view.tsx';
+
+const Inspector = part(() => import('../features/inspector/inspector.tsx'));
+const ActionMenu = part(() => import('../actions/action-menu.tsx'));
+
+export default function BesideApp() {
+  useEffect(() => window.parent.swarmscopeBeside?.attach(useWorld), []);
+  useEffect(listenToKeys, []);
+  const afterPicture = useAfterFirstPicture();
+  const selection = useWorld((state) => state.selection);
+  const hasMenu = useWorld((state) => state.menu !== null);
+  return (
+    <main className="relative flex h-dvh flex-col overflow-hidden bg-stage">
+      <StageView phone />
+      <Marks />
+      {selection !== null && afterPicture && (
+        <aside
+          aria-label="Inspector"
+          className="relative flex h-[46%] min-h-0 flex-none flex-col overflow-y-auto border-t border-line bg-chrome"
+        >
+          <Suspense fallback={null}>
+            <Inspector />
+          </Suspense>
+        </aside>
+      )}
+      <Suspense fallback={null}>{hasMenu && <ActionMenu />}</Suspense>
+    </main>
+  );
+}
+
+const MARK_MS = 200;
+const readOwn = () => useWorld.getState().snapshot;
+
+function Marks() {
+  const own = useThrottled(useWorld.subscribe, readOwn, MARK_MS);
+  const refs = useMemo(() => {
+    const other = window.parent.swarmscopeBeside?.left.getState().snapshot;
+    return own && other ? marked(differences(other, own), 'right') : new Set<never>();
+  }, [own]);
+  return <DifferenceMarks refs={refs} />;
+}

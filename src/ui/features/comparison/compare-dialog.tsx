@@ -1,0 +1,183 @@
+/** What to put side by side: a ready comparison, another branch of this world, or this world's start with another seed or setting. */
+
+import { type FormEvent, useId, useState } from 'react';
+import type { TimingProfile } from '../../../protocol/start.ts';
+import { Dialog } from '../../components/dialog.tsx';
+import { timeText } from '../../narration/time-text.ts';
+import { compare, compareBranch, useComparison } from '../../state/comparison.ts';
+import type { Comparison } from '../../state/comparison-plan.ts';
+import { usePanels } from '../../state/panels.ts';
+import { useWorld } from '../../state/world.ts';
+import { comparisons, settingWords, withSetting } from './ready-made.ts';
+
+export default function CompareDialog() {
+  const failure = useComparison((state) => state.failure);
+  const isComing = useComparison((state) => state.isComing);
+  const branches = useWorld((state) => state.branches);
+  const branch = useWorld((state) => state.branch);
+  const close = () => usePanels.getState().set({ dialog: null });
+  const begin = (going: Promise<boolean>) => void going.then((isThere) => isThere && close());
+  const others = branches.filter(({ id }) => id !== branch);
+  return (
+    <Dialog title="Side by side" onClose={close} width="w-[560px]">
+      {failure && (
+        <p role="alert" className="mb-3 border-l-2 border-t1 pl-3 font-semibold">
+          {failure}
+        </p>
+      )}
+      <p className="mb-3 text-t2">Two worlds, one clock. What you do is done to both; what differs is marked.</p>
+      {others.length > 0 && (
+        <Choices
+          title="Branches of this world"
+          choices={others.map(({ id, from, end }) => ({
+            key: String(id),
+            name: `Branch ${id}`,
+            about: `${from ? `began at ${timeText(from.at, 1)}` : 'the first one'}, is at ${timeText(end, 1)}`,
+            pick: () => begin(compareBranch(id)),
+          }))}
+          disabled={isComing}
+        />
+      )}
+      <Choices
+        title="Ready-made; both begin anew"
+        choices={comparisons.map((one: Comparison) => ({
+          key: one.id,
+          name: one.title,
+          about: one.about,
+          pick: () => begin(compare(one)),
+        }))}
+        disabled={isComing}
+      />
+      <SettingForm disabled={isComing} onBegin={begin} />
+      <p role="status" className="mt-2 min-h-5 text-small text-t2">
+        {isComing ? 'Both worlds are being prepared.' : ''}
+      </p>
+    </Dialog>
+  );
+}
+
+function Choices(props: {
+  title: string;
+  choices: readonly { key: string; name: string; about: string; pick(): void }[];
+  disabled: boolean;
+}) {
+  const { title, choices, disabled } = props;
+  return (
+    <>
+      <h3 className="mt-3 text-body font-[650]">{title}</h3>
+      <ul className="mt-1 border-t border-line">
+        {choices.map(({ key, name, about, pick }) => (
+          <li key={key} className="border-b border-line">
+            <button
+              type="button"
+              disabled={disabled}
+              onClick={pick}
+              className="flex w-full flex-col px-3 py-[9px] text-left hover:bg-raise disabled:opacity-50"
+            >
+              <span className="font-[650]">{name}</span>
+              <span className="text-small text-t2">{about}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+const field = 'h-9 rounded-control border border-line2 bg-stage px-2 text-t1 max-[720px]:h-11';
+
+/** The start of the present world, against itself with something changed. */
+function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: Promise<boolean>): void }) {
+  const start = useWorld((state) => state.start);
+  const [seed, setSeed] = useState((start?.seed ?? 41) + 1);
+  const [managers, setManagers] = useState(start?.managers ?? 0);
+  const [profile, setProfile] = useState<TimingProfile>(start?.profile ?? 'docker');
+  const [preVote, setPreVote] = useState(start?.preVote ?? false);
+  const ids = { seed: useId(), managers: useId(), profile: useId() };
+  if (!start) return null;
+  const other = withSetting(start, { seed, managers, profile, preVote });
+  const left = settingWords(start, other);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    onBegin(
+      compare({
+        title: `${start.title}: ${left} against ${settingWords(other, start)}`,
+        about: 'One start, and what comes of a change to it.',
+        left,
+        right: settingWords(other, start),
+        with: { left: { start }, right: { start: other }, settleSeconds: 0 },
+        moves: [],
+      }),
+    );
+  };
+  return (
+    <form onSubmit={submit} aria-label="Another seed or setting">
+      <h3 className="mt-4 text-body font-[650]">
+        {start.title}, seed {start.seed}, against
+      </h3>
+      <div className="mt-2 flex flex-wrap items-end gap-3">
+        <p>
+          <label htmlFor={ids.seed} className="block text-caption text-t2">
+            Seed
+          </label>
+          <input
+            id={ids.seed}
+            type="number"
+            min={0}
+            value={Number.isNaN(seed) ? '' : seed}
+            required
+            onChange={(event) => setSeed(event.target.valueAsNumber)}
+            className={`${field} w-24 font-mono`}
+          />
+        </p>
+        {start.managers > 0 && (
+          <p>
+            <label htmlFor={ids.managers} className="block text-caption text-t2">
+              Managers
+            </label>
+            <input
+              id={ids.managers}
+              type="number"
+              min={1}
+              max={Math.min(9, start.managers + start.workers)}
+              value={Number.isNaN(managers) ? '' : managers}
+              required
+              onChange={(event) => setManagers(event.target.valueAsNumber)}
+              className={`${field} w-20 font-mono`}
+            />
+          </p>
+        )}
+        <p>
+          <label htmlFor={ids.profile} className="block text-caption text-t2">
+            Timing
+          </label>
+          <select
+            id={ids.profile}
+            value={profile}
+            onChange={(event) => setProfile(event.target.value === 'paper' ? 'paper' : 'docker')}
+            className={field}
+          >
+            <option value="docker">Swarm's (10 to 19 s)</option>
+            <option value="paper">the Raft paper's (150 to 300 ms)</option>
+          </select>
+        </p>
+        <label className="flex h-9 items-center gap-2 text-small text-t2 max-[720px]:h-11">
+          <input
+            type="checkbox"
+            checked={preVote}
+            onChange={(event) => setPreVote(event.target.checked)}
+            className="size-4 accent-(--t1)"
+          />
+          pre-vote
+        </label>
+        <button
+          type="submit"
+          disabled={disabled || left === settingWords(start, start)}
+          className="h-9 rounded-control bg-inverse px-4 font-semibold text-on-inverse focus-visible:outline-offset-2 disabled:opacity-50 max-[720px]:h-11"
+        >
+          Compare
+        </button>
+      </div>
+    </form>
+  );
+}

@@ -1,0 +1,87 @@
+/**
+ * The stages of both worlds beside one another. The right one is a page in a frame: it has all that a stage has, and its own selection. On a
+ * narrow screen one is shown at a time; both keep their places and their pictures.
+ */
+import { type ReactNode, useMemo } from 'react';
+import { useComparison } from '../../state/comparison.ts';
+import { useMedia } from '../../state/hooks.ts';
+import { useWorld } from '../../state/world.ts';
+import { DifferenceMarks } from './difference-marks.tsx';
+import { differences, marked } from './differences.ts';
+
+export default function SideBySide({ children }: { children: ReactNode }) {
+  const active = useComparison((state) => state.active);
+  const right = useComparison((state) => state.right);
+  const shownSide = useComparison((state) => state.shownSide);
+  const isNarrow = useMedia('(max-width: 720px)');
+  const leftMarks = useMarks('left');
+  if (!active) return children;
+  const sides = [
+    { side: 'left', name: active.left },
+    { side: 'right', name: active.right },
+  ] as const;
+  return (
+    <div className="flex min-h-0 min-w-0 flex-1 flex-col">
+      {isNarrow && (
+        <div role="tablist" aria-label="Side" className="flex h-11 flex-none border-b border-line bg-chrome">
+          {sides.map(({ side, name }) => (
+            <button
+              key={side}
+              type="button"
+              role="tab"
+              aria-selected={side === shownSide}
+              onClick={() => useComparison.getState().set({ shownSide: side })}
+              className="flex-1 text-lens text-t2 aria-selected:font-[650] aria-selected:text-t1 aria-selected:shadow-[inset_0_-3px_0_var(--t1)]"
+            >
+              {name}
+            </button>
+          ))}
+        </div>
+      )}
+      <div className="relative flex min-h-0 min-w-0 flex-1">
+        <section
+          aria-label={`Left: ${active.left}`}
+          className={`relative flex min-h-0 min-w-0 flex-1 flex-col ${isNarrow && shownSide === 'right' ? 'invisible' : ''}`}
+        >
+          {!isNarrow && <SideName name={active.left} />}
+          {children}
+          <DifferenceMarks refs={leftMarks} />
+        </section>
+        <section
+          aria-label={`Right: ${active.right}`}
+          className={
+            isNarrow
+              ? `absolute inset-0 flex flex-col bg-stage ${shownSide === 'left' ? 'invisible' : ''}`
+              : 'relative flex min-h-0 min-w-0 flex-1 flex-col border-l-2 border-line2'
+          }
+        >
+          {!isNarrow && <SideName name={active.right} />}
+          {/* One frame per comparison: its page keeps the line it was given. */}
+          <iframe
+            key={active.title}
+            title={`The other side: ${active.right}`}
+            src={`${location.pathname}?beside`}
+            className="min-h-0 w-full flex-1"
+          />
+          {!right && <p className="absolute inset-x-0 top-16 text-center text-t2">It is being set up.</p>}
+        </section>
+      </div>
+    </div>
+  );
+}
+
+function SideName({ name }: { name: string }) {
+  return (
+    <h2 className="flex-none truncate border-b border-line bg-chrome px-5 text-lens leading-8 font-[650]">{name}</h2>
+  );
+}
+
+const noMarks: ReadonlySet<never> = new Set();
+
+function useMarks(side: 'left' | 'right') {
+  const right = useComparison((state) => state.right);
+  return useMemo(() => {
+    const left = useWorld.getState().snapshot;
+    return left && right ? marked(differences(left, right), side) : noMarks;
+  }, [right, side]);
+}

@@ -1,0 +1,51 @@
+/** Fields of the lesson editor. */
+import { type ReactNode, useId, useState } from 'react';
+import type { Check } from '../../../scenarios/lessons/check.ts';
+import { BadLesson, readCheckText } from '../../../scenarios/lessons/lesson-file.ts';
+
+export const field = 'w-full rounded-control border border-line2 bg-stage px-2 py-[6px] text-t1 placeholder:text-t3';
+
+export function Labelled({ name, children }: { name: string; children: (id: string) => ReactNode }) {
+  const id = useId();
+  return (
+    <div>
+      <label htmlFor={id} className="mb-[2px] block text-caption text-t2">
+        {name}
+      </label>
+      {children(id)}
+    </div>
+  );
+}
+
+/** The check itself, for who wants another number or another machine. It is taken when the field is left. */
+export function CheckField({ check, onChange }: { check: Check; onChange: (check: Check) => void }) {
+  const [text, setText] = useState(() => JSON.stringify(check));
+  const [failure, setFailure] = useState('');
+  const take = () => {
+    try {
+      onChange(readCheckText(text));
+      setFailure('');
+    } catch (error) {
+      if (!(error instanceof BadLesson)) throw error;
+      setFailure(error.message);
+    }
+  };
+  return (
+    <details className="mt-1 text-small">
+      <summary className="cursor-pointer max-[720px]:min-h-11">What is looked at</summary>
+      <textarea
+        aria-label="What is looked at"
+        rows={2}
+        value={text}
+        onChange={(event) => setText(event.target.value)}
+        onBlur={take}
+        className={`${field} mt-1 block font-mono break-all`}
+      />
+      {failure && (
+        <p role="alert" className="mt-1 text-t1">
+          {failure}
+        </p>
+      )}
+    </details>
+  );
+}

@@ -1,0 +1,26 @@
+/** On a phone, above a terminal or whatever else has the lesson's place: the way back to the step, and on when it is done. */
+
+import { usePanels } from '../../state/panels.ts';
+import { goOn, useLesson } from './lesson-state.ts';
+
+export default function LessonBar() {
+  const title = useLesson(({ lesson, stepIndex }) => lesson?.steps[stepIndex]?.title);
+  const isDone = useLesson((state) => state.isDone);
+  if (title === undefined) return null;
+  return (
+    <div className="flex h-11 flex-none items-stretch border-b border-line bg-chrome">
+      <button
+        type="button"
+        onClick={() => usePanels.getState().set({ sheet: 'lesson', sheetUp: true, browserOpen: false })}
+        className="min-w-0 flex-1 truncate px-[14px] text-left font-[650]"
+      >
+        {title}
+      </button>
+      {isDone && (
+        <button type="button" onClick={goOn} className="flex-none bg-inverse px-5 font-semibold text-on-inverse">
+          Next
+        </button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,30 @@
+/** Lessons go out as files and come in as files. */
+
+import type { Lesson } from '../../../scenarios/lessons/lesson.ts';
+import { BadLesson, MAX_LESSON, readLesson, writeLesson } from '../../../scenarios/lessons/lesson-file.ts';
+import { downloadText } from '../../components/download.ts';
+import { keepOwn, newId, tidied, useOwnLessons } from './own-lessons.ts';
+
+export function saveAsFile(lesson: Lesson): void {
+  const whole = tidied(lesson);
+  const name = whole.title
+    .toLowerCase()
+    .replace(/[^\p{L}\d]+/gu, '-')
+    .replace(/^-|-$/g, '')
+    .slice(0, 60);
+  downloadText(`${name || 'lesson'}.lesson.json`, writeLesson(whole), 'application/json');
+}
+
+/** Takes a file among the lessons that are kept here. Returns why not, in words; null: it is there. */
+export async function openLessonFile(file: Blob): Promise<string | null> {
+  if (file.size > MAX_LESSON * 4) return 'This lesson is too long to be read.';
+  try {
+    const lesson = readLesson(await file.text(), newId());
+    const same = useOwnLessons.getState().lessons.find((other) => writeLesson(other) === writeLesson(lesson));
+    if (!same) keepOwn(lesson);
+    return null;
+  } catch (error) {
+    if (error instanceof BadLesson) return error.message;
+    throw error;
+  }
+}

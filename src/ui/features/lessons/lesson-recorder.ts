@@ -1,0 +1,274 @@
+/**
+ * A lesson being made: what is typed and broken becomes buttons of its present step, and what has changed since the step began is proposed as
+ * goals. Whatever is written is kept at once.
+ */
+
+import { create } from 'zustand';
+import type { Fault } from '../../../protocol/faults.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import type { Start } from '../../../protocol/start.ts';
+import type { Check } from '../../../scenarios/lessons/check.ts';
+import { inLesson, readFault, writeFault } from '../../../scenarios/lessons/fault-text.ts';
+import { type Goal, joinTokens, type Lesson, type Step } from '../../../scenarios/lessons/lesson.ts';
+import { MAX_LESSON } from '../../../scenarios/lessons/lesson-file.ts';
+import { proposeGoals } from '../../../scenarios/lessons/propose-goals.ts';
+import { starts } from '../../../scenarios/starts.ts';
+import { eventsAfter } from '../../state/event-log.ts';
+import { usePanels } from '../../state/panels.ts';
+import { throttled } from '../../state/throttle.ts';
+import { call, loadStart, onCommandRun, onFaultCaused } from '../../state/worker-client.ts';
+import { useWorld } from '../../state/world.ts';
+import { beginLesson, leaveLesson, promptOf, tokensNow } from './lesson-state.ts';
+import { keepOwn, newId, tidied, useOwnLessons } from './own-lessons.ts';
+import { prolonged, type Wait, waitedSeconds } from './recorded-wait.ts';
+
+interface RecorderState {
+  /** Null: none is being made. */
+  lesson: Lesson | null;
+  stepIndex: number;
+  /** What is done goes into the step. */
+  isRecording: boolean;
+  /** Goals that what has changed suggests, and those that were taken out again. */
+  proposed: readonly Goal[];
+  /** What was done and cannot stand in a lesson. */
+  notice: string;
+}
+
+const nothing: RecorderState = { lesson: null, stepIndex: 0, isRecording: false, proposed: [], notice: '' };
+
+export const useRecorder = create<RecorderState>()(() => nothing);
+
+const get = useRecorder.getState;
+const set = useRecorder.setState;
+
+/** The world when the step began, and what has been run since. */
+let before: Snapshot | null = null;
+let commands: string[] = [];
+
+const emptyStep: Step = { title: '', text: [] };
+
+/** Begins to record a lesson: in the world as it stands, or (`start`) in another one. Rejects with the reason when that cannot be. */
+export async function recordLesson(start: Start | null): Promise<void> {
+  const { lens } = useWorld.getState();
+  const from = start ?? starts[0]!;
+  const moment = start ? undefined : (await call<'share'>({ call: 'share', lens })).link;
+  if (moment && moment.length > MAX_LESSON / 2)
+    throw new Error('So much has been done in this world that no lesson can begin with it: choose another one.');
+  if (start) await loadStart(start);
+  const isLens = lens === 'cluster' || lens === 'raft' || lens === 'network';
+  const lesson: Lesson = {
+    id: newId(),
+    title: '',
+    about: '',
+    start: from,
+    ...(moment !== undefined && { moment }),
+    ...(isLens && { lens }),
+    steps: [emptyStep],
+  };
+  open(lesson, true);
+}
+
+/** Opens one of the lessons that are kept here, to change it. */
+export function editOwn(id: string): void {
+  const lesson = useOwnLessons.getState().lessons.find((one) => one.id === id);
+  if (lesson) open(lesson, false);
+}
+
+function open(lesson: Lesson, isRecording: boolean): void {
+  leaveLesson();
+  usePanels.getState().set({ dialog: null, makingLesson: true, sheet: 'lesson', sheetUp: true, browserOpen: false });
+  set({ ...nothing, lesson, isRecording });
+  beginStep();
+}
+
+export function closeRecorder(): void {
+  set(nothing);
+  before = null;
+  const { sheet } = usePanels.getState();
+  usePanels.getState().set({ makingLesson: false, ...(sheet === 'lesson' && { sheet: 'inspector' }) });
+}
+
+/** Takes the lesson from its beginning, as a learner would. */
+export async function tryLesson(): Promise<void> {
+  const { lesson } = get();
+  if (!lesson) return;
+  closeRecorder();
+  await beginLesson(tidied(lesson));
+}
+
+export function setRecording(isRecording: boolean): void {
+  set({ isRecording });
+  beginStep();
+}
+
+export function changeLesson(change: Partial<Pick<Lesson, 'title' | 'about' | 'steps'>>): void {
+  const { lesson } = get();
+  if (!lesson) return;
+  const changed = { ...lesson, ...change };
+  set({ lesson: changed });
+  keepOwn(changed);
+}
+
+export function changeStep(change: Partial<Step>): void {
+  const { lesson, stepIndex } = get();
+  if (lesson)
+    changeLesson({ steps: lesson.steps.map((step, at) => (at === stepIndex ? { ...step, ...change } : step)) });
+}
+
+/** Shows a step; behind the last one a new one begins. */
+export function goToStep(index: number): void {
+  const { lesson } = get();
+  if (!lesson || index < 0) return;
+  keepLastWait();
+  if (index >= lesson.steps.length) changeLesson({ steps: [...lesson.steps, emptyStep] });
+  set({ stepIndex: Math.min(index, lesson.steps.length) });
+  beginStep();
+}
+
+/** Where no goal waits for what came last, a button does. */
+function keepLastWait(): void {
+  const { lesson, stepIndex, isRecording } = get();
+  const step = lesson?.steps[stepIndex];
+  const waited = waitedSeconds(wait);
+  if (isRecording && step && !step.goals?.length && step.text.length > 0 && waited > 0)
+    changeStep({ text: [...step.text, `[wait ${waited}]`] });
+}
+
+export function removeStep(): void {
+  const { lesson, stepIndex } = get();
+  if (!lesson) return;
+  const steps = lesson.steps.filter((_, at) => at !== stepIndex);
+  changeLesson({ steps: steps.length > 0 ? steps : [emptyStep] });
+  set({ stepIndex: Math.max(0, stepIndex - 1) });
+  beginStep();
+}
+
+/** Adds a hint for what is the case now, as one of the proposed goals says it. */
+export function addHint({ check }: Goal): void {
+  const { lesson, stepIndex } = get();
+  changeStep({ hints: [...(lesson?.steps[stepIndex]?.hints ?? []), { when: check, say: '' }] });
+}
+
+/** Makes a proposed goal one of the step, or takes it out again. */
+export function tickGoal(goal: Goal, isGoal: boolean): void {
+  const { lesson, stepIndex, proposed } = get();
+  const others = (lesson?.steps[stepIndex]?.goals ?? []).filter(({ check }) => !isSame(check, goal.check));
+  changeStep({ goals: isGoal ? [...others, goal] : others });
+  if (!isGoal && !proposed.some(({ check }) => isSame(check, goal.check))) set({ proposed: [...proposed, goal] });
+}
+
+export function changeGoal(goal: Goal, change: Partial<Goal>): void {
+  const { lesson, stepIndex } = get();
+  const goals = lesson?.steps[stepIndex]?.goals ?? [];
+  changeStep({ goals: goals.map((one) => (isSame(one.check, goal.check) ? { ...one, ...change } : one)) });
+}
+
+export function isSame(one: Check, other: Check): boolean {
+  return JSON.stringify(one) === JSON.stringify(other);
+}
+
+function beginStep(): void {
+  before = useWorld.getState().snapshot;
+  commands = [];
+  beginWait();
+  set({ proposed: [], notice: '' });
+}
+
+/** What was done becomes a button at the end of the step's text. */
+function record(text: string | null, what: string, waited: number): void {
+  const { lesson, stepIndex } = get();
+  const step = lesson?.steps[stepIndex];
+  if (!step) return;
+  if (text === null || /[\]\n]/.test(text)) {
+    set({ notice: `A lesson has no button for this: ${what}` });
+    return;
+  }
+  const paragraphs = step.text.at(-1) === '' ? step.text.slice(0, -1) : step.text;
+  set({ notice: '' });
+  changeStep({ text: withButton([...paragraphs, ...(waited > 0 ? [`[wait ${waited}]`] : [])], text) });
+}
+
+/** Who moves a slider changes the same link many times: one button has where it came to rest. */
+function withButton(paragraphs: readonly string[], text: string): string[] {
+  const link = /^!link-quality \S+ \S+ /.exec(text)?.[0];
+  const first = paragraphs.findLastIndex((paragraph) => !paragraph.startsWith('[!link-quality ')) + 1;
+  const at = link ? paragraphs.findIndex((paragraph, index) => index >= first && paragraph.startsWith(`[${link}`)) : -1;
+  if (at < 0) return [...paragraphs, `[${text}]`];
+  const before = readFault(paragraphs[at]!.slice(2, -1));
+  const merged = writeFault({ ...before, ...readFault(text.slice(1)) } as Fault);
+  return paragraphs.with(at, `[!${merged}]`);
+}
+
+// --- waits ------------------------------------------------------------------------------------------------------------------
+
+/** What was done last was over then, and what came of it went on until then: in virtual time. */
+let wait: Wait = { since: 0, until: 0 };
+
+function beginWait(): void {
+  const now = useWorld.getState().snapshot?.now ?? 0;
+  wait = { since: now, until: now };
+}
+
+/** The next thing is done now. */
+function takeWait(): number {
+  const waited = waitedSeconds(wait);
+  beginWait();
+  return waited;
+}
+
+function noteChange(now: Snapshot, last: Snapshot | null): void {
+  if (now.now < wait.since) return beginWait();
+  const news = eventsAfter(useWorld.getState().events.list, last?.eventCount ?? 0);
+  wait = prolonged(wait, news, now.now);
+}
+
+/** A token is the secret of this very swarm: in the lesson stands which one it is. */
+async function withoutTokens(command: string): Promise<string> {
+  const tokens = command.includes('SWMTKN-') ? await tokensNow() : null;
+  if (!tokens) return command;
+  return Object.entries(joinTokens).reduce((text, [mark, role]) => text.replaceAll(tokens[role], mark), command);
+}
+
+/** Commands are written down in the order in which they were run. */
+let written: Promise<void> = Promise.resolve();
+
+/** Another lesson may have taken the place of the editor. */
+const isRecordingNow = (): boolean => get().isRecording && usePanels.getState().makingLesson;
+
+onCommandRun((host, command) => {
+  if (!isRecordingNow()) return;
+  const waited = takeWait();
+  commands.push(command);
+  const begun = commands.length;
+  // What passes while it runs passes again when it runs again.
+  void promptOf(host).then((isBack) => isBack && begun === commands.length && beginWait());
+  written = written.then(async () => record(`${host}: ${await withoutTokens(command)}`, command, waited));
+});
+
+onFaultCaused((fault: Fault) => {
+  const { snapshot } = useWorld.getState();
+  if (!isRecordingNow() || !snapshot) return;
+  const waited = takeWait();
+  const text = writeFault(inLesson(fault, snapshot));
+  written = written.then(() => record(text && `!${text}`, fault.kind, waited));
+});
+
+/** So often what has changed is looked at. */
+const LOOK_MS = 400;
+
+const look = throttled((now: Snapshot) => {
+  if (!before || !isRecordingNow()) return;
+  const { proposed } = get();
+  // Who goes back in time compares with what is there.
+  if (now.eventCount < before.eventCount) before = now;
+  const goals = proposeGoals(before, now, commands);
+  if (JSON.stringify(goals) !== JSON.stringify(proposed)) set({ proposed: goals });
+}, LOOK_MS);
+
+useWorld.subscribe((state, last) => {
+  if (!isRecordingNow()) return;
+  if (state.worldNumber !== last.worldNumber) return beginStep();
+  if (!state.snapshot || state.snapshot === last.snapshot) return;
+  noteChange(state.snapshot, last.snapshot);
+  look(state.snapshot);
+});

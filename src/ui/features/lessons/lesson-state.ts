@@ -1,0 +1,389 @@
+/**
+ * The lesson being taken: its step, what of the step's goals holds, and what the panel's buttons do. Watches the world through the
+ * same pictures and events as the rest of the page.
+ */
+import { create } from 'zustand';
+import type { TraceEvent } from '../../../protocol/events.ts';
+import { chapters } from '../../../scenarios/lessons/course.ts';
+import { inWorld } from '../../../scenarios/lessons/fault-text.ts';
+import {
+  INCIDENTS,
+  incident,
+  incidentKinds,
+  incidentOf,
+  levelOf,
+  pointsFor,
+} from '../../../scenarios/lessons/incidents.ts';
+import {
+  joinTokens,
+  type Lesson,
+  type Move,
+  moveOf,
+  type Step,
+  solutionOf,
+} from '../../../scenarios/lessons/lesson.ts';
+import { missingFor, withoutPlaces } from '../../../scenarios/lessons/missing.ts';
+import { type StepState, StepWatch } from '../../../scenarios/lessons/watch.ts';
+import { openSession } from '../../actions/shared-session.ts';
+import { lookAt, setPlaying } from '../../actions/time-control.ts';
+import { chooseEvent } from '../../narration/headline.ts';
+import { eventsAfter } from '../../state/event-log.ts';
+import { usePanels } from '../../state/panels.ts';
+import { setMissing } from '../../state/still-missing.ts';
+import { printNote, typeCommand } from '../../state/terminal-sessions.ts';
+import {
+  call,
+  causeFault,
+  loadStart,
+  onCommandRun,
+  onTerminalOutput,
+  tellWithheld,
+} from '../../state/worker-client.ts';
+import { useWorld } from '../../state/world.ts';
+import { tidied, useOwnLessons, whatLacks } from './own-lessons.ts';
+import { type Progress, readProgress, writeProgress } from './progress.ts';
+
+export interface LessonState {
+  lesson: Lesson | null;
+  stepIndex: number;
+  /** Of the step's goals now. */
+  watched: StepState;
+  /** The step's goals have all held at once. */
+  isDone: boolean;
+  /** The answer given to the step's question. */
+  answer: number | null;
+  /** The world is being made, or the solution is being played. */
+  busy: 'beginning' | 'showing' | null;
+  progress: Progress;
+  /** An incident that has been mended: how long it took, in virtual time, and its points; none, if the solution was shown. */
+  result: { seconds: number; points: number; shown: boolean } | null;
+  /** The event in which an incident came to light, for the way back to its cause. */
+  evidence: TraceEvent | null;
+}
+
+const unwatched: StepState = { goals: [], broken: [], done: false, hint: null };
+
+export const useLesson = create<LessonState>()(() => ({
+  lesson: null,
+  stepIndex: 0,
+  watched: unwatched,
+  isDone: false,
+  answer: null,
+  busy: null,
+  progress: readProgress(),
+  result: null,
+  evidence: null,
+}));
+
+const noResult = { result: null, evidence: null };
+
+const get = useLesson.getState;
+const set = useLesson.setState;
+
+let watch: StepWatch | null = null;
+/** The newest event that the watch has been told of. */
+let told = 0;
+let worldNumber = -1;
+/** The step began after this event, to go back to. */
+let beganAfter = 0;
+/** When the first step began, and whether the solution of one has been shown. */
+let firstBegan = 0;
+let wasShown = false;
+/** Counts the lessons begun: what was still under way for another one stops. */
+let run = 0;
+
+export function lessonWithId(id: string): Lesson | undefined {
+  const drawn = /^incident-(\d{1,6})-([\w-]+)$/.exec(id);
+  if (drawn && incidentKinds().includes(drawn[2]!)) return incidentOf(drawn[2]!, Number(drawn[1]));
+  const own = useOwnLessons.getState().lessons.find((lesson) => lesson.id === id);
+  if (own) return whatLacks(own) === null ? tidied(own) : undefined;
+  return chapters.flatMap(({ lessons }) => lessons).find((lesson) => lesson.id === id);
+}
+
+export function stepOf({ lesson, stepIndex }: Pick<LessonState, 'lesson' | 'stepIndex'>): Step | null {
+  return lesson?.steps[stepIndex] ?? null;
+}
+
+/** The lesson after this one in the course. */
+export function lessonAfter(lesson: Lesson): Lesson | null {
+  const all = chapters.flatMap(({ lessons }) => lessons);
+  const index = all.findIndex(({ id }) => id === lesson.id);
+  return index < 0 ? null : (all[index + 1] ?? null);
+}
+
+/** Begins a lesson's world, and the lesson in it. */
+export async function beginLesson(lesson: Lesson): Promise<void> {
+  run += 1;
+  const mine = run;
+  watch = null;
+  wasShown = false;
+  set({ lesson, stepIndex: 0, watched: unwatched, isDone: false, answer: null, busy: 'beginning', ...noResult });
+  usePanels.getState().set({
+    lesson: lesson.id,
+    makingLesson: false,
+    dialog: null,
+    sheet: 'lesson',
+    sheetUp: true,
+    browserOpen: false,
+  });
+  const isThere = await beginWorld(lesson);
+  if (mine !== run) return;
+  if (!isThere) return leaveLesson();
+  worldNumber = useWorld.getState().worldNumber;
+  useWorld.getState().setLens(lesson.lens ?? 'cluster');
+  if (isIncident(lesson)) useWorld.getState().withhold();
+  await prepare(lesson);
+  if (mine !== run) return;
+  if (isIncident(lesson)) {
+    const { snapshot } = await call<'snapshot'>({ call: 'snapshot' });
+    if (mine !== run) return;
+    useWorld.getState().withholdUpTo(snapshot.eventCount);
+  }
+  set({ busy: null });
+  enterStep(0);
+  firstBegan = useWorld.getState().snapshot?.now ?? 0;
+  setPlaying(true);
+}
+
+/** False: its moment cannot be shown, and the page says why. */
+async function beginWorld({ start, moment }: Lesson): Promise<boolean> {
+  if (moment !== undefined) return openSession({ link: moment });
+  await loadStart(start);
+  return true;
+}
+
+/** A lesson whose world has come back goes on at its step; goals over time are watched from now on. */
+export function resumeLesson(lesson: Lesson, step: number): void {
+  run += 1;
+  worldNumber = useWorld.getState().worldNumber;
+  set({ lesson, stepIndex: step, watched: unwatched, isDone: false, answer: null, busy: null, ...noResult });
+  usePanels.getState().set({ lesson: lesson.id, sheet: 'lesson', sheetUp: true });
+  enterStep(step, true);
+  firstBegan = useWorld.getState().snapshot?.now ?? 0;
+}
+
+/** Something to mend, of a level or of any: another one each time, or that of a day. */
+export function beginIncident(level?: number, number = Math.floor(Math.random() * INCIDENTS)): Promise<void> {
+  return beginLesson(incident(number, level));
+}
+
+export function isIncident({ id }: Lesson): boolean {
+  return id.startsWith('incident-');
+}
+
+/** What comes before the first step is done at the same virtual moments each time, so that the lesson goes the same way. */
+async function prepare(lesson: Lesson): Promise<void> {
+  if (!lesson.setup) return;
+  setPlaying(false);
+  const { snapshot } = await call<'snapshot'>({ call: 'snapshot' });
+  const next = (Math.floor(snapshot.now / 1e6) + 1) * 1e6;
+  await call<'advance'>({ call: 'advance', seconds: (next - snapshot.now) / 1e6 });
+  for (const text of lesson.setup) {
+    const move = moveOf(text);
+    if (move.kind === 'command') await call<'run'>({ call: 'run', host: move.host, command: move.command });
+    else if (move.kind === 'fault')
+      await causeFault(inWorld(move.fault, (await call<'snapshot'>({ call: 'snapshot' })).snapshot));
+    else await call<'advance'>({ call: 'advance', seconds: move.seconds });
+  }
+}
+
+/** Leaves the lesson; the world stays. */
+export function leaveLesson(): void {
+  run += 1;
+  watch = null;
+  void tellWithheld();
+  set({ lesson: null, busy: null });
+  usePanels.getState().set({ lesson: null, ...(usePanels.getState().sheet === 'lesson' && { sheet: 'inspector' }) });
+}
+
+export function enterStep(index: number, keepLens = false): void {
+  const { lesson } = get();
+  const step = lesson?.steps[index];
+  const { snapshot } = useWorld.getState();
+  if (!lesson || !step || !snapshot) return;
+  if (step.lens && !keepLens) useWorld.getState().setLens(step.lens);
+  beganAfter = snapshot.eventCount;
+  watchFrom(step);
+  set({ stepIndex: index, isDone: !step.goals, answer: null });
+  if (!isIncident(lesson)) keep({ steps: { ...get().progress.steps, [lesson.id]: index } });
+}
+
+/** The next step, or the end of the lesson: it is finished. */
+export function goOn(): void {
+  const { lesson, stepIndex, progress } = get();
+  if (!lesson) return;
+  usePanels.getState().set({ sheet: 'lesson', sheetUp: true });
+  if (stepIndex + 1 < lesson.steps.length) return enterStep(stepIndex + 1);
+  keep({ done: [...new Set([...progress.done, lesson.id])] });
+  set({ stepIndex: lesson.steps.length });
+}
+
+/** The world as it was when this step began; what is done from there on is another branch. */
+export async function beginStepAgain(): Promise<void> {
+  const step = stepOf(get());
+  // Several things happen at one virtual time while the clock stands still: the moment is that before the first event since.
+  if ((useWorld.getState().snapshot?.eventCount ?? 0) > beganAfter) await lookAt({ before: beganAfter + 1 });
+  if (step) watchFrom(step);
+  set({ isDone: !step?.goals, answer: null });
+}
+
+export function answerWith(answer: number): void {
+  set({ answer });
+}
+
+/** Does what a button of the text stands for. */
+export async function perform(move: Move): Promise<void> {
+  if (move.kind === 'wait') {
+    await call<'advance'>({ call: 'advance', seconds: move.seconds });
+    return;
+  }
+  const host = move.kind === 'command' ? move.host : 'machine' in move.fault ? move.fault.machine : null;
+  if (host) usePanels.getState().set({ terminalHost: host });
+  // On a phone the lesson makes room for what comes of it.
+  usePanels.getState().set({ sheetUp: false, ...(move.kind === 'command' && { sheet: 'terminal' }) });
+  if (move.kind === 'command') {
+    typeCommand(move.host, await withTokens(move.command));
+    return;
+  }
+  if (host) printNote(host, move.words);
+  const { snapshot } = useWorld.getState();
+  const result = await causeFault(snapshot ? inWorld(move.fault, snapshot) : move.fault);
+  if (!result.ok && host) printNote(host, result.error.message);
+}
+
+/** Plays the step's solution, as the learner would. */
+export async function showSolution(): Promise<void> {
+  const step = stepOf(get());
+  if (!step || get().busy) return;
+  const mine = run;
+  set({ busy: 'showing' });
+  wasShown = true;
+  setPlaying(true);
+  for (const move of solutionOf(step)) {
+    const prompt = move.kind === 'command' ? promptOf(move.host) : null;
+    await perform(move);
+    await prompt;
+    if (mine !== run) return;
+  }
+  set({ busy: null });
+}
+
+/** Tokens are the swarm's own: its leader tells them. What cannot be had now is left to the learner. */
+async function withTokens(command: string): Promise<string> {
+  const tokens = command.includes('{{') ? await tokensNow() : null;
+  if (!tokens) return command;
+  return Object.entries(joinTokens).reduce((text, [mark, role]) => text.replaceAll(mark, tokens[role]), command);
+}
+
+/** The tokens for joining the swarm; null: nobody can tell them now. */
+export async function tokensNow(): Promise<Record<'Worker' | 'Manager', string> | null> {
+  const leader = useWorld.getState().snapshot?.quorum?.leader;
+  if (!leader) return null;
+  const request = { method: 'GET', path: '/swarm' } as const;
+  const { response } = await call<'request'>({ call: 'request', host: leader, request });
+  const { JoinTokens: tokens } = (response.body ?? {}) as { JoinTokens?: Record<'Worker' | 'Manager', string> };
+  return tokens ?? null;
+}
+
+/** By the wall: who waits longer for a prompt is shown the next move. */
+const PROMPT_MS = 30_000;
+
+/** Resolves when a command that is typed now has ended: its line is over, and the host's prompt is back; false: nobody waits so long. */
+export function promptOf(host: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    let seen = '';
+    const end = (isBack: boolean): void => {
+      stop();
+      clearTimeout(timer);
+      resolve(isBack);
+    };
+    const timer = setTimeout(() => end(false), PROMPT_MS);
+    const stop = onTerminalOutput((from, text) => {
+      if (from !== host) return;
+      seen = (seen + text).slice(-400);
+      const plain = seen.replace(/\u001b\[[0-9;?]*[A-Za-z]/g, '');
+      if (/\n[^\n]*:~\$ $/.test(plain)) end(true);
+    });
+  });
+}
+
+function keep(change: Partial<Progress>): void {
+  const progress = { ...get().progress, ...change };
+  set({ progress });
+  writeProgress(progress);
+}
+
+function watchFrom(step: Step): void {
+  const { snapshot } = useWorld.getState();
+  if (!snapshot) return;
+  watch = new StepWatch(step, snapshot);
+  told = snapshot.eventCount;
+  set({ watched: watch.state });
+}
+
+/** The world has moved on, or back. */
+function observe(): void {
+  const state = useWorld.getState();
+  const { snapshot, events } = state;
+  const { lesson, busy } = get();
+  if (!lesson || busy === 'beginning') return;
+  if (state.worldNumber !== worldNumber) return leaveLesson();
+  const step = stepOf(get());
+  if (!watch || !snapshot || !step) return;
+  if (snapshot.eventCount < told) return watchFrom(step);
+  const fresh = eventsAfter(events.list, told).filter(({ id }) => id <= snapshot.eventCount);
+  told = fresh.at(-1)?.id ?? told;
+  const watched = watch.observe(snapshot, fresh);
+  if (!isSame(watched, get().watched)) set({ watched });
+  if (!watched.done || get().isDone) return;
+  set({ isDone: true });
+  if (isIncident(lesson) && get().result === null) void mended(lesson, (snapshot.now - firstBegan) / 1e6);
+}
+
+/** Now it may be told what it was. */
+async function mended({ id }: Lesson, seconds: number): Promise<void> {
+  const { done, points: before } = get().progress;
+  const points = wasShown || done.includes(id) ? 0 : pointsFor(levelOf(id), seconds);
+  set({ result: { seconds, points, shown: wasShown } });
+  if (points > 0) keep({ points: before + points });
+  set({ evidence: chooseEvent(await tellWithheld()) });
+}
+
+/** What the goals lack is drawn on the stage; where the step asks where things will be, not before there is an answer. */
+function tellMissing(): void {
+  const { snapshot } = useWorld.getState();
+  const { lesson, watched, isDone, busy, answer, stepIndex } = get();
+  const step = stepOf({ lesson, stepIndex });
+  // What an incident lacks is to be found out.
+  const isToFind = lesson !== null && isIncident(lesson);
+  if (!step?.goals || !snapshot || isDone || busy === 'beginning' || isToFind) return setMissing([]);
+  const open = step.goals.flatMap(({ check }, index) => (watched.goals[index] ? [] : [check]));
+  const missing = missingFor(open, snapshot);
+  const isSecret = step.predict !== undefined && answer === null;
+  setMissing(isSecret ? withoutPlaces(missing) : missing);
+}
+
+function isSame(a: StepState, b: StepState): boolean {
+  return (
+    a.hint === b.hint &&
+    a.done === b.done &&
+    a.goals.every((is, index) => is === b.goals[index]) &&
+    a.goals.length === b.goals.length &&
+    a.broken.every((is, index) => is === b.broken[index])
+  );
+}
+
+onCommandRun((host, command) => {
+  if (!watch || get().busy === 'beginning') return;
+  watch.noteCommand(host, command);
+  observe();
+});
+
+useWorld.subscribe((state, before) => {
+  if (state.snapshot !== before.snapshot || state.worldNumber !== before.worldNumber) observe();
+});
+
+useLesson.subscribe(tellMissing);
+useWorld.subscribe((state, before) => {
+  if (state.snapshot !== before.snapshot) tellMissing();
+});

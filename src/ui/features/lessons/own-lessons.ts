@@ -1,0 +1,96 @@
+/** Lessons that somebody has made or opened here: kept in the browser, each as its file would be. */
+import { create } from 'zustand';
+import type { Lesson, Step } from '../../../scenarios/lessons/lesson.ts';
+import { BadLesson, readLesson, unreadableButton, writeLesson } from '../../../scenarios/lessons/lesson-file.ts';
+import { readSetting } from '../../state/panels.ts';
+
+interface OwnLessons {
+  lessons: readonly Lesson[];
+  /** The browser has no room for them, or may keep nothing: only a file outlives the page. */
+  isLost: boolean;
+}
+
+const setting = 'swarmscope.own-lessons';
+
+/** What was kept; what cannot be read stays out. */
+export function readKept(text: string | null): Lesson[] {
+  if (text === null) return [];
+  try {
+    const kept: unknown = JSON.parse(text);
+    return Object.entries(typeof kept === 'object' && kept !== null ? kept : {}).flatMap(([id, file]) => {
+      try {
+        return isOwn({ id }) ? [readLesson(String(file), id, true)] : [];
+      } catch (error) {
+        if (error instanceof BadLesson) return [];
+        throw error;
+      }
+    });
+  } catch (error) {
+    // Somebody else wrote there, or it was cut off.
+    if (error instanceof SyntaxError) return [];
+    throw error;
+  }
+}
+
+export const useOwnLessons = create<OwnLessons>()(() => ({ lessons: readKept(readSetting(setting)), isLost: false }));
+
+export function isOwn({ id }: Pick<Lesson, 'id'>): boolean {
+  return /^own-[\w-]{1,40}$/.test(id);
+}
+
+export function newId(): string {
+  return `own-${Math.random().toString(36).slice(2, 12)}`;
+}
+
+/** Keeps a lesson, in place of the one with its id. */
+export function keepOwn(lesson: Lesson): void {
+  const { lessons } = useOwnLessons.getState();
+  const isThere = lessons.some(({ id }) => id === lesson.id);
+  keep(isThere ? lessons.map((one) => (one.id === lesson.id ? lesson : one)) : [...lessons, lesson]);
+}
+
+export function dropOwn(id: string): void {
+  keep(useOwnLessons.getState().lessons.filter((lesson) => lesson.id !== id));
+}
+
+function keep(lessons: readonly Lesson[]): void {
+  let isLost = false;
+  try {
+    const kept = Object.fromEntries(lessons.map((lesson) => [lesson.id, writeLesson(lesson)]));
+    localStorage.setItem(setting, JSON.stringify(kept));
+  } catch {
+    // No room, or no leave: the editor says so.
+    isLost = true;
+  }
+  useOwnLessons.setState({ lessons, isLost });
+}
+
+/** As learners get it: without empty lines and steps, and with a title everywhere. */
+export function tidied(lesson: Lesson): Lesson {
+  const steps = lesson.steps
+    .map((step) => ({ ...step, text: step.text.filter((paragraph) => paragraph.trim() !== '') }))
+    .map(withoutEmptyExtras)
+    .filter(({ title, text, goals }) => title.trim() !== '' || text.length > 0 || (goals?.length ?? 0) > 0)
+    .map((step, index): Step => ({ ...step, title: step.title.trim() || `Step ${index + 1}` }));
+  return { ...lesson, title: lesson.title.trim() || 'A lesson', steps };
+}
+
+/** A hint that says nothing is none, and neither is a question without a choice. */
+function withoutEmptyExtras({ hints = [], predict, ...step }: Step): Step {
+  const said = hints.filter(({ say }) => say.trim() !== '');
+  const answers = predict?.answers.filter((answer) => answer.trim() !== '') ?? [];
+  const right = predict ? answers.indexOf(predict.answers[predict.right] ?? '') : -1;
+  const isAsked = predict !== undefined && predict.question.trim() !== '' && answers.length > 1 && right >= 0;
+  return {
+    ...step,
+    ...(said.length > 0 && { hints: said }),
+    ...(isAsked && { predict: { ...predict, answers, right } }),
+  };
+}
+
+/** Why it cannot be taken yet; null: it can. */
+export function whatLacks(lesson: Lesson): string | null {
+  if (tidied(lesson).steps.length === 0) return 'There is nothing in it yet.';
+  const button = unreadableButton(lesson.steps.flatMap(({ text }) => text));
+  return button && `${button} is no button. Write [node1: docker node ls], [!power-off node1] or [wait 30].`;
+}

@@ -1,0 +1,138 @@
+/** In the course: lessons that were made or opened here, and the ways to get another. */
+import { Download, Pencil, Trash2 } from 'lucide-react';
+import { type ChangeEvent, type FormEvent, useId, useState } from 'react';
+import type { Lesson } from '../../../scenarios/lessons/lesson.ts';
+import { starts } from '../../../scenarios/starts.ts';
+import { IconButton } from '../../components/icon-button.tsx';
+import { openLessonFile, saveAsFile } from './lesson-files.ts';
+import { editOwn, recordLesson } from './lesson-recorder.ts';
+import { beginLesson } from './lesson-state.ts';
+import { dropOwn, keepOwn, tidied, useOwnLessons, whatLacks } from './own-lessons.ts';
+
+const button = 'h-9 rounded-control border border-line2 px-3 text-t1 hover:bg-raise max-[720px]:h-11';
+
+export function OwnLessons() {
+  const lessons = useOwnLessons((state) => state.lessons);
+  const [failure, setFailure] = useState('');
+  const [removed, setRemoved] = useState<Lesson | null>(null);
+  return (
+    <section aria-labelledby="own-lessons" className="mt-4">
+      <h3 id="own-lessons" tabIndex={-1} className="mb-1 font-[650] outline-none">
+        Your lessons
+      </h3>
+      {lessons.length > 0 && (
+        <ul className="mb-3 border-t border-line">
+          {lessons.map((lesson) => (
+            <OwnLesson key={lesson.id} lesson={lesson} onRemoved={setRemoved} />
+          ))}
+        </ul>
+      )}
+      {removed && (
+        <p role="status" className="mb-3">
+          {tidied(removed).title} is removed.{' '}
+          <button
+            type="button"
+            onClick={() => {
+              keepOwn(removed);
+              setRemoved(null);
+            }}
+            className={button}
+          >
+            Bring it back
+          </button>
+        </p>
+      )}
+      <RecordForm onFailure={setFailure} />
+      <OpenFile onFailure={setFailure} />
+      {failure && (
+        <p role="alert" className="mt-3 border-l-2 border-t1 pl-3 font-semibold">
+          {failure}
+        </p>
+      )}
+    </section>
+  );
+}
+
+function OwnLesson({ lesson, onRemoved }: { lesson: Lesson; onRemoved: (lesson: Lesson) => void }) {
+  const { title } = tidied(lesson);
+  const icon = 'size-8 max-[720px]:size-11';
+  const remove = () => {
+    dropOwn(lesson.id);
+    onRemoved(lesson);
+  };
+  return (
+    <li className="flex items-center gap-1 border-b border-line">
+      <button
+        type="button"
+        onClick={() => (whatLacks(lesson) === null ? void beginLesson(tidied(lesson)) : editOwn(lesson.id))}
+        className="min-w-0 flex-1 px-3 py-[7px] text-left hover:bg-raise max-[720px]:min-h-11"
+      >
+        <span className="block font-semibold">{title}</span>
+        <span className="block text-small text-t2">{lesson.about}</span>
+      </button>
+      <IconButton icon={Pencil} name={`Change ${title}`} onClick={() => editOwn(lesson.id)} className={icon} />
+      <IconButton
+        icon={Download}
+        name={`Save ${title} as a file`}
+        onClick={() => saveAsFile(lesson)}
+        className={icon}
+      />
+      <IconButton icon={Trash2} name={`Remove ${title}`} onClick={remove} className={icon} />
+    </li>
+  );
+}
+
+const here = 'here';
+
+function RecordForm({ onFailure }: { onFailure: (words: string) => void }) {
+  const [from, setFrom] = useState(here);
+  const id = useId();
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    recordLesson(starts.find(({ name }) => name === from) ?? null).catch((error: Error) => onFailure(error.message));
+  };
+  return (
+    <form onSubmit={submit} className="flex flex-wrap items-end gap-2">
+      <button type="submit" className={button}>
+        Make a lesson
+      </button>
+      <label htmlFor={id} className="flex h-9 items-center text-t2 max-[720px]:h-11">
+        that begins in
+      </label>
+      <select
+        id={id}
+        value={from}
+        onChange={(event) => setFrom(event.target.value)}
+        className="h-9 min-w-0 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
+      >
+        <option value={here}>the world as it stands</option>
+        {starts.map(({ name, title }) => (
+          <option key={name} value={name}>
+            {title}
+          </option>
+        ))}
+      </select>
+    </form>
+  );
+}
+
+function OpenFile({ onFailure }: { onFailure: (words: string) => void }) {
+  const open = async ({ target }: ChangeEvent<HTMLInputElement>) => {
+    const file = target.files?.[0];
+    if (!file) return;
+    const failure = await openLessonFile(file);
+    target.value = '';
+    onFailure(failure ?? '');
+  };
+  return (
+    <label className="mt-3 block">
+      <span className="mb-1 block text-t2">Open a lesson that came as a file</span>
+      <input
+        type="file"
+        accept="application/json,.json"
+        onChange={(event) => void open(event)}
+        className="block w-full text-small text-t2 file:mr-3 file:h-9 file:rounded-control file:border file:border-solid file:border-line2 file:bg-transparent file:px-3 file:text-t1 max-[720px]:file:h-11"
+      />
+    </label>
+  );
+}

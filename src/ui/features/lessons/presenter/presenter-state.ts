@@ -1,0 +1,143 @@
+/** A lecture: the scene that is shown and how far it is, the blank screen, the spotlight. The clicker's keys and the second window use the same. */
+import { create } from 'zustand';
+import { type Show, type ShowMove, shows } from '../../../../scenarios/shows.ts';
+import { lookAt } from '../../../actions/time-control.ts';
+import { usePanels } from '../../../state/panels.ts';
+import { typeCommand } from '../../../state/terminal-sessions.ts';
+import { call, causeFault } from '../../../state/worker-client.ts';
+import { useWorld, wantedTime } from '../../../state/world.ts';
+
+export interface PresenterState {
+  on: boolean;
+  show: Show | null;
+  /** The next step; at its end, so many as there are. */
+  next: number;
+  busy: boolean;
+  blank: boolean;
+  spotlight: boolean;
+}
+
+const begun: PresenterState = {
+  on: false,
+  show: null,
+  next: 0,
+  busy: false,
+  blank: false,
+  spotlight: false,
+};
+
+export const usePresenter = create<PresenterState>()(() => begun);
+
+const get = usePresenter.getState;
+const set = usePresenter.setState;
+
+/** The event after which each step began: where the key back goes. */
+let began: { event: number; clock: number }[] = [];
+/** The scene's own virtual time: steps are so far apart, however long somebody talks. */
+let clock = 0;
+let stopListening: (() => void) | null = null;
+
+export function startPresenting(): void {
+  set({ ...begun, on: true });
+  usePanels.getState().set({ projector: true, presenting: true, dialog: null });
+  document.addEventListener('keydown', onKey, true);
+  stopListening = () => {
+    document.removeEventListener('keydown', onKey, true);
+  };
+}
+
+export function stopPresenting(): void {
+  stopListening?.();
+  stopListening = null;
+  set(begun);
+  usePanels.getState().set({ projector: false, presenting: false });
+}
+
+/** Begins a scene; the first step follows by the key. */
+export async function beginShow(show: Show): Promise<void> {
+  if (get().busy) return;
+  set({ show, next: 0, busy: true });
+  began = [];
+  const { snapshot } = await call<'load'>({ call: 'load', start: show.start, paused: true });
+  clock = snapshot.now;
+  useWorld.getState().setLens(show.lens);
+  set({ busy: false });
+}
+
+/** Plays the next step: what is typed and broken comes at the same virtual moments each time. */
+export async function nextStep(): Promise<void> {
+  const { show, next, busy } = get();
+  const step = show?.steps[next];
+  if (!step || busy) return;
+  set({ busy: true, next: next + 1 });
+  began[next] = { event: useWorld.getState().snapshot?.eventCount ?? 0, clock };
+  for (const move of step.moves) {
+    if (get().show !== show) break;
+    await perform(move);
+  }
+  set({ busy: false });
+}
+
+/** To before the last step; what is done from there on is another branch. */
+export async function stepBack(): Promise<void> {
+  const { show, next, busy } = get();
+  if (busy) return;
+  const before = show ? began[next - 1] : undefined;
+  if (before === undefined) {
+    await lookAt('command');
+    return;
+  }
+  if ((useWorld.getState().snapshot?.eventCount ?? 0) > before.event) await lookAt({ before: before.event + 1 });
+  clock = before.clock;
+  set({ next: next - 1 });
+}
+
+async function perform(move: ShowMove): Promise<void> {
+  if (move.kind === 'fault') await causeFault(move.fault);
+  else if (move.kind === 'type') {
+    usePanels.getState().set({ terminalHost: move.host });
+    typeCommand(move.host, move.command);
+  } else await waitFor(move.seconds);
+}
+
+/** So often time is let go on a little. */
+const SLICE_MS = 30;
+
+/**
+ * Lets time pass at the page's speed, to exactly that moment: time stands still between steps, so that the next one begins at the same
+ * virtual moment whenever the key is pressed.
+ */
+async function waitFor(seconds: number): Promise<void> {
+  const { show } = get();
+  const advance = (by: number) => call<'advance'>({ call: 'advance', seconds: by });
+  const { snapshot } = await call<'snapshot'>({ call: 'snapshot' });
+  clock = Math.max(clock, snapshot.now) + Math.round(seconds * 1e6);
+  let left = (clock - snapshot.now) / 1e6;
+  let last = performance.now();
+  while (left > 0 && get().on && get().show === show) {
+    await new Promise((resolve) => setTimeout(resolve, SLICE_MS));
+    const wall = performance.now();
+    const slice = Math.min(left, ((wall - last) / 1000) * wantedTime(useWorld.getState()).speed);
+    last = wall;
+    const { result } = await advance(Math.round(slice * 1e6) / 1e6);
+    left = Math.round((left - result.virtualSeconds) * 1e6) / 1e6;
+  }
+}
+
+/** Keys of a clicker, and those for scenes: Shift and a digit. */
+function onKey(event: KeyboardEvent): void {
+  if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector('dialog[open]')) return;
+  const isTyping =
+    event.target instanceof HTMLElement && event.target.closest('input, textarea, select, .xterm, [contenteditable]');
+  const scene = /^Digit([1-9])$/.exec(event.code);
+  if (event.key === 'PageDown') void nextStep();
+  else if (event.key === 'PageUp') void stepBack();
+  else if (isTyping) return;
+  else if (event.key === 'b' || event.key === '.') set({ blank: !get().blank });
+  else if (event.key === 's') set({ spotlight: !get().spotlight });
+  else if (event.shiftKey && scene && shows[Number(scene[1]) - 1]) void beginShow(shows[Number(scene[1]) - 1]!);
+  else if (event.key === 'Escape' && (get().blank || get().spotlight)) set({ blank: false, spotlight: false });
+  else return;
+  event.preventDefault();
+  event.stopPropagation();
+}

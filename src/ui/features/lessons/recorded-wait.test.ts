@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import type { TraceEvent } from '../../../protocol/events.ts';
+import { prolonged, waitedSeconds } from './recorded-wait.ts';
+
+const event = (seconds: number, kind: string): TraceEvent => ({
+  id: seconds,
+  at: seconds * 1e6,
+  kind,
+  cause: 0,
+  objects: [],
+});
+const events = [event(14, 'node.state'), event(19, 'task.state'), event(28, 'net.dropped')];
+
+/** With a picture at each of these seconds. */
+function waited(...pictures: number[]): number {
+  return waitedSeconds(pictures.reduce((wait, at) => prolonged(wait, events, at * 1e6), { since: 0, until: 0 }));
+}
+
+it('lasts until the last change, whenever pictures come', () => {
+  expect([waited(30), waited(19.5, 30), waited(10, 24, 600)]).toEqual([20, 20, 20]);
+});
+
+it('does not count what is still to come', () => {
+  expect([waited(10), waited(16)]).toEqual([0, 15]);
+});

@@ -1,0 +1,17 @@
+/** The worlds that the browser keeps: which there are, going on with one, letting one go, and saving one as a file. */
+import type { KeptSummary } from '../../../../protocol/kept.ts';
+import { downloadText } from '../../../components/download.ts';
+import { call } from '../../../state/worker-client.ts';
+
+export async function keptWorlds(): Promise<KeptSummary[]> {
+  return (await call<'kept'>({ call: 'kept', ask: 'list' })).list;
+}
+
+export async function dropKept(id: string): Promise<KeptSummary[]> {
+  return (await call<'kept'>({ call: 'kept', ask: { drop: id } })).list;
+}
+
+export async function downloadKept(id: string): Promise<void> {
+  const { text } = await call<'kept'>({ call: 'kept', ask: { text: id } });
+  if (text !== null) downloadText('swarmscope-kept.json', text, 'application/json');
+}

@@ -1,0 +1,65 @@
+/**
+ * What the terminals showed, as an asciicast (version 2: a header line, then `[seconds, "o", text]`), for any player. The time is the
+ * world's; players shorten long waits by `idle_time_limit`.
+ */
+
+import { terminalHistories } from '../../state/terminal-sessions.ts';
+import { virtualNow } from '../../state/virtual-now.ts';
+import { onTerminalOutput } from '../../state/worker-client.ts';
+import { useWorld } from '../../state/world.ts';
+
+/** Something a terminal wrote. */
+interface Written {
+  at: number;
+  text: string;
+}
+
+/** Of one terminal no more characters are kept; the oldest go. */
+const MAX_CHARACTERS = 2_000_000;
+
+const casts = new Map<string, { written: Written[]; size: number }>();
+
+/** Called once; what has been shown before is the beginning. */
+export function startCasts(): void {
+  useWorld.subscribe((state, before) => {
+    if (state.worldNumber !== before.worldNumber) casts.clear();
+  });
+  const note = (host: string, text: string): void => {
+    const cast = casts.get(host) ?? { written: [], size: 0 };
+    casts.set(host, cast);
+    cast.written.push({ at: virtualNow() / 1e6, text });
+    cast.size += text.length;
+    while (cast.size > MAX_CHARACTERS) cast.size -= cast.written.shift()!.text.length;
+  };
+  for (const [host, text] of terminalHistories()) if (text !== '') note(host, text);
+  onTerminalOutput(note);
+}
+
+/** Hosts whose terminals have shown something. */
+export function castHosts(): string[] {
+  return [...casts.keys()].sort();
+}
+
+/** The cast of a host's terminal. */
+export function castOf(host: string, columns: number, rows: number): string {
+  return castText(casts.get(host)?.written ?? [], host, columns, rows);
+}
+
+export function castText(written: readonly Written[], host: string, columns: number, rows: number): string {
+  const from = written[0]?.at ?? 0;
+  const header = {
+    version: 2,
+    width: columns,
+    height: rows,
+    idle_time_limit: 2,
+    title: host,
+    env: { TERM: 'xterm-256color' },
+  };
+  let last = 0;
+  const lines = written.map(({ at, text }) => {
+    // Who goes back in time writes on; a cast's time does not go back.
+    last = Math.max(last, Math.round((at - from) * 1000) / 1000);
+    return JSON.stringify([last, 'o', text]);
+  });
+  return `${[JSON.stringify(header), ...lines].join('\n')}\n`;
+}

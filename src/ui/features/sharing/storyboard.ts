@@ -1,0 +1,86 @@
+/** The handout of the bookmarked moments: a page of its own with pictures and captions, to be printed or saved. */
+
+import { bookmarksOf, goToBookmark, useBookmarks, usualName } from '../../actions/bookmarks.ts';
+import { shareMoment } from '../../actions/shared-session.ts';
+import { lookAt, setPlaying, showBranch } from '../../actions/time-control.ts';
+import { timeText } from '../../narration/time-text.ts';
+import { isPast, useWorld } from '../../state/world.ts';
+import { painted } from '../../views/canvas/painted.ts';
+import { stageCanvas } from './pictures.ts';
+import { qrCode } from './qr-code.ts';
+
+/** A moment on the page. */
+export interface Figure {
+  at: number;
+  caption: string;
+  /** PNG, as a data URL. */
+  picture: string;
+}
+
+/** Goes to each bookmarked moment and takes its picture, then comes back. The page has no scripts. */
+export async function handout(): Promise<string> {
+  const before = useWorld.getState();
+  const { address } = await shareMoment();
+  const figures: Figure[] = [];
+  for (const bookmark of bookmarksOf(useBookmarks.getState(), before.worldNumber)) {
+    await goToBookmark(bookmark);
+    before.setLens(bookmark.lens ?? before.lens);
+    await painted();
+    // Who has given it no name of its own hears what the narrator says.
+    const said = document.querySelector('main [role="status"]')?.textContent?.trim() ?? '';
+    const caption = bookmark.name === usualName(bookmark.at) ? said : bookmark.name;
+    figures.push({ at: bookmark.at, caption, picture: (await stageCanvas(1.5)).toDataURL('image/png') });
+  }
+  if (useWorld.getState().branch !== before.branch) await showBranch(before.branch);
+  await lookAt(isPast(before) ? { at: before.snapshot?.now ?? 0 } : 'now');
+  before.setLens(before.lens);
+  setPlaying(before.time.playing);
+  const code = qrCode(address);
+  return handoutPage(before.start?.title ?? 'Swarmscope', figures, code ? qrSvg(code) : null);
+}
+
+export function handoutPage(title: string, marks: readonly Figure[], code: string | null): string {
+  const figures = marks.map(
+    ({ at, caption, picture }, index) =>
+      `<figure><img src="${escaped(picture)}" alt=""><figcaption><b>${index + 1}. ${timeText(at, 1)}</b> ${escaped(caption)}</figcaption></figure>`,
+  );
+  return `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src data:; style-src 'unsafe-inline'">
+<title>${escaped(title)}</title>
+<style>
+  body { font: 14px/1.45 system-ui, sans-serif; color: #111; background: #fff; margin: 24px auto; max-width: 1000px; padding: 0 16px; }
+  h1 { font-size: 22px; }
+  main { display: grid; grid-template-columns: repeat(auto-fill, minmax(420px, 1fr)); gap: 20px; }
+  figure { margin: 0; break-inside: avoid; }
+  img { width: 100%; border: 1px solid #bbb; }
+  figcaption { margin-top: 4px; }
+  footer { margin-top: 24px; display: flex; gap: 16px; align-items: center; break-inside: avoid; }
+  footer svg { width: 160px; height: 160px; flex: none; }
+  @page { margin: 12mm; }
+</style>
+<h1>${escaped(title)}</h1>
+<main>
+${figures.join('\n')}
+</main>
+${code ? `<footer>${code}<p>This opens this swarm in a browser, to look around and go on from there.</p></footer>` : ''}
+</html>
+`;
+}
+
+/** One path, with the four modules of quiet around it that readers need. */
+export function qrSvg(rows: readonly (readonly boolean[])[]): string {
+  const size = rows.length + 8;
+  const path = rows
+    .flatMap((row, y) => row.flatMap((dark, x) => (dark ? [`M${x + 4} ${y + 4}h1v1h-1z`] : [])))
+    .join('');
+  return (
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${size} ${size}" shape-rendering="crispEdges" role="img" aria-label="QR code of the link">` +
+    `<rect width="${size}" height="${size}" fill="#fff"/><path fill="#000" d="${path}"/></svg>`
+  );
+}
+
+function escaped(text: string): string {
+  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');
+}

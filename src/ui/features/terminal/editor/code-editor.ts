@@ -1,0 +1,244 @@
+/**
+ * CodeMirror behind create/destroy: line numbers, undo, search, YAML, completion and complaints of docker's own loader. Loaded when a
+ * text is first opened. `vi` and `vim` have vi's keys, the others nano's (as far as a browser lets them through).
+ */
+import { acceptCompletion, autocompletion, type CompletionSource, completionKeymap } from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap, indentWithTab, redo, undo } from '@codemirror/commands';
+import { yaml } from '@codemirror/lang-yaml';
+import { bracketMatching, indentUnit, syntaxHighlighting } from '@codemirror/language';
+import { type Diagnostic, linter, lintGutter, lintKeymap } from '@codemirror/lint';
+import { highlightSelectionMatches, openSearchPanel, search, searchKeymap } from '@codemirror/search';
+import { EditorState, type Extension, Prec } from '@codemirror/state';
+import {
+  drawSelection,
+  EditorView,
+  highlightActiveLine,
+  highlightActiveLineGutter,
+  type KeyBinding,
+  keymap,
+  lineNumbers,
+} from '@codemirror/view';
+import type { EditorDocument, EditorProblem } from '../../../../protocol/editor.ts';
+import { inkHighlighting, inkTheme } from './editor-theme.ts';
+import { askEditor, keepState, keptState } from './open-editors.ts';
+import { newlineInYaml } from './yaml-enter.ts';
+
+/** What the pane around it is asked to do. */
+export interface EditorActions {
+  /** Under another name than its own, if one is given. Says whether it has been written. */
+  save(name?: string): Promise<boolean>;
+  /** `force`: whatever has not been written is given up. */
+  close(how?: { force?: boolean; exit?: number }): void;
+  isModified(): boolean;
+  say(message: string): void;
+  changed(): void;
+  problems(problems: readonly EditorProblem[]): void;
+}
+
+export interface CodeEditor {
+  text(): string;
+  focus(): void;
+  toLine(line: number): void;
+  search(): void;
+  undo(): void;
+  destroy(): void;
+}
+
+/** After so long without a key the text is looked at. */
+const CHECK_DELAY_MS = 250;
+
+/** Shows the text in `parent`, as it was left if it was there before. */
+export async function createCodeEditor(
+  parent: HTMLElement,
+  document: EditorDocument,
+  actions: EditorActions,
+): Promise<CodeEditor> {
+  panes.set(document.id, actions);
+  const pane = actionsOfPane(document.id);
+  const keys = isVi(document) ? (await import('./vi-keys.ts')).viKeys(pane) : Prec.highest(keymap.of(nanoKeys(pane)));
+  const state = keptState(document.id) ?? firstState(document, pane, keys);
+  const view = new EditorView({ state: state as EditorState, parent });
+  return {
+    text: () => view.state.doc.toString(),
+    focus: () => view.focus(),
+    toLine: (line) => toLine(view, line),
+    search: () => openSearchPanel(view),
+    undo: () => {
+      undo(view);
+      view.focus();
+    },
+    destroy: () => {
+      keepState(document.id, view.state);
+      view.destroy();
+    },
+  };
+}
+
+/** A text's state goes from pane to pane; its keys act on the pane that shows it. */
+const panes = new Map<number, EditorActions>();
+
+function actionsOfPane(id: number): EditorActions {
+  const pane = () => panes.get(id)!;
+  return {
+    save: (name) => pane().save(name),
+    close: (how) => pane().close(how),
+    isModified: () => pane().isModified(),
+    say: (message) => pane().say(message),
+    changed: () => pane().changed(),
+    problems: (problems) => pane().problems(problems),
+  };
+}
+
+const isVi = ({ program }: EditorDocument): boolean => program === 'vi' || program === 'vim';
+
+function firstState(document: EditorDocument, actions: EditorActions, keys: Extension): EditorState {
+  const isYaml = /\.ya?ml$/i.test(document.name);
+  const state = EditorState.create({
+    doc: document.text,
+    extensions: [
+      Prec.highest(keymap.of(saveKeys(actions))),
+      keys,
+      inkTheme,
+      lineNumbers(),
+      highlightActiveLine(),
+      highlightActiveLineGutter(),
+      history(),
+      drawSelection(),
+      bracketMatching(),
+      highlightSelectionMatches(),
+      search({ top: true }),
+      indentUnit.of('  '),
+      EditorState.tabSize.of(document.name.endsWith('Makefile') ? 8 : 2),
+      EditorState.readOnly.of(document.readOnly),
+      EditorView.contentAttributes.of({ 'aria-label': labelOf(document), spellcheck: 'false' }),
+      EditorView.updateListener.of((update) => {
+        if (update.docChanged) actions.changed();
+      }),
+      syntaxHighlighting(inkHighlighting),
+      isYaml ? [yaml(), complaints(document, actions), suggestions(document)] : [],
+      keymap.of([
+        { key: 'Tab', run: acceptCompletion },
+        ...completionKeymap,
+        ...(isYaml ? [{ key: 'Enter', run: newlineInYaml }] : []),
+        ...searchKeymap,
+        ...historyKeymap,
+        { key: 'Mod-Shift-z', run: redo },
+        ...lintKeymap,
+        indentWithTab,
+        ...defaultKeymap,
+      ]),
+    ],
+  });
+  const line = state.doc.line(Math.min(document.line, state.doc.lines));
+  return state.update({ selection: { anchor: line.from } }).state;
+}
+
+function labelOf(document: EditorDocument): string {
+  const name = document.name === '' ? 'a new text' : document.name;
+  const leave = isVi(document) ? 'Escape, then :q closes it' : 'Control-X closes it';
+  return `${name} on ${document.host}. ${leave}; Control-M lets Tab leave it.`;
+}
+
+function toLine(view: EditorView, number: number): void {
+  const line = view.state.doc.line(Math.min(Math.max(1, number), view.state.doc.lines));
+  view.dispatch({ selection: { anchor: line.to }, effects: EditorView.scrollIntoView(line.from, { y: 'center' }) });
+  view.focus();
+}
+
+// --- keys -------------------------------------------------------------------------------------------------------------------------
+
+const does = (act: () => void) => () => {
+  act();
+  return true;
+};
+
+function saveKeys(actions: EditorActions): KeyBinding[] {
+  return [{ key: 'Mod-s', run: does(() => void actions.save()), preventDefault: true }];
+}
+
+/** Ctrl-W would close the browser's tab; Ctrl-F is what finds here. */
+function nanoKeys(actions: EditorActions): KeyBinding[] {
+  let cut = '';
+  let followsCut = false;
+  const cutLine = (view: EditorView): boolean => {
+    const line = view.state.doc.lineAt(view.state.selection.main.head);
+    const to = Math.min(line.to + 1, view.state.doc.length);
+    const text = view.state.sliceDoc(line.from, to);
+    cut = followsCut ? cut + text : text;
+    view.dispatch({ changes: { from: line.from, to }, userEvent: 'delete.cut' });
+    followsCut = true;
+    return true;
+  };
+  return [
+    { key: 'Ctrl-x', run: does(() => actions.close()), preventDefault: true },
+    { key: 'Ctrl-o', run: does(() => void actions.save()), preventDefault: true },
+    { key: 'Ctrl-k', run: cutLine, preventDefault: true },
+    {
+      key: 'Ctrl-u',
+      run: (view) => {
+        view.dispatch(view.state.replaceSelection(cut));
+        followsCut = false;
+        return true;
+      },
+      preventDefault: true,
+    },
+    {
+      any: (_view, event) => {
+        if (!event.ctrlKey) followsCut = false;
+        return false;
+      },
+    },
+  ];
+}
+
+// --- what is known of the text --------------------------------------------------------------------------------------------------
+
+function complaints(document: EditorDocument, actions: EditorActions): Extension {
+  const check = async (view: EditorView): Promise<Diagnostic[]> => {
+    const text = view.state.doc.toString();
+    const answer = await askEditor<'check'>(document.id, { ask: 'check', text, name: document.name });
+    const problems = answer?.problems ?? [];
+    if (view.state.doc.toString() === text) actions.problems(problems);
+    return problems.map((problem) => {
+      const line = view.state.doc.line(Math.min(problem.line, view.state.doc.lines));
+      const from = line.from + (/^\s*/.exec(line.text)?.[0].length ?? 0);
+      return { from: Math.min(from, line.to), to: line.to, severity: problem.severity, message: problem.message };
+    });
+  };
+  return [linter(check, { delay: CHECK_DELAY_MS }), lintGutter()];
+}
+
+function suggestions(document: EditorDocument): Extension {
+  const source: CompletionSource = async (context) => {
+    const typed = context.matchBefore(/[\w.-]+$/);
+    const afterColon = context.matchBefore(/: $/);
+    if (!context.explicit && !typed && !afterColon) return null;
+    const text = context.state.doc.toString();
+    const answer = await askEditor<'complete'>(document.id, {
+      ask: 'complete',
+      text,
+      name: document.name,
+      at: context.pos,
+    });
+    if (!answer?.completion || context.aborted) return null;
+    const { from, options } = answer.completion;
+    const word = text.slice(from, context.pos);
+    const fitting = options.filter(({ label }) => label.startsWith(word));
+    // Enter after a word that is whole already ends the line.
+    if (fitting.length === 1 && fitting[0]?.label === word && !context.explicit) return null;
+    const shown = options.map(({ label, detail, insert }, index) => ({
+      label,
+      detail,
+      apply: insert ?? label,
+      // In their own order: the usual value comes first.
+      boost: -Math.min(index, 99),
+    }));
+    return { from, options: shown };
+  };
+  return autocompletion({
+    override: [source],
+    icons: false,
+    interactionDelay: 0,
+    activateOnCompletion: ({ apply }) => typeof apply === 'string' && apply.endsWith(': '),
+  });
+}

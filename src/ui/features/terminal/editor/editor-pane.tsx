@@ -1,0 +1,269 @@
+/**
+ * An open text over its host's terminal: its name, the editor, what docker would say of it, and the question that comes before something
+ * unsaved is given up. Everything can be done by keys; buttons say which.
+ */
+import { useEffect, useRef, useState } from 'react';
+import type { EditorDocument, EditorProblem } from '../../../../protocol/editor.ts';
+import { type CodeEditor, createCodeEditor, type EditorActions } from './code-editor.ts';
+import { askEditor, closeEditor, setModified, useEditors } from './open-editors.ts';
+
+/** What is asked at the foot. */
+type Question = { kind: 'unsaved' } | { kind: 'name'; thenClose: boolean } | null;
+
+const fileNames = new Map<number, string>();
+
+export default function EditorPane({ document: opened }: { document: EditorDocument }) {
+  const parent = useRef<HTMLDivElement>(null);
+  const editor = useRef<CodeEditor | null>(null);
+  const [name, setName] = useState(fileNames.get(opened.id) ?? opened.name);
+  const [problems, setProblems] = useState<readonly EditorProblem[]>([]);
+  const [message, setMessage] = useState(opened.isNew && opened.name ? 'New File' : '');
+  const [question, setQuestion] = useState<Question>(null);
+  const isModified = useEditors(({ modified }) => modified.has(opened.id));
+  const isVi = opened.program.startsWith('vi');
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: one editor per document, whatever else changes.
+  useEffect(() => {
+    if (!parent.current) return;
+    let current = true;
+    const hadFocus = wantsFocus();
+    void createCodeEditor(parent.current, opened, actions.current).then((made) => {
+      if (!current) return made.destroy();
+      editor.current = made;
+      if (hadFocus) made.focus();
+    });
+    return () => {
+      current = false;
+      editor.current?.destroy();
+      editor.current = null;
+    };
+  }, [opened.id]);
+
+  const write = async (to: string): Promise<boolean> => {
+    const text = editor.current?.text() ?? '';
+    const answer = await askEditor<'save'>(opened.id, { ask: 'save', text, name: to });
+    if (!answer) return false;
+    if (answer.failure !== null) {
+      setMessage(answer.failure);
+      return false;
+    }
+    if (to !== name && name === '') {
+      fileNames.set(opened.id, to);
+      setName(to);
+    }
+    // What was typed while it was being written is still to be written.
+    if (editor.current?.text() === text) setModified(opened.id, false);
+    setMessage(writtenText(isVi, to, text));
+    return true;
+  };
+
+  const save = async (to?: string): Promise<boolean> => {
+    const target = to ?? name;
+    if (opened.readOnly && !to) {
+      setMessage(`${name} was opened to be read only`);
+      return false;
+    }
+    if (target !== '') return write(target);
+    if (isVi) setMessage('E32: No file name');
+    else setQuestion({ kind: 'name', thenClose: false });
+    return false;
+  };
+
+  const leave = (exit = 0): void => {
+    const hadFocus = parent.current?.closest('[data-editor]')?.contains(document.activeElement) ?? false;
+    fileNames.delete(opened.id);
+    closeEditor(opened.id, exit);
+    if (hadFocus) document.dispatchEvent(new CustomEvent('swarmscope:focus-terminal'));
+  };
+
+  const close: EditorActions['close'] = ({ force = false, exit = 0 } = {}) => {
+    if (force || !useEditors.getState().modified.has(opened.id)) leave(exit);
+    else setQuestion({ kind: 'unsaved' });
+  };
+
+  /** What the keys do is what the pane does now. */
+  const actions = useRef<EditorActions>({} as EditorActions);
+  Object.assign(actions.current, {
+    save,
+    close,
+    isModified: () => useEditors.getState().modified.has(opened.id),
+    say: setMessage,
+    changed: () => {
+      setModified(opened.id, true);
+      setMessage('');
+    },
+    problems: setProblems,
+  } satisfies EditorActions);
+
+  const answerUnsaved = (answer: 'yes' | 'no' | 'cancel'): void => {
+    setQuestion(null);
+    if (answer === 'no') return leave();
+    if (answer === 'cancel') return editor.current?.focus();
+    if (name === '') return setQuestion({ kind: 'name', thenClose: true });
+    void write(name).then((written) => (written ? leave() : editor.current?.focus()));
+  };
+
+  const answerName = (to: string, thenClose: boolean): void => {
+    setQuestion(null);
+    editor.current?.focus();
+    if (to !== '')
+      void write(to).then((written) => {
+        if (written && thenClose) leave();
+      });
+  };
+
+  return (
+    <section
+      data-editor
+      aria-label={`${opened.program} ${name || 'new text'} on ${opened.host}`}
+      className="fixed inset-0 z-40 flex flex-col bg-stage min-[721px]:absolute min-[721px]:z-10"
+    >
+      <header className="flex h-11 flex-none items-center gap-3 border-b border-line bg-chrome px-3 min-[721px]:h-8">
+        <h2 className="min-w-0 truncate font-mono text-small font-[650]">
+          <span className="text-t3">{opened.host}: </span>
+          {name || 'new text'}
+          {opened.readOnly && <span className="text-t3"> (read only)</span>}
+        </h2>
+        <span className="flex-none text-small text-t2" role="status">
+          {isModified ? 'Modified' : ''}
+        </span>
+        <div className="ml-auto flex flex-none gap-1">
+          <KeyButton keys={isVi ? 'u' : '^Z'} name="Undo" wide onClick={() => editor.current?.undo()} />
+          <KeyButton keys={isVi ? '/' : '^F'} name="Find" wide onClick={() => editor.current?.search()} />
+          <KeyButton keys="^S" name="Save" onClick={() => void save().then(() => editor.current?.focus())} />
+          <KeyButton keys={isVi ? ':q' : '^X'} name="Close" onClick={() => close()} />
+        </div>
+      </header>
+      <div ref={parent} className="min-h-0 flex-1 overflow-hidden" />
+      <Problems problems={problems} onChoose={(line) => editor.current?.toLine(line)} />
+      {question?.kind === 'unsaved' && <UnsavedQuestion onAnswer={answerUnsaved} />}
+      {question?.kind === 'name' && <NameQuestion onAnswer={(to) => answerName(to, question.thenClose)} />}
+      <p role="status" className={`flex-none truncate px-3 font-mono text-small text-t2 ${message ? 'py-1' : ''}`}>
+        {message}
+      </p>
+    </section>
+  );
+}
+
+/** A program that was just started takes the keys, if its terminal had them. */
+function wantsFocus(): boolean {
+  const { activeElement } = document;
+  return activeElement === document.body || activeElement?.closest('.xterm, #terminal, [data-editor]') != null;
+}
+
+function writtenText(isVi: boolean, name: string, text: string): string {
+  const lines = text === '' ? 0 : text.replace(/\n$/, '').split('\n').length;
+  const bytes = new TextEncoder().encode(text).length;
+  return isVi ? `"${name}" ${lines}L, ${bytes}B written` : `[ Wrote ${lines} line${lines === 1 ? '' : 's'} ]`;
+}
+
+function KeyButton(props: { keys: string; name: string; wide?: boolean; onClick(): void }) {
+  const { keys, name, wide = false, onClick } = props;
+  return (
+    <button
+      type="button"
+      onClick={onClick}
+      className={`h-10 items-center gap-2 rounded-control border border-line2 bg-stage px-3 text-small min-[721px]:h-6 min-[721px]:px-2 ${
+        wide ? 'hidden min-[480px]:flex' : 'flex'
+      }`}
+    >
+      {name}
+      <span aria-hidden="true" className="hidden font-mono text-t3 min-[721px]:inline">
+        {keys}
+      </span>
+    </button>
+  );
+}
+
+/** Errors first, as docker would print them; each leads to its line. */
+function Problems({ problems, onChoose }: { problems: readonly EditorProblem[]; onChoose(line: number): void }) {
+  const errors = problems.filter(({ severity }) => severity === 'error').length;
+  return (
+    <ul
+      aria-label="What docker would say of it"
+      aria-live="polite"
+      className={`max-h-[30%] flex-none overflow-y-auto bg-chrome text-small ${problems.length > 0 ? 'border-t border-line' : ''}`}
+    >
+      {problems.map(({ line, severity, message }, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: they are drawn anew as a whole.
+        <li key={index}>
+          <button
+            type="button"
+            onClick={() => onChoose(line)}
+            className="flex w-full gap-3 px-3 py-1 text-left hover:bg-raise"
+          >
+            <span aria-hidden="true" className="w-3 flex-none font-bold">
+              {severity === 'error' ? '✕' : '!'}
+            </span>
+            <span className="sr-only">{severity}, </span>
+            <span className="w-14 flex-none whitespace-nowrap text-t3">line {line}</span>
+            <span className={`min-w-0 font-mono break-words whitespace-pre-wrap ${index < errors ? '' : 'text-t2'}`}>
+              {message}
+            </span>
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+const answerClass =
+  'h-10 rounded-control border border-line2 bg-stage px-4 text-small min-[721px]:h-7 focus-visible:outline-2';
+
+/** As nano asks, with its keys. */
+function UnsavedQuestion({ onAnswer }: { onAnswer(answer: 'yes' | 'no' | 'cancel'): void }) {
+  return (
+    <div
+      role="alertdialog"
+      aria-label="Save modified buffer?"
+      className="flex flex-none flex-wrap items-center gap-2 border-t border-line2 bg-raise px-3 py-2"
+      onKeyDown={(event) => {
+        const key = event.key.toLowerCase();
+        const answer = key === 'y' ? 'yes' : key === 'n' ? 'no' : key === 'escape' ? 'cancel' : null;
+        const cancels = key === 'c' && event.ctrlKey;
+        if (!answer && !cancels) return;
+        event.preventDefault();
+        onAnswer(answer ?? 'cancel');
+      }}
+    >
+      <span className="mr-2 text-body font-[650]">Save modified buffer?</span>
+      <button ref={(button) => button?.focus()} type="button" className={answerClass} onClick={() => onAnswer('yes')}>
+        <b>Y</b>es
+      </button>
+      <button type="button" className={answerClass} onClick={() => onAnswer('no')}>
+        <b>N</b>o
+      </button>
+      <button type="button" className={answerClass} onClick={() => onAnswer('cancel')}>
+        Cancel
+      </button>
+    </div>
+  );
+}
+
+function NameQuestion({ onAnswer }: { onAnswer(name: string): void }) {
+  return (
+    <form
+      className="flex flex-none items-center gap-2 border-t border-line2 bg-raise px-3 py-2"
+      onSubmit={(event) => {
+        event.preventDefault();
+        onAnswer(String(new FormData(event.currentTarget).get('name') ?? '').trim());
+      }}
+      onKeyDown={(event) => {
+        if (event.key === 'Escape') onAnswer('');
+      }}
+    >
+      <label className="flex min-w-0 flex-1 items-center gap-2 text-body">
+        <span className="flex-none">File name to write:</span>
+        <input
+          ref={(input) => input?.focus()}
+          name="name"
+          autoComplete="off"
+          className="h-8 min-w-0 flex-1 border border-line2 bg-stage px-2 font-mono text-small"
+        />
+      </label>
+      <button type="submit" className={answerClass}>
+        Write
+      </button>
+    </form>
+  );
+}

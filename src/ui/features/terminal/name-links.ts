@@ -1,0 +1,100 @@
+/**
+ * Names in the terminal's text are links: the pointer over one lights the thing on the stage, a click selects it; an address of a page
+ * opens the browser window. And the other way round: what the pointer is over on the stage is marked wherever it is named on the screen.
+ */
+import type { IDecoration, ILink, Terminal } from '@xterm/xterm';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import { palettes } from '../../look/palette.ts';
+import { usePanels } from '../../state/panels.ts';
+import { useWorld } from '../../state/world.ts';
+import { type NameInLine, namesInLine } from './names-in-line.ts';
+
+/** Output comes in floods; what is marked may be this much behind. */
+const REFRESH_MS = 60;
+
+/** Names of a line of the buffer. Simplified: a name that goes over the end of a row is found only in the part that is whole. */
+function namesAt(terminal: Terminal, line: number, host: string): NameInLine[] {
+  const { snapshot } = useWorld.getState();
+  const text = terminal.buffer.active.getLine(line)?.translateToString(true) ?? '';
+  return snapshot && text !== '' ? namesInLine(text, snapshot, host) : [];
+}
+
+/** Makes the names links. `hovering` is told when the pointer comes to a name and when it leaves. Returns the way to stop. */
+export function linkNames(terminal: Terminal, host: string, hovering: (ref: ObjectRef | null) => void): () => void {
+  const links = terminal.registerLinkProvider({
+    provideLinks: (y, found) => {
+      const names = namesAt(terminal, y - 1, host);
+      found(names.length === 0 ? undefined : names.map((name) => linkOf(name, y, hovering)));
+    },
+  });
+  const stopMarking = markHovered(terminal, host);
+  return () => {
+    links.dispose();
+    stopMarking();
+  };
+}
+
+function linkOf({ from, to, target }: NameInLine, y: number, hovering: (ref: ObjectRef | null) => void): ILink {
+  const ref = 'ref' in target ? target.ref : null;
+  return {
+    range: { start: { x: from + 1, y }, end: { x: to, y } },
+    text: '',
+    decorations: { pointerCursor: true, underline: true },
+    activate: () => {
+      if ('url' in target) void openPage(target.url);
+      else useWorld.getState().select(target.ref);
+    },
+    hover: () => ref && hovering(ref),
+    leave: () => ref && hovering(null),
+  };
+}
+
+async function openPage(url: string): Promise<void> {
+  usePanels.getState().set({ browserOpen: true, terminalFolded: false });
+  const { useBrowser } = await import('./browser/browser-state.ts');
+  useBrowser.getState().setAddress(url);
+  useBrowser.getState().go();
+}
+
+/** Marks every place on the screen that names the thing under the pointer. */
+function markHovered(terminal: Terminal, host: string): () => void {
+  let marks: IDecoration[] = [];
+  let timer: ReturnType<typeof setTimeout> | null = null;
+  const refresh = () => {
+    timer = null;
+    for (const mark of marks) mark.marker.dispose();
+    marks = [];
+    const { hover } = useWorld.getState();
+    if (!hover || terminal.buffer.active.type === 'alternate') return;
+    const top = terminal.buffer.active.viewportY;
+    for (let row = 0; row < terminal.rows; row++)
+      for (const name of namesAt(terminal, top + row, host))
+        if ('ref' in name.target && name.target.ref === hover) marks.push(...markName(terminal, top + row, name));
+  };
+  const later = () => {
+    if (useWorld.getState().hover || marks.length > 0) timer ??= setTimeout(refresh, REFRESH_MS);
+  };
+  const stops = [terminal.onWriteParsed(later), terminal.onScroll(later), terminal.onResize(later)];
+  const forget = useWorld.subscribe((state, before) => {
+    if (state.hover !== before.hover || state.theme !== before.theme) later();
+  });
+  return () => {
+    forget();
+    for (const stop of stops) stop.dispose();
+    if (timer !== null) clearTimeout(timer);
+  };
+}
+
+function markName(terminal: Terminal, line: number, { from, to }: NameInLine): IDecoration[] {
+  const { baseY, cursorY } = terminal.buffer.active;
+  const marker = terminal.registerMarker(line - baseY - cursorY);
+  const { inverse, onInverse } = palettes[useWorld.getState().theme];
+  const mark = terminal.registerDecoration({
+    marker,
+    x: from,
+    width: to - from,
+    backgroundColor: inverse,
+    foregroundColor: onInverse,
+  });
+  return mark ? [mark] : [];
+}

@@ -1,0 +1,68 @@
+import { expect, it } from 'vitest';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { namesInLine } from './names-in-line.ts';
+
+const task = (id: string, slot: number, desiredState: string) => ({
+  id: id.padEnd(25, 'a'),
+  serviceName: 'web',
+  slot,
+  nodeId: 'n1'.padEnd(25, 'z'),
+  desiredState,
+});
+
+const snapshot = {
+  machines: [
+    {
+      name: 'node1',
+      address: '192.168.99.101',
+      containers: [
+        { id: 'a1b2c3d4e5f6'.padEnd(64, '0'), name: '/lone', taskId: null },
+        { id: 'b1b2c3d4e5f6'.padEnd(64, '0'), name: `/web.1.${'t2'.padEnd(25, 'a')}`, taskId: 't2'.padEnd(25, 'a') },
+      ],
+    },
+    { name: 'node2', address: '192.168.99.102', containers: [] },
+  ],
+  nodes: [{ id: 'n1'.padEnd(25, 'z'), machine: 'node2' }],
+  services: [
+    { id: 's1'.padEnd(25, 'y'), name: 'web' },
+    { id: 's2'.padEnd(25, 'y'), name: 'nginx' },
+  ],
+  tasks: [task('t1', 1, 'shutdown'), task('t2', 1, 'running')],
+} as unknown as Snapshot;
+
+const t1 = `task:${'t1'.padEnd(25, 'a')}`;
+const t2 = `task:${'t2'.padEnd(25, 'a')}`;
+const web = `service:${'s1'.padEnd(25, 'y')}`;
+
+it.each<[line: string, ...names: [text: string, target: string][]]>([
+  ['docker@node1:~$ docker node inspect node2', ['node2', 'machine:node2']],
+  ['docker@node1:~/app$ docker service ps web', ['web', web]],
+  [
+    't1aaaaaaaaaa    \\_ web.1   nginx:1.26   node1   Shutdown',
+    ['t1aaaaaaaaaa', t1],
+    ['web.1', t2],
+    ['node1', 'machine:node1'],
+  ],
+  ['n1zzzzzzzzzz *   node1   Ready', ['n1zzzzzzzzzz', 'machine:node2'], ['node1', 'machine:node1']],
+  [`web.1.${'t2'.padEnd(25, 'a')}@node2    | hello`, [`web.1.${'t2'.padEnd(25, 'a')}`, t2], ['node2', 'machine:node2']],
+  [
+    'a1b2c3d4e5f6   redis   lone',
+    ['a1b2c3d4e5f6', `container:${'a1b2c3d4e5f6'.padEnd(64, '0')}`],
+    ['lone', `container:${'a1b2c3d4e5f6'.padEnd(64, '0')}`],
+  ],
+  ['tcp://192.168.99.102:2376', ['192.168.99.102', 'machine:node2']],
+  ['nginx scaled to 3', ['nginx', `service:${'s2'.padEnd(25, 'y')}`]],
+  ['nginx:1.26 and my-web and /web and web-db and webs'],
+  ['verify: Service web converged', ['web', web]],
+  ['curl http://node2:8080/a?b=1', ['http://node2:8080/a?b=1', 'http://node2:8080/a?b=1']],
+  ['open http://localhost:8080', ['http://localhost:8080', 'http://node1:8080']],
+  ['see https://docs.docker.com/go/guides/'],
+  ['web.1.', ['web.1', t2]],
+  [''],
+])('%s', (line, ...names) => {
+  const found = namesInLine(line, snapshot, 'node1').map(({ from, to, target }) => [
+    line.slice(from, to),
+    'ref' in target ? target.ref : target.url,
+  ]);
+  expect(found).toEqual(names);
+});

@@ -1,0 +1,154 @@
+/**
+ * xterm behind create/show/destroy: one per host, made when its tab is first shown and kept. Loaded after the first picture, so that
+ * its 86 KB never stand in the way of it.
+ */
+
+import { FitAddon } from '@xterm/addon-fit';
+import { Terminal } from '@xterm/xterm';
+import { themeOf } from '../../look/terminal-theme.ts';
+import '@xterm/xterm/css/xterm.css';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import { fontMono, type Theme } from '../../look/palette.ts';
+import { fontsThere } from '../../state/fonts.ts';
+import { clearPreview } from '../../state/preview-state.ts';
+import { attachSink, PREVIEW_KEY, resizeTerminal, sendInput } from '../../state/terminal-sessions.ts';
+import { useWorld } from '../../state/world.ts';
+import { takeDroppedFiles } from './drop-files.ts';
+import { markSelected, refInRow } from './mark-selected.ts';
+import { linkNames } from './name-links.ts';
+
+export interface TerminalView {
+  element: HTMLElement;
+  fit(): void;
+  focus(): void;
+  setTheme(theme: Theme): void;
+  /** What a screen reader needs costs time, so it is made only when asked for. */
+  setScreenReaderMode(on: boolean): void;
+  dispose(): void;
+}
+
+/** Makes the terminal of a host inside `parent`. The mono font must be there first: xterm measures its cells once. */
+export async function createTerminalView(host: string, parent: HTMLElement, theme: Theme): Promise<TerminalView> {
+  await fontIsThere();
+  const element = document.createElement('div');
+  element.className =
+    'absolute inset-0 px-4 py-1 data-dropping:outline-2 data-dropping:-outline-offset-4 data-dropping:outline-t1';
+  parent.append(element);
+  const terminal = new Terminal({
+    fontFamily: fontMono,
+    fontSize: 13,
+    lineHeight: 1,
+    letterSpacing: 0,
+    fontWeight: 400,
+    fontWeightBold: 700,
+    cursorBlink: false,
+    cursorInactiveStyle: 'outline',
+    scrollback: 2000,
+    theme: themeOf(theme),
+    minimumContrastRatio: 4.5,
+    // For the marks of rows that name what is selected.
+    allowProposedApi: true,
+  });
+  const fit = new FitAddon();
+  terminal.loadAddon(fit);
+  terminal.open(element);
+  terminal.textarea?.setAttribute('aria-label', `Terminal of ${host}. Shift+Escape leaves it.`);
+  terminal.attachCustomKeyEventHandler((event) => keepForPreview(event, host) && keepForTerminal(event, terminal));
+  terminal.onData((data) => sendInput(host, data));
+  terminal.onResize(({ cols, rows }) => resizeTerminal(host, cols, rows));
+  const rowHover = watchHover(terminal, element);
+  const stopLinks = linkNames(terminal, host, rowHover.name);
+  const stopMarking = markSelected(terminal);
+  const stopDrops = takeDroppedFiles(element, host);
+  const fitNow = () => {
+    if (element.offsetParent !== null) fit.fit();
+  };
+  fitNow();
+  const detach = attachSink(host, { write: (data) => terminal.write(data) });
+  return {
+    element,
+    fit: fitNow,
+    focus: () => terminal.focus(),
+    setTheme: (wanted) => {
+      terminal.options.theme = themeOf(wanted);
+    },
+    setScreenReaderMode: (on) => {
+      terminal.options.screenReaderMode = on;
+    },
+    dispose: () => {
+      detach();
+      rowHover.stop();
+      stopLinks();
+      stopMarking();
+      stopDrops();
+      terminal.dispose();
+      element.remove();
+    },
+  };
+}
+
+/**
+ * Tab belongs to the terminal (completion), so Shift+Escape is the way out for those without a mouse. Ctrl+V is left to the browser,
+ * which pastes; so is Ctrl+C while text is selected, which then is copied; without a selection it interrupts.
+ */
+function keepForTerminal(event: KeyboardEvent, terminal: Terminal): boolean {
+  if (event.type !== 'keydown') return true;
+  if (event.key === 'Escape' && event.shiftKey) {
+    document.getElementById('terminal-tabs')?.querySelector<HTMLElement>('[aria-selected=true]')?.focus();
+    return false;
+  }
+  if (!event.ctrlKey || event.altKey || event.metaKey) return true;
+  if (event.key.toLowerCase() === 'v') return false;
+  if (event.key.toLowerCase() !== 'c' || !terminal.hasSelection()) return true;
+  // After the browser's copy, so that the next Ctrl+C interrupts.
+  setTimeout(() => terminal.clearSelection());
+  return false;
+}
+
+/** A preview is of the line as it stands: another key takes it away, and Escape does nothing else. A Mac's Option-P is a letter. */
+function keepForPreview(event: KeyboardEvent, host: string): boolean {
+  if (event.type !== 'keydown' || ['Alt', 'Control', 'Meta', 'Shift'].includes(event.key)) return true;
+  if (event.altKey && event.code === 'KeyP') {
+    event.preventDefault();
+    sendInput(host, PREVIEW_KEY);
+    return false;
+  }
+  return !(clearPreview() && event.key === 'Escape');
+}
+
+/** Waits for the mono font, but not for long: a terminal in another font is better than none. */
+async function fontIsThere(): Promise<void> {
+  await Promise.race([fontsThere, new Promise<void>((resolve) => setTimeout(resolve, 1500))]);
+}
+
+/** The row under the pointer: if it names a thing, that thing is shown on the stage; the very name under the pointer comes first. */
+function watchHover(terminal: Terminal, element: HTMLElement): { name(ref: ObjectRef | null): void; stop(): void } {
+  let row = -1;
+  let named: ObjectRef | null = null;
+  const tell = () => useWorld.getState().setHover(named ?? (row < 0 ? null : refInRow(terminal, row)));
+  const onMove = (event: MouseEvent) => {
+    const screen = element.querySelector('.xterm-screen')?.getBoundingClientRect();
+    if (!screen) return;
+    const next = Math.floor(((event.clientY - screen.top) / screen.height) * terminal.rows);
+    if (next === row) return;
+    row = next;
+    tell();
+  };
+  const onLeave = () => {
+    row = -1;
+    named = null;
+    tell();
+  };
+  element.addEventListener('mousemove', onMove);
+  element.addEventListener('mouseleave', onLeave);
+  return {
+    name: (ref) => {
+      named = ref;
+      tell();
+    },
+    stop: () => {
+      element.removeEventListener('mousemove', onMove);
+      element.removeEventListener('mouseleave', onLeave);
+    },
+  };
+}

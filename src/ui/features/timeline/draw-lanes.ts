@@ -1,0 +1,405 @@
+/**
+ * The timeline's lanes on one canvas: what happened when, by who it concerns. The playhead stands at the right and the events move
+ * to the left at the pace of virtual time; the span shown grows with the rate, so that something always moves and nothing flies.
+ */
+
+import type { EventId, Micros, TraceEvent } from '../../../protocol/events.ts';
+import { serviceIdentity } from '../../look/identity.ts';
+import { fontMono, fontUi, palettes, type Theme } from '../../look/palette.ts';
+import { weightOf } from '../../narration/headline.ts';
+import { type DockLane, dockLaneOf, dockLanes } from '../../narration/lanes.ts';
+import { timeText } from '../../narration/time-text.ts';
+import { firstEventAt } from '../../state/event-log.ts';
+import type { Pulse } from '../../state/pulse.ts';
+import { axisStep } from '../../views/canvas/time-axis.ts';
+import { drawBeats, drawTraffic } from './draw-pulse.ts';
+import { endX, laneStep, laneY, layoutOf, type Place, startOf, timeToX, wholeLayout } from './lane-places.ts';
+import { isLoss, type Losses, lossesIn, lossText, placeLossLabels } from './losses.ts';
+import type { TimeScale } from './time-scale.ts';
+
+export interface LanesView {
+  width: number;
+  height: number;
+  theme: Theme;
+  /** All lanes on one line. */
+  compact: boolean;
+  now: Micros;
+  /** Time at the right edge: now, unless an earlier moment is shown or the lanes have been moved. */
+  end: Micros;
+  /** The newest event at the moment that is shown: what comes after it is drawn faintly. */
+  lastEvent: EventId;
+  /** Virtual microseconds from the left to the right edge, folded ones not counted. */
+  span: number;
+  /** Where quiet stretches are folded; absent: nowhere. */
+  scale?: TimeScale;
+  /** Heartbeats and counts; absent: none are drawn. */
+  pulse?: Pick<Pulse, 'beats' | 'counts'>;
+  selected: number | null;
+  /** Is an event about the selected thing? Then it stays, and the others go back; null = all are alike. */
+  isAbout: ((event: TraceEvent) => boolean) | null;
+  /** Label of an event when it deserves one. */
+  labelOf: (event: TraceEvent) => string;
+  /** Index of the service's hue, or null. */
+  hueOf: (event: TraceEvent) => number | null;
+}
+
+const indexOf = new Map(dockLanes.map((lane, index) => [lane, index]));
+const laneIndex = (lane: DockLane): number => indexOf.get(lane) ?? 0;
+/** The lane of what is lost. */
+const lossLane = laneIndex('network');
+const inputLanes = [laneIndex('commands'), laneIndex('faults')];
+const taskLane = laneIndex('tasks');
+const nodeLane = laneIndex('nodes');
+
+/** Draws all. Returns nothing: hit-testing asks `eventAtPoint`. */
+export function drawLanes(context: CanvasRenderingContext2D, events: readonly TraceEvent[], view: LanesView): void {
+  const colours = palettes[view.theme];
+  const right = endX(view);
+  const { labels } = layoutOf(view);
+  context.fillStyle = colours.chrome;
+  context.fillRect(0, 0, view.width, view.height);
+  if (view.compact) {
+    context.fillStyle = colours.line2;
+    context.fillRect(labels, view.height / 2 - 0.5, right - labels, 1);
+  } else {
+    context.fillStyle = colours.stage;
+    context.fillRect(labels, 0, right - labels, view.height);
+    drawAxis(context, view);
+    drawLaneLines(context, view);
+  }
+  context.save();
+  context.beginPath();
+  context.rect(labels, 0, right - labels + 8, view.height);
+  context.clip();
+  if (!view.compact) {
+    drawFolds(context, view);
+    if (view.pulse) {
+      const row = (lane: DockLane) => ({ y: laneY(laneIndex(lane), view), height: laneStep(view) });
+      drawTraffic(context, view.pulse.counts, view, row('traffic'));
+      drawBeats(context, view.pulse.beats, view, row('heartbeats'));
+    }
+  }
+  drawEvents(context, events, view);
+  context.restore();
+}
+
+function drawLaneLines(context: CanvasRenderingContext2D, view: LanesView): void {
+  const { labels, axis } = wholeLayout;
+  const step = laneStep(view);
+  context.fillStyle = palettes[view.theme].line;
+  for (let index = 1; index <= dockLanes.length; index++) {
+    context.fillRect(labels, Math.round(axis + step * index), endX(view) - labels, 1);
+  }
+}
+
+function drawAxis(context: CanvasRenderingContext2D, view: LanesView): void {
+  const { line2, t2 } = palettes[view.theme];
+  const right = endX(view);
+  const { labels, axis } = wholeLayout;
+  const { step, decimals } = axisStep(view.span, right - labels);
+  const minor = step / 5;
+  context.font = `400 12px ${fontMono}`;
+  context.textAlign = 'center';
+  context.textBaseline = 'middle';
+  let taken = labels;
+  for (const [from, to] of unfolded(view)) {
+    // Numbers keep clear of the folds' own.
+    const least = from > startOf(view) ? timeToX(from, view) + 22 : labels + 24;
+    const most = to < view.end ? timeToX(to, view) - 22 : right - 70;
+    for (let tick = Math.ceil(from / minor); tick * minor <= to; tick++) {
+      const at = tick * minor;
+      const x = Math.round(timeToX(at, view));
+      const major = tick % 5 === 0;
+      context.fillStyle = line2;
+      context.fillRect(x, major ? axis - 8 : axis - 4, 1, major ? 8 : 4);
+      if (!major || x > most || x < least || x < taken) continue;
+      context.fillStyle = t2;
+      context.fillText(timeText(at, decimals), x, 9);
+      taken = x + 60;
+    }
+  }
+}
+
+/** The stretches between the folds that are in view. */
+function unfolded(view: LanesView): [from: Micros, to: Micros][] {
+  const start = Math.max(0, startOf(view));
+  const parts: [Micros, Micros][] = [];
+  let from = start;
+  for (const fold of view.scale?.folds ?? []) {
+    if (fold.to < start || fold.from > view.end) continue;
+    if (fold.from > from) parts.push([from, fold.from]);
+    from = fold.to;
+  }
+  if (from <= view.end) parts.push([from, view.end]);
+  return parts;
+}
+
+/** A folded stretch: a band without lanes, and how long it is. */
+function drawFolds(context: CanvasRenderingContext2D, view: LanesView): void {
+  const { chrome, line2, t2 } = palettes[view.theme];
+  const { axis } = wholeLayout;
+  for (const fold of view.scale?.folds ?? []) {
+    const [left, right] = [timeToX(fold.from, view), timeToX(fold.to, view)];
+    if (right < wholeLayout.labels || left > endX(view)) continue;
+    context.fillStyle = chrome;
+    context.fillRect(left, 0, right - left, view.height);
+    context.strokeStyle = line2;
+    context.lineWidth = 1;
+    for (const x of [left, right]) {
+      context.beginPath();
+      // Torn edges.
+      for (let y = axis - 6, step = 0; y <= view.height; y += 6, step++)
+        context.lineTo(Math.round(x) + (step % 2 === 0 ? -1.5 : 1.5), y);
+      context.stroke();
+    }
+    context.font = `400 12px ${fontUi}`;
+    context.textAlign = 'center';
+    context.textBaseline = 'middle';
+    context.fillStyle = t2;
+    context.fillText(foldText(fold.to - fold.from), (left + right) / 2, 9);
+  }
+}
+
+/** `12 s`, `5 min`, `3 h`: what fits over a fold. */
+export function foldText(span: Micros): string {
+  const seconds = span / 1e6;
+  if (seconds < 1) return `${Math.round(seconds * 1000)} ms`;
+  if (seconds < 60) return `${Math.round(seconds)} s`;
+  return seconds < 5400 ? `${Math.round(seconds / 60)} min` : `${Math.round(seconds / 3600)} h`;
+}
+
+/** How strongly what is not about the selected thing is drawn. */
+const FAINT = 0.28;
+
+const isFaint = (event: TraceEvent, view: LanesView) =>
+  event.id > view.lastEvent || (view.isAbout !== null && event.id !== view.selected && !view.isAbout(event));
+
+/** Light marks first, one per pixel column; over them the heavy ones with their labels; last what is about the selected thing. */
+function drawEvents(context: CanvasRenderingContext2D, events: readonly TraceEvent[], view: LanesView): void {
+  const heavy: TraceEvent[][] = dockLanes.map(() => []);
+  const column = dockLanes.map(() => Number.NaN);
+  const nearColumn = dockLanes.map(() => Number.NaN);
+  const near: [event: TraceEvent, x: number, lane: number][] = [];
+  const first = firstEventAt(events, startOf(view));
+  for (let index = first; index < events.length; index++) {
+    const event = events[index] as TraceEvent;
+    if (event.at > view.end) break;
+    if (isLoss(event) && event.id !== view.selected) continue;
+    const lane = laneIndex(dockLaneOf(event.kind));
+    if (inputLanes.includes(lane) || weightOf(event) >= 2 || event.id === view.selected) {
+      heavy[lane]?.push(event);
+      continue;
+    }
+    const x = timeToX(event.at, view);
+    const faint = isFaint(event, view);
+    if (view.isAbout && !faint) {
+      if (nearColumn[lane] !== Math.round(x)) near.push([event, x, lane]);
+      nearColumn[lane] = Math.round(x);
+      continue;
+    }
+    if (column[lane] === Math.round(x)) continue;
+    column[lane] = Math.round(x);
+    context.globalAlpha = faint ? FAINT : 1;
+    drawMark(context, event, x, laneY(lane, view), lane, false, view);
+  }
+  context.globalAlpha = 1;
+  if (!view.compact) drawLosses(context, lossesIn(events, first, view.end, view.end - startOf(view)), view);
+  for (const [event, x, lane] of near) drawMark(context, event, x, laneY(lane, view), lane, false, view);
+  heavy.forEach((row, lane) => {
+    drawHeavy(context, row, lane, view);
+  });
+}
+
+/** Messages lost for one reason: a cross, or a stretch between two of them; its words where they have room. */
+function drawLosses(context: CanvasRenderingContext2D, found: readonly Losses[], view: LanesView): void {
+  const { t1, t2, line2, stage } = palettes[view.theme];
+  const y = laneY(lossLane, view);
+  const least = layoutOf(view).labels + 6;
+  context.font = `400 12px ${fontUi}`;
+  const stretches = found.map((losses) => {
+    const text = losses.count === 1 ? '' : lossText(losses);
+    const [left, right] = [Math.max(least, timeToX(losses.first, view)), timeToX(losses.last, view)];
+    return { losses, text, left, right, width: text ? context.measureText(text).width : Number.POSITIVE_INFINITY };
+  });
+  context.lineWidth = 1.25;
+  for (const { losses, left, right } of stretches) {
+    context.strokeStyle = t2;
+    cross(context, right, y, 3);
+    if (losses.count === 1) continue;
+    if (losses.first >= startOf(view)) cross(context, left, y, 3);
+    if (right - left < 16) continue;
+    context.strokeStyle = line2;
+    context.setLineDash([2, 4]);
+    context.beginPath();
+    context.moveTo(left + 7, y);
+    context.lineTo(right - 7, y);
+    context.stroke();
+    context.setLineDash([]);
+  }
+  context.textAlign = 'right';
+  context.textBaseline = 'middle';
+  for (const [index, end] of placeLossLabels(stretches).entries()) {
+    const { text, width } = stretches[index]!;
+    if (end === null) continue;
+    context.fillStyle = stage;
+    context.fillRect(end - width - 4, y - 7, width + 8, 14);
+    context.fillStyle = t1;
+    context.fillText(text, end, y);
+  }
+}
+
+/** The lane's marks that carry labels, from the newest to the oldest: a label goes where its neighbours leave room. */
+function drawHeavy(context: CanvasRenderingContext2D, row: readonly TraceEvent[], lane: number, view: LanesView): void {
+  const { t1, stage } = palettes[view.theme];
+  const y = laneY(lane, view);
+  const xs = row.map((event) => timeToX(event.at, view));
+  let taken = endX(view) - 4;
+  let drawnX = Number.POSITIVE_INFINITY;
+  for (let index = row.length - 1; index >= 0; index--) {
+    const event = row[index] as TraceEvent;
+    const x = xs[index] as number;
+    // Thousands of marks on one spot look like one.
+    if (drawnX - x < 1 && event.id !== view.selected && (view.isAbout === null || isFaint(event, view))) continue;
+    drawnX = x;
+    context.font = `650 12px ${fontUi}`;
+    const roomRight = taken - x - 14;
+    const roomLeft = x - 22 - (xs[index - 1] ?? layoutOf(view).labels);
+    const faint = isFaint(event, view);
+    const whole = view.compact || faint ? '' : view.labelOf(event);
+    const isRight = roomRight >= roomLeft || labelWidth(context, whole) <= roomRight;
+    const label = fitText(context, whole, isRight ? roomRight : roomLeft);
+    if (label) {
+      const width = labelWidth(context, label);
+      const left = isRight ? x + 11 : x - 11 - width;
+      context.textAlign = 'left';
+      context.textBaseline = 'middle';
+      context.fillStyle = stage;
+      // Up to the mark itself: no lighter one shows between it and its words.
+      const edge = isRight ? x + 5 : left - 3;
+      context.fillRect(edge, y - 7, (isRight ? left + width + 3 : x - 5) - edge, 14);
+      context.fillStyle = t1;
+      context.fillText(label, left, y);
+      taken = isRight ? x - 12 : left - 8;
+    } else {
+      taken = Math.min(taken, x - 12);
+    }
+    context.globalAlpha = faint ? FAINT : 1;
+    drawMark(context, event, x, y, lane, true, view);
+    context.globalAlpha = 1;
+    if (event.id === view.selected) ring(context, x, y, t1);
+  }
+}
+
+/** Measured once per text: labels are drawn many times a second. */
+const labelWidths = new Map<string, number>();
+const mostWidths = 2000;
+
+/** The typefaces have come: what was measured before does not hold. */
+export function forgetWidths(): void {
+  labelWidths.clear();
+}
+
+/** Width of a label; the context's font must be the labels'. */
+function labelWidth(context: CanvasRenderingContext2D, text: string): number {
+  let width = labelWidths.get(text);
+  if (width === undefined) {
+    if (labelWidths.size >= mostWidths) labelWidths.clear();
+    width = context.measureText(text).width;
+    labelWidths.set(text, width);
+  }
+  return width;
+}
+
+/** Least room, in pixels, in which a shortened label still says something. */
+const leastRoom = 64;
+
+/** The label as far as there is room for it; empty when there is too little. */
+function fitText(context: CanvasRenderingContext2D, text: string, room: number): string {
+  if (text === '' || labelWidth(context, text) <= room) return room > 0 ? text : '';
+  if (room < leastRoom) return '';
+  let end = Math.min(text.length - 1, Math.floor((text.length * room) / labelWidth(context, text)) + 1);
+  while (end > 4 && labelWidth(context, `${text.slice(0, end).trimEnd()}…`) > room) end -= 1;
+  return `${text.slice(0, end).trimEnd()}…`;
+}
+
+function drawMark(
+  context: CanvasRenderingContext2D,
+  event: TraceEvent,
+  x: number,
+  y: number,
+  lane: number,
+  heavy: boolean,
+  view: LanesView,
+): void {
+  const { t1, t2, t3, stage } = palettes[view.theme];
+  const hue = lane === taskLane ? view.hueOf(event) : null;
+  if (inputLanes.includes(lane)) {
+    context.fillStyle = t1;
+    diamond(context, x, y, view.compact ? 6 : 5.5);
+  } else if (isLoss(event) || event.kind === 'packet.failed') {
+    context.strokeStyle = t2;
+    context.lineWidth = 1.25;
+    cross(context, x, y, 3);
+  } else if (hue !== null) {
+    const { fill, edge } = serviceIdentity(hue, view.theme);
+    const running = event.data?.state === 'running';
+    context.fillStyle = running ? fill : stage;
+    context.strokeStyle = edge;
+    context.lineWidth = 1.25;
+    context.fillRect(x - 3, y - 5, 6, 10);
+    context.strokeRect(x - 3, y - 5, 6, 10);
+  } else if (heavy && lane === nodeLane) {
+    context.fillStyle = stage;
+    context.strokeStyle = t1;
+    context.lineWidth = 2;
+    context.beginPath();
+    context.arc(x, y, 4.5, 0, Math.PI * 2);
+    context.fill();
+    context.stroke();
+  } else {
+    context.fillStyle = heavy || view.isAbout ? t1 : t3;
+    const reach = heavy ? 6 : 4;
+    context.fillRect(Math.round(x) - (heavy ? 1 : 0), y - reach, heavy ? 2.5 : 1, reach * 2);
+  }
+}
+
+function diamond(context: CanvasRenderingContext2D, x: number, y: number, size: number): void {
+  context.beginPath();
+  context.moveTo(x, y - size);
+  context.lineTo(x + size, y);
+  context.lineTo(x, y + size);
+  context.lineTo(x - size, y);
+  context.fill();
+}
+
+function cross(context: CanvasRenderingContext2D, x: number, y: number, size: number): void {
+  context.beginPath();
+  context.moveTo(x - size, y - size);
+  context.lineTo(x + size, y + size);
+  context.moveTo(x + size, y - size);
+  context.lineTo(x - size, y + size);
+  context.stroke();
+}
+
+function ring(context: CanvasRenderingContext2D, x: number, y: number, colour: string): void {
+  context.strokeStyle = colour;
+  context.lineWidth = 2;
+  context.strokeRect(x - 8, y - 9, 16, 18);
+}
+
+/** The event under the pointer: the nearest within 8 px in the lane it is over. */
+export function eventAtPoint(events: readonly TraceEvent[], view: Place, x: number, y: number): TraceEvent | null {
+  const { axis, lanes, labels } = layoutOf(view);
+  const lane = Math.floor((y - axis) / laneStep(view));
+  if (lane < 0 || lane >= lanes || x < labels) return null;
+  let best: TraceEvent | null = null;
+  let bestScore = 8;
+  for (let index = firstEventAt(events, startOf(view)); index < events.length; index++) {
+    const event = events[index] as TraceEvent;
+    if (!view.compact && laneIndex(dockLaneOf(event.kind)) !== lane) continue;
+    // A heavy event is as good as a light one three pixels nearer: it is what one aims at.
+    const score = Math.abs(timeToX(event.at, view) - x) - Math.min(weightOf(event), 3);
+    if (score < bestScore) [best, bestScore] = [event, score];
+  }
+  return best;
+}

@@ -1,0 +1,79 @@
+/**
+ * Lost messages, folded: a manager goes on calling one that is silent every second, which would fill the lane with crosses. What is lost for
+ * one reason, one soon after the other, is one stretch: `node1 has no power: 14 lost`.
+ */
+import type { Micros, TraceEvent } from '../../../protocol/events.ts';
+import { reasonText } from '../../narration/reason-text.ts';
+
+export interface Losses {
+  reason: string;
+  first: Micros;
+  last: Micros;
+  count: number;
+}
+
+/** A stretch goes on while the next one is lost within this time (or a part of what is shown, if that is longer). */
+const PAUSE: Micros = 6_000_000;
+const pausePart = 1 / 15;
+
+/** How many events before what is shown may belong to a stretch that reaches into it. */
+const lookBack = 4000;
+
+/** Stretches of the events from `from` (an index) on, the oldest first; `span` is the time shown. */
+export function lossesIn(events: readonly TraceEvent[], from: number, now: Micros, span: Micros): Losses[] {
+  const pause = Math.max(PAUSE, span * pausePart);
+  const open = new Map<string, Losses>();
+  const found: Losses[] = [];
+  for (let index = Math.max(0, from - lookBack); index < events.length; index++) {
+    const event = events[index] as TraceEvent;
+    if (event.at > now) break;
+    if (!isLoss(event)) continue;
+    const reason = String(event.data?.reason ?? '');
+    const known = open.get(reason);
+    if (known && event.at - known.last <= pause) {
+      known.last = event.at;
+      known.count++;
+      continue;
+    }
+    const begun = { reason, first: event.at, last: event.at, count: 1 };
+    open.set(reason, begun);
+    found.push(begun);
+  }
+  return found.filter(({ last }) => last >= now - span);
+}
+
+export const isLoss = ({ kind }: TraceEvent): boolean => kind === 'net.dropped';
+
+/** What a stretch says. */
+export const lossText = ({ reason, count }: Losses): string => `${reasonText(reason) || 'on the way'}: ${count} lost`;
+
+/** A stretch on the lane, in pixels, and how wide its words are. */
+interface LabelWish {
+  left: number;
+  right: number;
+  width: number;
+}
+
+/** Half of a cross at the end of a stretch, with some air. */
+const CROSS = 7;
+/** Between words and what is beside them. */
+const AIR = 8;
+
+/**
+ * Where the words of each stretch end: as far to the right in it as they keep clear of all crosses and of each other. Null: there is no room for
+ * them. Later ones come first.
+ */
+export function placeLossLabels(wishes: readonly LabelWish[]): (number | null)[] {
+  const taken = wishes.flatMap(({ left, right }) => [left, right].map((x): [number, number] => [x - CROSS, x + CROSS]));
+  const ends = wishes.map((): number | null => null);
+  for (let index = wishes.length - 1; index >= 0; index--) {
+    const { left, right, width } = wishes[index]!;
+    let end = right - CROSS - AIR;
+    const inTheWay = () => taken.find(([from, to]) => from < end + AIR && to > end - width - AIR);
+    for (let other = inTheWay(); other && end - width > left; other = inTheWay()) end = other[0] - AIR;
+    if (end - width < left + CROSS + AIR) continue;
+    ends[index] = end;
+    taken.push([end - width, end]);
+  }
+  return ends;
+}

@@ -1,0 +1,83 @@
+/**
+ * Time along the lanes, with quiet stretches folded: where nothing happens for long, the axis is squeezed to a narrow band. Positions are
+ * reckoned in squeezed time; without folds that is time itself.
+ */
+import type { Micros, TraceEvent } from '../../../protocol/events.ts';
+import { isTold } from '../../narration/sentences.ts';
+
+/** A stretch that is squeezed to `kept`. */
+export interface Fold {
+  from: Micros;
+  to: Micros;
+  kept: Micros;
+}
+
+export interface TimeScale {
+  /** In order of time; they do not touch. */
+  folds: readonly Fold[];
+  squeeze(at: Micros): Micros;
+  /** The other way round. */
+  stretch(squeezed: Micros): Micros;
+}
+
+export const plainScale: TimeScale = { folds: [], squeeze: (at) => at, stretch: (at) => at };
+
+/** A quiet stretch that takes more than this share of the span is folded ... */
+const QUIET_SHARE = 0.12;
+/** ... to this share, and its edges stay as they are for this share, so that words have room. */
+const KEPT_SHARE = 0.035;
+const EDGE_SHARE = 0.025;
+
+/** A scale that folds the stretches in which nothing worth telling happens; `latest`: the newest moment there is. */
+export function foldedScale(events: readonly TraceEvent[], latest: Micros, span: Micros): TimeScale {
+  const folds: Fold[] = [];
+  const edge = span * EDGE_SHARE;
+  let before: Micros = 0;
+  const gapTo = (at: Micros) => {
+    if (at - before > span * QUIET_SHARE) folds.push({ from: before + edge, to: at - edge, kept: span * KEPT_SHARE });
+    before = Math.max(before, at);
+  };
+  for (const event of events) if (isTold(event)) gapTo(event.at);
+  gapTo(latest);
+  return scaleOf(folds);
+}
+
+/** The scale with these folds. */
+export function scaleOf(folds: readonly Fold[]): TimeScale {
+  // What has been taken out before each fold.
+  let gone = 0;
+  const removed = folds.map(({ from, to, kept }) => {
+    const here = gone;
+    gone += to - from - kept;
+    return here;
+  });
+  /** The last fold that begins at or before a moment. */
+  const foldAt = (isBefore: (index: number) => boolean): number => {
+    let [low, high] = [0, folds.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (isBefore(middle)) low = middle + 1;
+      else high = middle;
+    }
+    return low - 1;
+  };
+  return {
+    folds,
+    squeeze(at) {
+      const index = foldAt((one) => folds[one]!.from <= at);
+      const fold = folds[index];
+      if (!fold) return at;
+      const inside = Math.min(at, fold.to) - fold.from;
+      const shown = (inside / (fold.to - fold.from)) * fold.kept;
+      return fold.from - removed[index]! + shown + Math.max(0, at - fold.to);
+    },
+    stretch(squeezed) {
+      const index = foldAt((one) => folds[one]!.from - removed[one]! <= squeezed);
+      const fold = folds[index];
+      if (!fold) return squeezed;
+      const past = squeezed - (fold.from - removed[index]!);
+      if (past >= fold.kept) return fold.to + past - fold.kept;
+      return fold.from + (past / fold.kept) * (fold.to - fold.from);
+    },
+  };
+}

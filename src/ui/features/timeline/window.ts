@@ -1,0 +1,73 @@
+/**
+ * Which stretch of time the lanes show. Left alone it ends now and grows with the pace; who zooms or moves it, or looks at an earlier
+ * moment, has it where they left it, until they go back to now.
+ */
+
+import { create } from 'zustand';
+import type { Micros } from '../../../protocol/events.ts';
+import { spanFor } from '../../views/canvas/time-axis.ts';
+import { plainScale, type TimeScale } from './time-scale.ts';
+
+/** What somebody has asked for; null: what is usual. */
+export interface TimeWindow {
+  end: Micros | null;
+  span: Micros | null;
+}
+
+/** Whether quiet stretches are folded. */
+export const useTimeline = create<{ folded: boolean }>()(() => ({ folded: false }));
+
+export const usualWindow: TimeWindow = { end: null, span: null };
+
+const LEAST_SPAN: Micros = 1000;
+const MOST_SPAN: Micros = 24 * 3600 * 1_000_000;
+/** The playhead that would leave the window is put here. */
+const INSIDE = 0.6;
+
+/** Time as far as the window is concerned. */
+export interface Moment {
+  now: Micros;
+  /** Null unless an earlier moment is shown. */
+  newest: Micros | null;
+  rate: number;
+}
+
+/** How much there is to show. */
+export function spanOf(wish: TimeWindow, { rate }: Pick<Moment, 'rate'>): Micros {
+  return wish.span ?? spanFor(rate);
+}
+
+/** The stretch to show: its right edge and its length. The playhead is always in it. */
+export function shownWindow(
+  wish: TimeWindow,
+  { now, newest, rate }: Moment,
+  { squeeze, stretch }: TimeScale = plainScale,
+): { end: Micros; span: Micros } {
+  const span = spanOf(wish, { rate });
+  const latest = newest ?? now;
+  if (newest === null) return { end: latest, span };
+  const end = Math.min(wish.end ?? latest, latest);
+  const isOutside = now > end || squeeze(now) < squeeze(end) - span;
+  return { end: isOutside ? Math.min(latest, stretch(squeeze(now) + span * (1 - INSIDE))) : end, span };
+}
+
+/** Longer or shorter by a factor, with this moment staying where it is. */
+export function zoomed(
+  shown: { end: Micros; span: Micros },
+  factor: number,
+  fixed: Micros,
+  { squeeze, stretch }: TimeScale = plainScale,
+): TimeWindow {
+  const span = Math.min(MOST_SPAN, Math.max(LEAST_SPAN, shown.span * factor));
+  return { span, end: stretch(squeeze(fixed) + (squeeze(shown.end) - squeeze(fixed)) * (span / shown.span)) };
+}
+
+/** Earlier or later by so much. */
+export function moved(
+  wish: TimeWindow,
+  shown: { end: Micros; span: Micros },
+  by: Micros,
+  { squeeze, stretch }: TimeScale = plainScale,
+): TimeWindow {
+  return { span: wish.span, end: Math.max(shown.span / 2, stretch(squeeze(shown.end) + by)) };
+}

@@ -1,0 +1,33 @@
+/** The colours of xterm. */
+import type { ITheme } from '@xterm/xterm';
+import { palettes, type Theme } from './palette.ts';
+
+/** Chrome has no hue: the colours a program may ask for are shades of ink, told apart by weight. */
+export function themeOf(theme: Theme): ITheme {
+  const { stage, t1, t2, t3 } = palettes[theme];
+  return {
+    background: stage,
+    foreground: t1,
+    cursor: t1,
+    cursorAccent: stage,
+    selectionBackground: t1,
+    selectionForeground: stage,
+    selectionInactiveBackground: t3,
+    black: stage,
+    red: t1,
+    green: t1,
+    yellow: t1,
+    blue: t1,
+    magenta: t1,
+    cyan: t1,
+    white: t2,
+    brightBlack: t3,
+    brightRed: t1,
+    brightGreen: t1,
+    brightYellow: t1,
+    brightBlue: t1,
+    brightMagenta: t1,
+    brightCyan: t1,
+    brightWhite: t1,
+  };
+}

@@ -1,0 +1,173 @@
+/**
+ * What stands beside the world, as far as this page is concerned. The other side is a page of its own in a frame, on a line of its own to the
+ * same worker; it hands its store over, so that differences can be told and lens and theme go together.
+ */
+
+import { create } from 'zustand';
+import type { ObjectRef } from '../../protocol/events.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { Comparison, Move } from './comparison-plan.ts';
+import { splitRef } from './rows.ts';
+import { call, canCompare, causeFault, onCompare, openBeside } from './worker-client.ts';
+import { useWorld } from './world.ts';
+
+/** What the page in the frame finds at its parent. */
+export interface BesideWindow {
+  /** Its line to the worker. */
+  port: MessagePort;
+  /** The left side's store. */
+  left: typeof useWorld;
+  /** It is there. Returns the way to leave. */
+  attach(world: typeof useWorld): () => void;
+}
+
+declare global {
+  interface Window {
+    swarmscopeBeside?: BesideWindow;
+  }
+}
+
+/** How a command ended on the other side. */
+export interface Repeated {
+  host: string;
+  command: string;
+  exit: number;
+  screen: string;
+}
+
+export interface ComparisonState {
+  /** Null: one world, as usual. */
+  active: Pick<Comparison, 'title' | 'about' | 'left' | 'right' | 'moves'> | null;
+  /** It is being prepared. */
+  isComing: boolean;
+  failure: string;
+  /** What is done is done to both. */
+  both: boolean;
+  /** The other side's last picture. */
+  right: Snapshot | null;
+  /** The other side's store. */
+  world: typeof useWorld | null;
+  repeated: Repeated | null;
+  /** On a narrow screen one side is shown at a time. */
+  shownSide: 'left' | 'right';
+  set(change: Partial<Omit<ComparisonState, 'set'>>): void;
+}
+
+export const useComparison = create<ComparisonState>()((set) => ({
+  active: null,
+  isComing: false,
+  failure: '',
+  both: true,
+  right: null,
+  world: null,
+  repeated: null,
+  shownSide: 'left',
+  set: (change) => set(change),
+}));
+
+/** Puts two worlds side by side. */
+export async function compare(wanted: Omit<Comparison, 'id'>): Promise<boolean> {
+  const { set } = useComparison.getState();
+  if (!canCompare()) {
+    set({ failure: 'This page looks at one served cluster: nothing can be put beside it.' });
+    return false;
+  }
+  set({ isComing: true, failure: '' });
+  try {
+    await call<'compare'>({ call: 'compare', with: wanted.with });
+    const { port1, port2 } = new MessageChannel();
+    openBeside(port2);
+    window.swarmscopeBeside = { port: port1, left: useWorld, attach };
+    onCompare((message) => {
+      if (message.type === 'compare-over') forget();
+      else set({ repeated: message });
+    });
+    const { title, about, left, right, moves } = wanted;
+    set({ active: { title, about, left, right, moves }, both: true, right: null, repeated: null, shownSide: 'left' });
+    if (useWorld.getState().branches.length > 1 && 'branch' in wanted.with) await setBoth(false);
+    return true;
+  } catch (error) {
+    set({ failure: (error as Error).message });
+    return false;
+  } finally {
+    set({ isComing: false });
+  }
+}
+
+/** Two courses of this world: the one that is shown, and another. */
+export function compareBranch(id: number): Promise<boolean> {
+  const { branch } = useWorld.getState();
+  return compare({
+    title: `Branch ${branch} and branch ${id}`,
+    about: 'Two courses of the same world, at the same moment.',
+    left: `branch ${branch}`,
+    right: `branch ${id}`,
+    with: { branch: id },
+    moves: [],
+  });
+}
+
+/** One world again: the left one. */
+export async function endComparison(): Promise<void> {
+  forget();
+  await call<'compare-end'>({ call: 'compare-end' });
+}
+
+function forget(): void {
+  delete window.swarmscopeBeside;
+  useComparison.getState().set({ active: null, right: null, world: null, repeated: null });
+}
+
+/** Commands, faults and load go to both sides, or only to the one they are given on: all that is asked for from now on. */
+export async function setBoth(on: boolean): Promise<void> {
+  useComparison.getState().set({ both: on });
+  await call<'compare-both'>({ call: 'compare-both', on });
+}
+
+/** Makes a move of a ready comparison. */
+export async function makeMove({ command, faults = [], load }: Move): Promise<void> {
+  await Promise.all(faults.map(causeFault));
+  if (load) await call<'load-start'>({ call: 'load-start', order: load });
+  if (command) await call<'run'>({ call: 'run', ...command });
+}
+
+/** Selects a thing on each side. */
+export function selectBoth(refs: { left: ObjectRef | null; right: ObjectRef | null }): void {
+  if (refs.left) useWorld.getState().select(refs.left);
+  const { world } = useComparison.getState();
+  if (world && refs.right) world.getState().select(refs.right);
+}
+
+/** Pictures of the other side come at display rate; the list of differences needs fewer. */
+const READ_MS = 200;
+
+function attach(world: typeof useWorld): () => void {
+  const { set } = useComparison.getState();
+  set({ world, right: world.getState().snapshot });
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const stopPictures = world.subscribe((state, before) => {
+    if (state.snapshot !== before.snapshot && timer === undefined)
+      timer = setTimeout(() => {
+        timer = undefined;
+        set({ right: world.getState().snapshot });
+      }, READ_MS);
+    if (state.lens !== before.lens) useWorld.getState().setLens(state.lens);
+  });
+  const follow = (state = useWorld.getState()) => {
+    const other = world.getState();
+    if (other.lens !== state.lens) other.setLens(state.lens);
+    if (other.theme !== state.theme) other.setTheme(state.theme);
+  };
+  follow();
+  const stopFollowing = useWorld.subscribe((state, before) => {
+    follow(state);
+    // A machine is the same on both sides; tasks and services have ids of their own.
+    if (state.selection === before.selection || state.selection === null) return;
+    if (splitRef(state.selection).kind === 'machine') world.getState().select(state.selection);
+  });
+  return () => {
+    clearTimeout(timer);
+    stopPictures();
+    stopFollowing();
+  };
+}

@@ -1,0 +1,170 @@
+/**
+ * Words and buttons of the hands on the stage: tools to take, what the gesture under way would do, the islands that cuts have made, and what can
+ * be done to several things at once.
+ */
+
+import { X } from 'lucide-react';
+import type { JSX, ReactNode } from 'react';
+import { splitActions, subjectOf } from '../../../actions/actions.ts';
+import { partitionActs } from '../../../actions/link-acts.ts';
+import { carryOut, performAction } from '../../../actions/perform.ts';
+import { IconButton } from '../../../components/icon-button.tsx';
+import { refName, splitRef } from '../../../state/rows.ts';
+import type { Island } from '../../../state/tools.ts';
+import { type Gesture, useTools } from '../../../state/tools.ts';
+import { useWorld } from '../../../state/world.ts';
+import { LetterTag } from './cut-strip.tsx';
+import { LinkPanelPlace } from './link-panel.tsx';
+import { namesText } from './reach.ts';
+
+/** What is over the stage. */
+export default function HandsView(): JSX.Element {
+  return (
+    <>
+      <HandsFoot />
+      <LinkPanelPlace />
+    </>
+  );
+}
+
+/** Over the foot of the stage: what a gesture would do, else what can be done to all that is selected. */
+function HandsFoot(): JSX.Element | null {
+  const gesture = useTools((state) => state.gesture);
+  const tool = useTools((state) => state.tool);
+  const picked = useWorld((state) => state.picked);
+  if (gesture) return <Foot label="What letting go does">{<GestureWords gesture={gesture} />}</Foot>;
+  if (tool)
+    return (
+      <Foot label="What letting go does">
+        {tool === 'scissors'
+          ? 'Draw a line between machines, or a ring around some: it cuts all links that it crosses. Esc puts the scissors away.'
+          : 'Draw a ring around what you want to select. Esc puts the lasso away.'}
+      </Foot>
+    );
+  if (picked.length > 1) return <PickedBar picked={picked} />;
+  return null;
+}
+
+function Foot({ label, children }: { label: string; children: ReactNode }): JSX.Element {
+  return (
+    <div
+      role="status"
+      aria-label={label}
+      className="pointer-events-none absolute inset-x-0 bottom-2 mx-auto w-fit max-w-[calc(100%-32px)] border border-line2 bg-chrome px-3 py-2 text-small text-t1 shadow-[0_8px_24px_#0006]"
+    >
+      {children}
+    </div>
+  );
+}
+
+function GestureWords({ gesture }: { gesture: Gesture }): JSX.Element {
+  if (gesture.kind === 'lasso') return <>{lassoWords(gesture.refs)}</>;
+  if (gesture.kind !== 'scissors') return <>{gesture.words}</>;
+  if (gesture.islands.length < 2) return <>Nothing is between: no link is cut.</>;
+  return (
+    <ul className="flex flex-col gap-1">
+      {gesture.islands.map((island) => (
+        <IslandLine key={island.letter} island={island} />
+      ))}
+    </ul>
+  );
+}
+
+function IslandLine({ island: { letter, machines, verdict } }: { island: Island }): JSX.Element {
+  return (
+    <li className="flex items-center gap-2">
+      <LetterTag letter={letter} />
+      <span>
+        <b>{namesText(machines)}</b>: {verdict}
+      </span>
+    </li>
+  );
+}
+
+function lassoWords(refs: readonly string[]): string {
+  if (refs.length === 0) return 'Nothing is inside.';
+  if (refs[0]!.startsWith('machine:')) return refs.length > 1 ? `${refs.length} machines inside.` : '1 machine inside.';
+  return refs.length > 1 ? `${refs.length} tasks inside.` : '1 task inside.';
+}
+
+/** Buttons for all that is selected: what an action means for the last one it means for the others. */
+function PickedBar({ picked }: { picked: readonly `${string}:${string}`[] }): JSX.Element | null {
+  const last = picked.at(-1)!;
+  const shown = useWorld((state) => {
+    const subject = subjectOf(state.snapshot, last);
+    return splitActions(subject)
+      .usual.map((action) => `${action.id}\t${action.label(subject!)}\t${action.key ?? ''}`)
+      .join('\n');
+  });
+  const names = useWorld((state) => picked.map((ref) => refName(state.snapshot, ref)).join('\n')).split('\n');
+  const machines = picked.map(splitRef).filter(({ kind }) => kind === 'machine');
+  const look =
+    'inline-flex h-8 items-center gap-[6px] rounded-control border border-line2 px-[10px] text-small hover:bg-raise max-[720px]:h-11';
+  return (
+    <fieldset
+      aria-label="Do something to all that is selected"
+      className="absolute inset-x-0 bottom-2 mx-auto flex w-fit max-w-[calc(100%-16px)] flex-wrap items-center gap-2 border border-line2 bg-chrome px-3 py-2 text-small shadow-[0_8px_24px_#0006]"
+    >
+      <span className="pr-1">
+        <b>{picked.length} selected:</b> {namesText(names)}
+      </span>
+      {shown.split('\n').map((line) => {
+        const [id, label, key] = line.split('\t');
+        return (
+          <button
+            key={id}
+            type="button"
+            aria-keyshortcuts={key || undefined}
+            onClick={() => {
+              const action = splitActions(subjectOf(useWorld.getState().snapshot, last)).usual.find(
+                (one) => one.id === id,
+              );
+              if (action) performAction(action, last);
+            }}
+            className={look}
+          >
+            {label}
+            {key && (
+              <span className="font-mono text-[11px] text-t3 max-[720px]:hidden" aria-hidden="true">
+                {key}
+              </span>
+            )}
+          </button>
+        );
+      })}
+      {machines.length === picked.length && (
+        <button
+          type="button"
+          onClick={() => {
+            const { snapshot } = useWorld.getState();
+            if (!snapshot) return;
+            carryOut(
+              partitionActs(
+                snapshot,
+                machines.map(({ id }) => id),
+              ),
+            );
+          }}
+          className={look}
+        >
+          Cut off from the rest
+        </button>
+      )}
+      {machines.length === 2 && picked.length === 2 && (
+        <button
+          type="button"
+          onClick={() => useTools.getState().set({ link: { from: machines[0]!.id, to: machines[1]!.id } })}
+          className={look}
+        >
+          Link between them…
+        </button>
+      )}
+      <IconButton
+        icon={X}
+        name="Select nothing"
+        onClick={() => useWorld.getState().select(null)}
+        className="size-8 max-[720px]:size-11"
+      />
+    </fieldset>
+  );
+}

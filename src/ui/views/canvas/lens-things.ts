@@ -1,0 +1,155 @@
+/**
+ * The things of each lens as shapes on the stage, so that a switch of lenses can move each from where it was to where it is now: a machine is a card,
+ * a seat of the ring, a district; a task is a square, a station, a bar. A lens says where its things are while it is on the page.
+ */
+
+import type { ObjectRef } from '../../../protocol/events.ts';
+import { serviceIdentity } from '../../look/identity.ts';
+import { paletteNow, type Theme } from '../../look/palette.ts';
+import type { View } from '../../state/geometry.ts';
+import type { Lens } from '../../state/world.ts';
+import type { Scene } from './layout.ts';
+import type { RaftScene } from './raft-layout.ts';
+import type { Box } from './scene.ts';
+import type { StageLook } from './stage-look.ts';
+
+export interface Thing {
+  ref: ObjectRef;
+  box: Box;
+  /** Depth of the points left and right, as of a hexagon; 0: none. */
+  point: number;
+  radius: number;
+  fill: string;
+  edge: string;
+  label: string;
+  /** Ink of the label, its size, and where it begins, from the box's corner; its middle, if `centred`. */
+  ink: string;
+  size: number;
+  at: { x: number; y: number };
+  centred: boolean;
+}
+
+/** More than this is no motion that an eye could follow: then only machines move. */
+const MOST = 900;
+
+/** Switches from one lens to the next; here, because who ends them need not have fetched them. */
+export const switches = new Set<{ finish(): void }>();
+
+/** Ends the switches that are under way: for pictures and tests, which want what is, not what moves. */
+export function finishSwitches(): void {
+  for (const one of switches) one.finish();
+}
+
+const tellers = new Map<Lens, () => Thing[] | null>();
+
+/** A lens is on the page. Returns how it leaves. */
+export function tellThings(lens: Lens, things: () => Thing[] | null): () => void {
+  tellers.set(lens, things);
+  return () => {
+    if (tellers.get(lens) === things) tellers.delete(lens);
+  };
+}
+
+/** The things of a lens where they are now; null: it is not on the page yet. */
+export function thingsOf(lens: Lens): Map<ObjectRef, Thing> | null {
+  const things = tellers.get(lens)?.() ?? null;
+  if (!things) return null;
+  const moved = things.length > MOST ? things.filter(({ ref }) => ref.startsWith('machine:')) : things;
+  return new Map(moved.map((thing) => [thing.ref, thing]));
+}
+
+/** Cards and squares. */
+export function clusterThings(scene: Scene, { k, x, y }: View, look: StageLook): Thing[] {
+  const { palette } = look;
+  return scene.machines.flatMap((mark) => {
+    const box = { x: mark.box.x * k + x, y: mark.box.y * k + y, w: mark.box.w * k, h: mark.box.h * k };
+    const card: Thing = {
+      ref: mark.ref,
+      box,
+      point: mark.point,
+      radius: 12,
+      fill: palette.node,
+      edge: mark.facts.leads ? palette.t1 : palette.nodeEdge,
+      label: mark.nameText,
+      ink: palette.t1,
+      size: mark.nameSize,
+      at: mark.nameAt,
+      centred: false,
+    };
+    const squares = mark.tasks.map((task): Thing => {
+      const { fill, edge, ink } = look.service(task.service.hueIndex);
+      const side = task.box.w;
+      const isThere = task.look.kind === 'running';
+      return {
+        ref: task.ref,
+        box: { ...task.box, x: box.x + task.box.x, y: box.y + task.box.y },
+        point: 0,
+        radius: 4,
+        fill: isThere ? fill : palette.stage,
+        edge,
+        label: task.label[0] ?? '',
+        ink: isThere ? ink : palette.t2,
+        size: side * 0.42,
+        at: { x: side / 2, y: side * 0.6 },
+        centred: true,
+      };
+    });
+    return [card, ...squares];
+  });
+}
+
+/** Seats of the ring. */
+export function raftThings(scene: RaftScene, { k, x, y }: View, look: StageLook): Thing[] {
+  const radius = scene.hexagon * k;
+  return scene.seats.map((seat): Thing => {
+    const { fill, edge, ink } = look.term(seat.raft?.term ?? 0);
+    const isThere = seat.facts.alive && seat.raft !== null;
+    return {
+      ref: seat.ref,
+      box: {
+        x: seat.center.x * k + x - radius,
+        y: seat.center.y * k + y - radius * 0.866,
+        w: radius * 2,
+        h: radius * 1.732,
+      },
+      point: radius / 2,
+      radius: 0,
+      fill: isThere ? fill : look.palette.stage,
+      edge: isThere ? edge : look.palette.ghost,
+      label: seat.name,
+      ink: isThere ? ink : look.palette.t2,
+      size: 15 * scene.scale,
+      at: { x: radius, y: radius * 0.7 },
+      centred: true,
+    };
+  });
+}
+
+/** Bars of the lanes, read off the page: what fills each slot now. `scale`: how many of the page's pixels one of the stage's is. */
+export function laneThings(place: HTMLElement, stage: DOMRect, scale: number, theme: Theme): Thing[] {
+  const palette = paletteNow(theme);
+  return [...place.querySelectorAll<SVGGElement>('[data-thing]')].map((bar): Thing => {
+    const own = bar.getBoundingClientRect();
+    const left = Math.max(own.left, place.getBoundingClientRect().left + 74 * scale);
+    const box = {
+      x: (left - stage.left) / scale,
+      y: (own.top - stage.top) / scale,
+      w: Math.max(4, (Math.min(own.right, stage.right) - left) / scale),
+      h: own.height / scale,
+    };
+    const hue = serviceIdentity(Number(bar.dataset.hue ?? 0), theme);
+    return {
+      ref: bar.dataset.thing as ObjectRef,
+      box,
+      point: 0,
+      radius: 2,
+      fill: hue.fill,
+      edge: hue.edge,
+      label: '',
+      ink: palette.onInverse,
+      size: 12,
+      at: { x: 6, y: box.h / 2 + 4 },
+      centred: false,
+    };
+  });
+}

@@ -1,0 +1,88 @@
+/** While the map is zoomed in: all of it, small, with a frame around what is seen. The frame is moved by the pointer or by the arrow keys. */
+import { type JSX, type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react';
+import { paletteNow } from '../../look/palette.ts';
+import { ownPoint } from '../../state/element-scale.ts';
+import { useTools } from '../../state/tools.ts';
+import { useWorld } from '../../state/world.ts';
+import type { Scene } from './layout.ts';
+
+const WIDTH = 176;
+/** A step of an arrow key, of what is seen. */
+const STEP = 0.25;
+
+export default function MiniMap({ scene }: { scene: Scene }): JSX.Element | null {
+  const view = useTools((state) => state.view);
+  const isCluster = useWorld(({ lens }) => lens === 'cluster');
+  return view.k > 1.001 && isCluster ? <Shown scene={scene} /> : null;
+}
+
+function Shown({ scene }: { scene: Scene }): JSX.Element {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const theme = useWorld((state) => state.theme);
+  const { k, x, y } = useTools((state) => state.view);
+  const { width, height } = scene.options;
+  const scale = WIDTH / width;
+  const high = Math.round(height * scale);
+  const seen = { x: -x / k, y: -y / k, w: width / k, h: height / k };
+  useEffect(() => {
+    const element = canvas.current!;
+    const density = window.devicePixelRatio || 1;
+    element.width = Math.round(WIDTH * density);
+    element.height = Math.round(high * density);
+    const brush = element.getContext('2d')!;
+    brush.scale(density, density);
+    const palette = paletteNow(theme);
+    for (const { box, facts } of scene.machines) {
+      const [w, h] = [Math.max(1.5, box.w * scale - 1), Math.max(1.5, box.h * scale - 1)];
+      const isThere = facts.alive && !facts.down;
+      brush.fillStyle = facts.leads ? palette.t1 : facts.role === 'manager' ? palette.t3 : palette.line2;
+      brush.strokeStyle = palette.t2;
+      brush.lineWidth = 1;
+      // Who does not answer is hollow.
+      if (isThere) brush.fillRect(box.x * scale, box.y * scale, w, h);
+      else brush.strokeRect(box.x * scale + 0.5, box.y * scale + 0.5, w - 1, h - 1);
+    }
+  }, [scene, theme, scale, high]);
+  const move = (toX: number, toY: number) => useTools.getState().move?.moveTo(toX, toY);
+  const follow = (event: PointerEvent<HTMLElement>) => {
+    if (event.buttons === 0) return;
+    event.currentTarget.setPointerCapture(event.pointerId);
+    const at = ownPoint(event.currentTarget, event);
+    move(at.x / scale, at.y / scale);
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    const steps: Record<string, readonly [number, number]> = {
+      ArrowLeft: [-STEP, 0],
+      ArrowRight: [STEP, 0],
+      ArrowUp: [0, -STEP],
+      ArrowDown: [0, STEP],
+    };
+    const step = steps[event.key];
+    if (!step) return;
+    event.preventDefault();
+    event.stopPropagation();
+    move(seen.x + seen.w * (0.5 + step[0]), seen.y + seen.h * (0.5 + step[1]));
+  };
+  const places = scene.machines.filter(
+    ({ box }) => box.x < seen.x + seen.w && seen.x < box.x + box.w && box.y < seen.y + seen.h && seen.y < box.y + box.h,
+  );
+  return (
+    <button
+      type="button"
+      data-own-arrows
+      aria-label={`Mini-map: ${places.length} of ${scene.machines.length} machines in sight; arrow keys move`}
+      onPointerDown={follow}
+      onPointerMove={follow}
+      onKeyDown={onKeyDown}
+      className="absolute right-3 cursor-move touch-none overflow-hidden border border-line2 bg-stage"
+      style={{ width: WIDTH + 2, height: high + 2, bottom: scene.legend.box.h + 8 }}
+    >
+      <canvas ref={canvas} className="block" style={{ width: WIDTH, height: high }} />
+      <span
+        aria-hidden="true"
+        className="absolute border-2 border-t1"
+        style={{ left: seen.x * scale, top: seen.y * scale, width: seen.w * scale, height: seen.h * scale }}
+      />
+    </button>
+  );
+}

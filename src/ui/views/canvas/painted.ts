@@ -1,0 +1,36 @@
+/** Waits until the page shows everything that the engine has reported. */
+import { nextFrame, storeUntil } from '../../state/first-picture.ts';
+import { fontsThere } from '../../state/fonts.ts';
+import { beatNow } from '../../state/frames.ts';
+import { flushThrottled } from '../../state/throttle.ts';
+import { call } from '../../state/worker-client.ts';
+import { isPast, useWorld } from '../../state/world.ts';
+import { finishSwitches } from './lens-things.ts';
+
+/** Frames have been painted with all that the store held when it began. */
+async function frame(): Promise<void> {
+  await nextFrame();
+  // A lens may still be on its way over the network.
+  while (document.querySelector('#stage [aria-busy="true"]')) await nextFrame();
+  beatNow();
+  flushThrottled();
+  finishSwitches();
+  // A frame is painted when the next one begins.
+  for (let count = 0; count < 2; count++) await nextFrame();
+}
+
+/** The frame is painted that shows everything the engine has said so far. */
+export async function painted(): Promise<void> {
+  const { snapshot: said } = await call<'snapshot'>({ call: 'snapshot' });
+  const { worldNumber } = useWorld.getState();
+  await storeUntil(() => {
+    const state = useWorld.getState();
+    if (state.worldNumber !== worldNumber) return true;
+    if (!state.snapshot) return false;
+    if (isPast(state) && !state.time.playing)
+      return state.snapshot.now === said.now && state.snapshot.eventCount === said.eventCount;
+    return state.snapshot.eventCount >= said.eventCount && state.snapshot.now >= said.now;
+  });
+  await Promise.race([fontsThere, new Promise<void>((resolve) => setTimeout(resolve, 2000))]);
+  await frame();
+}

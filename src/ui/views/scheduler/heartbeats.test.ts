@@ -1,0 +1,46 @@
+/** The ladder of heartbeats: which rungs there are, and what a silent one says. */
+import { expect, it } from 'vitest';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import type { Beat } from '../../state/pulse.ts';
+import { rungWords } from './heartbeat-ladder.tsx';
+import { heartbeatRungs } from './heartbeats.ts';
+
+const SECOND = 1_000_000;
+const swarm = (count: number, silent: string): Snapshot => {
+  const names = Array.from({ length: count }, (_, index) => `node${index + 1}`);
+  const silence = { heardAt: 20 * SECOND, downAt: 35 * SECOND, periods: 3 };
+  return {
+    now: 31 * SECOND,
+    machines: names.map((name) => ({ name, sessionWith: 'node1' })),
+    nodes: names.map((machine) => ({ machine, state: 'ready', ...(machine === silent && { silence }) })),
+  } as unknown as Snapshot;
+};
+const beat = (from: string, at: number, more: Partial<Beat> = {}): Beat => ({
+  from,
+  at: at * SECOND,
+  to: 'node1',
+  isRaft: false,
+  lost: null,
+  ...more,
+});
+
+it('has the beats that agents sent, and rings for those that were missed', () => {
+  const beats = [
+    beat('node2', 5),
+    beat('node2', 20),
+    beat('node3', 21, { lost: 'cut' }),
+    beat('node2', 22, { isRaft: true }),
+  ];
+  const rungs = heartbeatRungs(swarm(3, 'node2'), beats, 10 * SECOND);
+  expect(rungs.map(({ machine, beats }) => [machine, beats.map(({ at, isLost }) => [at / SECOND, isLost])])).toEqual([
+    ['node1', []],
+    ['node2', [[20, false]]],
+    ['node3', [[21, true]]],
+  ]);
+  expect(rungs.map(({ grace }) => grace?.missed.map((at) => at / SECOND))).toEqual([undefined, [25, 30], undefined]);
+  expect(rungs.map((rung) => rungWords(rung, 31 * SECOND))).toEqual(['', 'Down in 4 s', '']);
+});
+
+it('of many machines only the silent ones', () => {
+  expect(heartbeatRungs(swarm(50, 'node17'), [], 0).map(({ machine }) => machine)).toEqual(['node17']);
+});
