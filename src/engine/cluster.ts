@@ -12,6 +12,7 @@ import type { CallOrigin, HostNetworkFacts, LoadOrder, NetworkCall, WorldReply }
 import type { MessageView, Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
 import { type Checkpoint, stateOf, takeCheckpoint } from './checkpoint.ts';
+import { clientTargets } from './client-targets.ts';
 import {
   Connections,
   type ConnectionsState,
@@ -35,6 +36,7 @@ import { registerContainerReplies } from './network/process-sockets.ts';
 import { httpGet } from './runtime/programs/sockets.ts';
 import { initialRegistry } from './runtime/registry.ts';
 import { messageView, SnapshotBuilder } from './snapshot-builder.ts';
+import { speakerOf } from './speaker.ts';
 
 /** All that a world is: plain data. */
 export interface ClusterState {
@@ -302,14 +304,15 @@ export class Cluster {
   }
 
   /** Begins a load generator outside the cluster: requests that go the way of any other, and are counted. Returns its number. */
-  startLoad({ targets, path, perSecond, timeoutMs }: LoadOrder): number {
+  startLoad({ targets, path, perSecond, timeoutMs, ambient }: LoadOrder): number {
     return this.kernel.because(0, () =>
       this.fabric.startLoad({
         origin: { kind: 'outside' },
         targets: targets.map(({ host, port }) => ({ host, port, protocol: 'tcp' })),
-        payload: httpGet(targets[0]?.host ?? '', path),
+        payload: httpGet(targets[0]?.host ?? 'localhost', path),
         perSecond,
         timeout: milliseconds(timeoutMs),
+        ...(ambient && { ambient }),
       }),
     );
   }
@@ -394,6 +397,10 @@ export class Cluster {
       tell: (name, container, message) => this.acting(name).runtime.tell(container, message),
       container: (name, id) => at(name).runtime.state.containers.get(id),
       hostProcess: (name, port, protocol) => hostProcess(at(name), port, protocol),
+      clientTargets: (current) => {
+        const store = speakerOf(this.machines)?.store;
+        return store ? clientTargets(store, current) : current;
+      },
     });
     registerContainerReplies(this.kernel, fabric, (name, container, message) =>
       this.acting(name).runtime.tell(container, message),

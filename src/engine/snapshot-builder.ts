@@ -5,6 +5,7 @@
  * What the cluster "is" (nodes, services, tasks) is told by the store of the leader, or, while there is none, of the running
  * manager that has applied most.
  */
+
 import type { EventId, TraceEvent } from '../protocol/events.ts';
 import type {
   ClusterView,
@@ -37,6 +38,7 @@ import { NetworkViewBuilder } from './network/view-builder.ts';
 import type { Entry } from './raft/types.ts';
 import type { Container, Volume } from './runtime/container.ts';
 import { ANONYMOUS_VOLUME } from './runtime/volumes.ts';
+import { speakerOf } from './speaker.ts';
 import {
   type Config,
   type Node,
@@ -102,7 +104,7 @@ export class SnapshotBuilder {
   build(): Snapshot {
     const { kernel, machines } = this.world;
     this.machinesThere = machines.some(isGone) ? machines.filter((machine) => !isGone(machine)) : machines;
-    const manager = this.speaker();
+    const manager = speakerOf(this.machinesThere);
     const store = manager?.store ?? null;
     this.quorum = keep(this.quorum, manager ? this.quorumView(manager) : null);
     return {
@@ -145,17 +147,6 @@ export class SnapshotBuilder {
       this.fromStore = { store, version, services, tasks: this.taskViews(store), cluster };
     }
     return this.fromStore;
-  }
-
-  /** The manager whose store tells what the cluster is. */
-  private speaker(): Manager | null {
-    let best: Manager | null = null;
-    for (const { swarm, answers } of this.machinesThere) {
-      const { manager } = swarm;
-      if (!manager || !answers) continue;
-      if (!best || rank(manager) > rank(best)) best = manager;
-    }
-    return best;
   }
 
   private machineView(machine: Machine): MachineView {
@@ -312,15 +303,13 @@ export class SnapshotBuilder {
   }
 
   private *serviceViews(store: Store): Generator<ServiceView> {
-    const ready = [...store.all('node')].filter(
-      (node) => node.status.state !== 'down' && node.spec.availability === 'active',
-    ).length;
     for (const service of store.all('service')) {
       const job = isJob(service);
       // An earlier run of a job counts no more.
       const tasks = store
         .tasksOfService(service.id)
         .filter((task) => !job || task.jobIteration === service.jobIteration);
+      const { labels } = service.spec.annotations;
       const left = slotsLeft(tasks);
       const unfit = tasks.filter(fitsNowhere).length;
       yield {
@@ -328,7 +317,8 @@ export class SnapshotBuilder {
         name: service.spec.annotations.name,
         mode: service.spec.mode.kind,
         image: service.spec.task.container.image.replace(/@sha256:.*$/, ''),
-        desired: desiredTasks(service, tasks, ready),
+        ...(Object.keys(labels).length > 0 && { labels }),
+        desired: desiredTasks(service, tasks),
         running: tasks.filter(
           (task) =>
             task.status.state === TaskState.running &&
@@ -483,11 +473,6 @@ function clusterView(store: Store): ClusterView | null {
 }
 
 /** Leaders before others, newer terms before older, then whoever has applied most. */
-function rank(manager: Manager): number {
-  const { term, log } = manager.raftNode.raft.state;
-  return (manager.isLeading ? 1e15 : 0) + term * 1e9 + log.applied;
-}
-
 function slotKey(task: Task): string {
   return task.slot > 0 || task.jobIteration !== null
     ? `${task.serviceId}.${task.slot}`
@@ -520,12 +505,11 @@ function slotsLeft(tasks: readonly Task[]): number {
 const hasEndedItself = ({ status: { state } }: Task): boolean =>
   state === TaskState.complete || state === TaskState.failed || state === TaskState.rejected;
 
-function desiredTasks(service: Service, tasks: readonly Task[], readyNodes: number): number {
+function desiredTasks(service: Service, tasks: readonly Task[]): number {
   const { mode } = service.spec;
   if (mode.kind === 'replicated') return mode.replicas;
   if (mode.kind === 'replicated-job') return mode.totalCompletions;
-  const wanted = tasks.filter((task) => task.desiredState <= TaskState.complete).length;
-  return wanted > 0 ? wanted : readyNodes;
+  return tasks.filter((task) => task.desiredState <= TaskState.complete).length;
 }
 
 function taskView(task: Task, machine: string | null, successor: string | null, lastEvent: EventId): TaskView {

@@ -51,6 +51,19 @@ export interface LoadOrder {
   perSecond: number;
   /** After so long a request counts as failed. */
   timeoutMs: number;
+  /**
+   * Marks the cluster's background clients. They ignore `targets` and follow the nodes and published ports. There is at most one
+   * such load: a new one replaces it.
+   */
+  ambient?: true;
+}
+
+/** Requests per second that a scenario opens with. */
+export const DEFAULT_CLIENT_RATE = 2;
+
+/** The order for the background clients. Their timeout is short, so that a failure shows within a second. */
+export function ambientOrder(perSecond: number): LoadOrder {
+  return { targets: [], path: '/', perSecond, timeoutMs: 1000, ambient: true };
 }
 
 /** Where a call comes from: a shell on a machine, a process in one of its containers (by id), or a client outside (a browser). */

@@ -128,6 +128,8 @@ export interface LoadView {
   readonly id: number;
   readonly perSecond: number;
   readonly targets: readonly FlowGoal[];
+  /** Marks the cluster's background clients, whose targets follow the nodes and published ports. They are listed last. */
+  readonly ambient?: true;
   readonly running: boolean;
   readonly sent: number;
   readonly answered: number;

@@ -157,6 +157,8 @@ export interface ServiceView {
   name: string;
   mode: 'replicated' | 'global' | 'replicated-job' | 'global-job';
   image: string;
+  /** The service's labels; `com.docker.stack.namespace` names its stack. Absent if it has none. */
+  labels?: Readonly<Record<string, string>>;
   /** Tasks wanted and running, as `docker service ls` counts them. */
   desired: number;
   running: number;

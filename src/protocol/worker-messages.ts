@@ -1,5 +1,6 @@
 /** What goes between the page and the worker that runs the world. */
 import type { ApiRequest, ApiResponse } from './api.ts';
+import type { ButtonRequest, ButtonResult } from './buttons.ts';
 import type { EditorAnswer, EditorDocument, EditorQuestion } from './editor.ts';
 import type { EventId, Micros, TraceEvent } from './events.ts';
 import type { Fault, FaultResult } from './faults.ts';
@@ -76,8 +77,9 @@ export interface RunResult {
 
 /** Requests that get an answer with the same `id`. */
 export type PageCall =
-  /** `paused`: time stands still at the world's first moment, until it is let go on. */
-  | { call: 'load'; start: Start | string; paused?: boolean }
+  /** `paused`: time stands still at the world's first moment, until it is let go on. `clients`: published ports get client traffic. */
+  | { call: 'load'; start: Start | string; paused?: boolean; clients?: boolean }
+  | { call: 'button'; request: ButtonRequest }
   | { call: 'run'; host: string; command: string; columns?: number }
   | { call: 'request'; host: string; request: ApiRequest }
   | { call: 'fault'; fault: Fault }
@@ -106,7 +108,7 @@ export type PageCall =
   /** The moment that is shown, as text to be handed on. `lens` goes with it, and the `marks` up to then. */
   | { call: 'share'; lens: string; marks?: readonly Mark[] }
   /** Plays such a text to its moment. `otherwise`: the world to begin with if that fails and there is none yet. */
-  | { call: 'open'; moment: SessionSource; otherwise?: Start }
+  | { call: 'open'; moment: SessionSource; otherwise?: Start; clients?: boolean }
   /** From now on the browser keeps this world; `view`: how the page looks at it. */
   | { call: 'keep'; view: KeptView }
   /** Worlds in the browser's store; the text of one, to be downloaded; lets one go. */
@@ -129,6 +131,8 @@ export type KeptOutcome =
 export type PageCallResult =
   | { call: 'load'; snapshot: Snapshot }
   | { call: 'run'; result: RunResult }
+  /** `eventCount`: a snapshot with this many events shows the outcome. */
+  | { call: 'button'; result: ButtonResult; eventCount: number }
   | { call: 'request'; response: ApiResponse }
   | { call: 'fault'; result: FaultResult }
   /** Null: the page hung up before there was an answer. */

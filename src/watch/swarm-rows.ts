@@ -136,6 +136,7 @@ export function readService(value: unknown): ServiceRow | null {
   const spec = inner(fields, 'Spec');
   const container = inner(inner(spec, 'TaskTemplate'), 'ContainerSpec');
   const update = inner(fields, 'UpdateStatus');
+  const serviceLabels = labels(spec, 'Labels');
   const { mode, replicas } = readMode(inner(spec, 'Mode'));
   return {
     id,
@@ -149,6 +150,7 @@ export function readService(value: unknown): ServiceRow | null {
       name: text(spec, 'Name', id.slice(0, 12)),
       mode,
       image: withoutDigest(text(container, 'Image')),
+      ...(Object.keys(serviceLabels).length > 0 && { labels: serviceLabels }),
       ports: list(inner(fields, 'Endpoint'), 'Ports').map((port) => ({
         published: number(port, 'PublishedPort'),
         target: number(port, 'TargetPort'),

@@ -91,7 +91,7 @@ export class CommandRunner {
       files,
       network: driver.network({ machine: name }),
       machines: this.#machines,
-      createMachine: (order) => this.#createMachine(order),
+      createMachine: (order) => this.createMachine(order),
     });
   }
 
@@ -100,7 +100,7 @@ export class CommandRunner {
   }
 
   /** The next free address of the machines' network is its own. One that was removed and is made again has its old address and a new disk. */
-  #createMachine({ name, cpus, memoryBytes, engine }: MachineOrder): string | null {
+  createMachine({ name, cpus, memoryBytes, engine }: Partial<MachineOrder> & { name: string }): string | null {
     const known = this.#hosts.get(name)?.address;
     const address = known ?? nextAddress([...this.#hosts.values()].map((host) => host.address));
     const result = this.driver.fault({

@@ -46,8 +46,10 @@ export interface OpeningHost {
   hasWorld(): boolean;
   /** For all pages. */
   post(message: WorkerMessage): void;
+  /** Begins a new cluster; `clients` starts client traffic to its published ports. */
+  loadNew(start: Start, clients: boolean): void;
   /** A world takes the place of the one that is there. */
-  load(start: Start, opened?: OpenedSession, shells?: KeptShells | null): Playback;
+  load(start: Start, opened: OpenedSession, shells?: KeptShells | null): Playback;
 }
 
 /** Opens one moment after the other; the world that is there stays until the other one is at its moment. */
@@ -66,10 +68,10 @@ export class Opening {
   }
 
   /** `otherwise` is loaded when the moment cannot be shown and there is no world yet. */
-  async open({ moment, otherwise }: OpenCall): Promise<Opened> {
+  async open({ moment, otherwise, clients = false }: OpenCall): Promise<Opened> {
     const opened = await ('kept' in moment ? this.#openKept(moment.kept) : this.#openShared(moment));
     const isOpened = opened.failure === null && (!opened.kept || opened.kept.is === 'here');
-    if (!isOpened && !this.#host.hasWorld() && otherwise) this.#host.load(otherwise);
+    if (!isOpened && !this.#host.hasWorld() && otherwise) this.#host.loadNew(otherwise, clients);
     return opened;
   }
 

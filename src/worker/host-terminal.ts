@@ -7,7 +7,7 @@ import type { InputStream } from '../cli/process.ts';
 import { whyNotWritable } from '../cli/shell/memory-files.ts';
 import { resolvePath } from '../cli/shell/paths.ts';
 import type { Shell } from '../cli/shell/shell.ts';
-import { noteLine, TerminalSession } from '../cli/shell/terminal-session.ts';
+import { noteLine, TerminalSession, terminalLines } from '../cli/shell/terminal-session.ts';
 import { utf8Bytes } from '../protocol/base64.ts';
 import { type CommandRunner, completers } from './command-runner.ts';
 
@@ -96,6 +96,12 @@ export class HostTerminal {
   note(text: string): void {
     if (this.#session) this.#session.note(text);
     else this.#write(noteLine(text));
+  }
+
+  /** Prints a button's command or its output. */
+  report(text: string): void {
+    if (this.#session) this.#session.report(text);
+    else this.#write(terminalLines(text));
   }
 
   /** A file that was dropped here is written where the shell is; a line says so. */

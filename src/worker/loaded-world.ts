@@ -5,6 +5,7 @@
 import type { Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
 import type { PageMessage, WorkerMessage } from '../protocol/worker-messages.ts';
+import type { Buttons } from './buttons.ts';
 import type { CommandRunner } from './command-runner.ts';
 import type { HostTerminal } from './host-terminal.ts';
 import type { KeptShells } from './keep/kept-world.ts';
@@ -51,6 +52,7 @@ export class LoadedWorld {
   readonly editors: OpenEditors;
   /** Null until `commands` have come. */
   terminals: TerminalSessions | null = null;
+  buttons: Buttons | null = null;
   /** Files and screens of a world that has come back, until there are shells to take them. */
   returnedShells: KeptShells | null;
   /** Was time running when an earlier moment was asked for? */
@@ -127,7 +129,7 @@ export class LoadedWorld {
   }
 
   async #load(): Promise<CommandRunner> {
-    const { CommandRunner, TerminalSessions } = await this.#platform.loadCommands();
+    const { Buttons, CommandRunner, TerminalSessions } = await this.#platform.loadCommands();
     const listener = this.#listener;
     const runner = new CommandRunner(this.driver, this.#picture.machines, this.start.files, this.returnedShells?.files);
     const terminals = new TerminalSessions(runner, {
@@ -140,6 +142,7 @@ export class LoadedWorld {
     });
     runner.onFault = () => terminals.powerMayHaveChanged();
     this.terminals = terminals;
+    this.buttons = new Buttons(runner, terminals, (host, command) => listener.post({ type: 'ran', host, command }));
     if (this.returnedShells) terminals.restore(this.returnedShells.screens);
     this.returnedShells = null;
     if (!this.isGone) {

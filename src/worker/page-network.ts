@@ -67,8 +67,9 @@ export class PageNetwork {
 
   /** Begins to send requests; returns the generator's number. Null: it cannot be done as asked. */
   startLoad(order: LoadOrder): number | null {
-    const { targets, perSecond, timeoutMs } = order;
-    if (targets.length === 0 || !(perSecond >= 1 && perSecond <= MAX_PER_SECOND) || !(timeoutMs > 0)) return null;
+    const { targets, perSecond, timeoutMs, ambient } = order;
+    if ((targets.length === 0 && !ambient) || !(perSecond >= 1 && perSecond <= MAX_PER_SECOND) || !(timeoutMs > 0))
+      return null;
     this.#inputs.before();
     const id = this.#driver.world.startLoad(order);
     this.#inputs.note({ kind: 'load-start', order });

@@ -104,7 +104,7 @@ function momentOf(value: unknown): SharedMoment {
   if (!isWhole) throw new BadSession('This session is incomplete: parts of it are missing.');
   const inputs = value.inputs as unknown[];
   if (inputs.length > MAX_INPUTS) throw new BadSession(`This session has more than ${MAX_INPUTS} inputs.`);
-  if (inputs.filter((input) => isRecord(input) && input.kind === 'load-start').length > MAX_LOADS)
+  if (inputs.filter(addsLoad).length > MAX_LOADS)
     throw new BadSession(`This session starts more than ${MAX_LOADS} load generators.`);
   let before = 0;
   for (const input of inputs) {
@@ -113,6 +113,11 @@ function momentOf(value: unknown): SharedMoment {
     before = input.at;
   }
   return value as unknown as SharedMoment;
+}
+
+/** An ambient load does not count, because it replaces the one before it. */
+function addsLoad(input: unknown): boolean {
+  return isRecord(input) && input.kind === 'load-start' && !(isRecord(input.order) && input.order.ambient === true);
 }
 
 /** The playhead of a moment. */
@@ -241,7 +246,7 @@ const inputForms: Readonly<Record<string, (input: Record<string, unknown>) => bo
     order.perSecond >= 1 &&
     isNumber(order.timeoutMs, 3_600_000) &&
     Array.isArray(order.targets) &&
-    order.targets.length > 0,
+    (order.targets.length > 0 || order.ambient === true),
   'load-stop': ({ id }) => isNumber(id),
   abandon: () => true,
 };

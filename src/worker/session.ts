@@ -4,6 +4,7 @@
  * docker clients beside them. Knows the platform only through `SessionPlatform`, so that tests play it without a worker or a clock.
  */
 import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../protocol/api.ts';
+import type { ButtonRequest } from '../protocol/buttons.ts';
 import type { Micros, TraceEvent } from '../protocol/events.ts';
 import type { Fault, FaultResult } from '../protocol/faults.ts';
 import type { Fit } from '../protocol/fit.ts';
@@ -19,6 +20,7 @@ import type {
   RunResult,
   WorkerMessage,
 } from '../protocol/worker-messages.ts';
+import { startAmbientClients } from './ambient-clients.ts';
 import { Opening, share } from './handing-on.ts';
 import type { KeptShells } from './keep/kept-world.ts';
 import { KeptWorlds } from './keep/kept-worlds.ts';
@@ -52,6 +54,9 @@ const RUN_SECONDS = 600;
 /** While time stands still, a request may take this much of it: a look is over at once, a change may need the leader. */
 const LOOK_LIMIT = 20_000;
 const CHANGE_LIMIT = 30_000_000;
+
+/** While time is paused, a button may take this much of it. A new node has to boot first. */
+const BUTTON_LIMIT: Record<ButtonRequest['kind'], Micros> = { command: 1_000_000, 'add-node': 10_000_000 };
 
 const DEFAULT_COLUMNS = 120;
 
@@ -102,6 +107,7 @@ export class Session {
       kept: this.#kept,
       hasWorld: () => this.#playback !== null,
       post,
+      loadNew: (start, clients) => this.#load(start, undefined, null, clients),
       load: (start, opened, shells) => {
         this.#endCompare();
         return this.#load(start, opened, shells);
@@ -130,12 +136,12 @@ export class Session {
   }
 
   /** Begins a world; its time runs, unless it is `paused`. Null: there is no start with this name. */
-  load(startOrName: Start | string, paused = false): Promise<Snapshot | null> {
+  load(startOrName: Start | string, paused = false, clients = false): Promise<Snapshot | null> {
     const start = typeof startOrName === 'string' ? this.#platform.startNamed(startOrName) : startOrName;
     return this.#exclusive(async () => {
       if (!start) return null;
       this.#endCompare();
-      const snapshot = this.#load(start).loaded.travel.shown.snapshot();
+      const snapshot = this.#load(start, undefined, null, clients).loaded.travel.shown.snapshot();
       if (paused) this.#setTime({ type: 'time', playing: false });
       return snapshot;
     });
@@ -259,12 +265,14 @@ export class Session {
   async #call(page: PageView, call: PageCall): Promise<PageCallResult> {
     switch (call.call) {
       case 'load': {
-        const snapshot = await this.load(call.start, call.paused);
+        const snapshot = await this.load(call.start, call.paused, call.clients);
         if (!snapshot) throw new Refusal(`there is no start named "${call.start}"`);
         return { call: 'load', snapshot };
       }
       case 'run':
         return { call: 'run', result: await this.#run(call.host, call.command, call.columns ?? DEFAULT_COLUMNS) };
+      case 'button':
+        return this.#pressButton(call.request);
       case 'request':
         return { call: 'request', response: await this.#request(call.host, call.request) };
       case 'fault':
@@ -332,11 +340,12 @@ export class Session {
   }
 
   /** `opened`: a world that has been played to a moment already; time stands still there. */
-  #load(start: Start, opened?: OpenedSession, shells: KeptShells | null = null): Playback {
+  #load(start: Start, opened?: OpenedSession, shells: KeptShells | null = null, clients = false): Playback {
     this.#playback?.loaded.leave();
     this.#crashed = null;
     if (!this.#leader) this.#pacer.playing = opened === undefined;
     const loaded = new LoadedWorld(this.#platform, this.#listener, start, opened?.travel, shells);
+    if (clients) startAmbientClients(loaded.travel);
     const playback = new Playback(this.#host, loaded);
     this.#playback = playback;
     playback.begin();
@@ -396,6 +405,36 @@ export class Session {
     this.#wake();
     const { exit, screen } = await loaded.whileHere(running.ended);
     return { exit, screen: screen.join('\n') };
+  }
+
+  /** While time is paused, it advances only as far as the button needs; work that takes longer goes on with the clock. */
+  async #pressButton(request: ButtonRequest, isRepeated = false): Promise<Extract<PageCallResult, { call: 'button' }>> {
+    const loaded = this.#loaded;
+    const { driver, inputs } = loaded;
+    if (!loaded.buttons) await loaded.whileHere(loaded.commands());
+    const other = isRepeated ? null : this.#other;
+    if (other) void other.#repeatButton(request, this);
+    inputs.before();
+    const done = loaded.buttons!.press(request);
+    driver.touch();
+    this.#wake();
+    if (!this.#pacer.playing)
+      await this.#exclusive(() => driver.settle(done, driver.world.now + BUTTON_LIMIT[request.kind]));
+    this.#wake();
+    const result = await loaded.whileHere(done);
+    return { call: 'button', result, eventCount: driver.world.lastEventId };
+  }
+
+  /** Presses a button of the other side of a comparison here too, and reports to that side how it ended. */
+  async #repeatButton(request: ButtonRequest, origin: Session): Promise<void> {
+    try {
+      const { exit, output } = (await this.#pressButton(request, true)).result;
+      if (request.kind === 'command')
+        origin.#postAll({ type: 'ran-beside', host: request.host, command: request.command, exit, screen: output });
+    } catch (error) {
+      // A refusal means that the comparison ended in the meantime.
+      if (!(error instanceof Refusal)) this.crash(error);
+    }
   }
 
   /** While time stands still, only as much of it passes as the answer needs. */

@@ -326,12 +326,19 @@ describe('the page', () => {
     expect(typist.lines).toEqual(['# power off: node2', '$ half']);
   });
 
-  test('prints a note after the running command', async () => {
+  test('prints a note between the lines of a running command', async () => {
     const typist = new Typist();
     await typist.type('sleep 1\r');
     typist.session.note('# power off: node2');
+    expect(typist.lines).toEqual(['$ sleep 1', '# power off: node2']);
+  });
+
+  test('holds a note back while a running command is in the middle of a line', async () => {
+    const typist = new Typist();
+    await typist.type('printf a; sleep 1; echo b\r');
+    typist.session.note('# power off: node2');
     await typist.fixture.clock.pass(1000);
-    expect(typist.lines).toEqual(['$ sleep 1', '# power off: node2', '$']);
+    expect(typist.lines.slice(1)).toEqual(['ab', '# power off: node2', '$']);
   });
 });
 

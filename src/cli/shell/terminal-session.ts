@@ -29,6 +29,19 @@ export function noteLine(text: string): string {
   return `\x1b[90m${text.replaceAll('\n', '\r\n')}\x1b[39m\r\n`;
 }
 
+/** Turns text into whole lines for a terminal. */
+export function terminalLines(text: string): string {
+  return `${text.replace(/\r?\n/g, '\r\n')}\r\n`;
+}
+
+/** The prompt of a host's shell in a directory. */
+export function promptOf(host: string, directory: string): string {
+  return `\x1b[1;32mdocker@${host}\x1b[0m:\x1b[1;34m${directory}\x1b[0m$ `;
+}
+
+/** Matches output that moves the cursor or erases, as progress bars and `watch` do. */
+const REDRAWS = /\x1b\[[\d;]*[A-K]/;
+
 /** As bash with `HISTCONTROL=ignoreboth`. */
 function isWorthKeeping(line: string, history: readonly string[]): boolean {
   return !line.startsWith(' ') && history.at(-1) !== line;
@@ -66,7 +79,10 @@ export class TerminalSession {
   #input: TerminalInput;
   #typed: string[] = [];
   #draft: Draft | null = null;
+  /** Lines that wait for a chance to be printed, as bytes. */
   #notes: string[] = [];
+  /** What the running command has printed last: whole lines, part of a line, or a display that it redraws. */
+  #printed: 'lines' | 'partial' | 'display' = 'lines';
   #lastTab: { text: string; pending: boolean; list: boolean } | null = null;
 
   /** `write` gets bytes for the terminal; `completers` complete the arguments of commands by name. */
@@ -126,10 +142,25 @@ export class TerminalSession {
     if (isWorthKeeping(line, this.shell.history)) this.#editor.remember(line);
   }
 
-  /** Prints a grey line above the prompt; what is being typed stays. While a command runs, the line waits for its end. */
+  /** Prints a grey line above the prompt; what is being typed stays. See `report` for a running command. */
   note(text: string): void {
-    this.#notes.push(text);
-    if (this.#running) return;
+    this.#insert(noteLine(text));
+  }
+
+  /**
+   * Prints text above the prompt; what is being typed stays. While a command runs, the text goes between its lines of output, or
+   * waits for its end if it would disturb a display.
+   */
+  report(text: string): void {
+    this.#insert(terminalLines(text));
+  }
+
+  #insert(bytes: string): void {
+    this.#notes.push(bytes);
+    if (this.#running) {
+      if (this.#printed === 'lines' && !this.#input.isRaw) this.#write(this.#takeNotes());
+      return;
+    }
     this.#write(this.#painter.erase() + this.#takeNotes());
     this.#draw();
   }
@@ -148,7 +179,7 @@ export class TerminalSession {
 
   get #prompt(): string {
     if (this.#pending !== '') return '> ';
-    return `\x1b[1;32mdocker@${this.shell.host.name}\x1b[0m:\x1b[1;34m${this.shell.promptDirectory}\x1b[0m$ `;
+    return promptOf(this.shell.host.name, this.shell.promptDirectory);
   }
 
   #draw(): void {
@@ -163,7 +194,7 @@ export class TerminalSession {
   }
 
   #takeNotes(): string {
-    return this.#notes.splice(0).map(noteLine).join('');
+    return this.#notes.splice(0).join('');
   }
 
   #handleKey(key: Key): void {
@@ -211,7 +242,7 @@ export class TerminalSession {
       this.#write(this.#painter.finish().replace('\r\n', 'logout\r\n'));
       return this.#leave();
     }
-    this.#notes.push('This terminal stays open.');
+    this.#notes.push(noteLine('This terminal stays open.'));
     this.#write(this.#painter.finish() + this.#takeNotes());
     this.#draw();
   }
@@ -261,6 +292,7 @@ export class TerminalSession {
   async #run(source: string): Promise<void> {
     const running = new CancelSource();
     this.#running = running;
+    this.#printed = 'lines';
     this.onCommand(source);
     this.onLine(null);
     this.#write(PASTE_OFF);
@@ -297,7 +329,11 @@ export class TerminalSession {
   #print(text: string): void {
     if (text === '') return;
     const bytes = text.replace(/\r?\n/g, '\r\n');
-    if (this.#running) return this.#write(bytes);
+    if (this.#running) {
+      if (this.#printed === 'display' || REDRAWS.test(text)) this.#printed = 'display';
+      else this.#printed = text.endsWith('\n') ? 'lines' : 'partial';
+      return this.#write(bytes);
+    }
     // A job in the background prints above the line that is being typed.
     this.#write(this.#painter.erase() + bytes + (text.endsWith('\n') ? '' : '\r\n'));
     this.#draw();

@@ -50,6 +50,8 @@ export interface LoadRequest {
   readonly payload: AppRequest;
   readonly perSecond: number;
   readonly timeout: Micros;
+  /** The targets follow the cluster (`FabricHost.clientTargets`). */
+  readonly ambient?: true;
 }
 
 /** The packet engine of the world. */

@@ -49,10 +49,12 @@ export class NetworkViewBuilder {
     if (changed.has('pointers')) next.pointers = all.flatMap(({ pointers }) => pointers);
     const isMoved = this.flowsAt !== fabric.moves;
     if (isMoved) next.flows = fabric.flows();
-    if (fabric.state.loads.size > 0) next.loads = fabric.loads();
+    const loads = fabric.loads();
+    const isCounted = !isSameCounts(this.view.loads, loads);
+    if (isCounted) next.loads = loads;
     if (fabric.state.sample) next.sample = fabric.state.sample;
     this.flowsAt = fabric.moves;
-    if (changed.size > 0 || isMoved || fabric.state.loads.size > 0) this.view = next;
+    if (changed.size > 0 || isMoved || isCounted || next.sample !== this.view.sample) this.view = next;
     return this.view;
   }
 
@@ -177,5 +179,13 @@ function pointersOf({ machine, state }: NodeNetwork): PointerView[] {
       last,
       connections: destinations.reduce((sum, { connections }) => sum + connections, 0),
     })),
+  );
+}
+
+/** Returns true if no load has sent, finished or changed anything, so that the page is not sent the same rows again. */
+function isSameCounts(before: NetworkView['loads'], after: NetworkView['loads']): boolean {
+  const keys = ['id', 'running', 'targets', 'sent', 'inFlight', 'lastSecond'] as const;
+  return (
+    before.length === after.length && after.every((load, at) => keys.every((key) => load[key] === before[at]?.[key]))
   );
 }

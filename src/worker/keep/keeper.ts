@@ -3,6 +3,7 @@
  * goes when the tab goes, however that ends. Another world in the same tab is another one in the store; the last few stay.
  */
 import type { KeptSummary } from '../../protocol/kept.ts';
+import { countUserInputs } from '../ambient-clients.ts';
 import type { RecordedInput } from '../recording.ts';
 import { BadSession } from '../session-link.ts';
 import { type Returned, SetAside } from './keeping-door.ts';
@@ -111,7 +112,14 @@ export class Keeper {
               from: common,
               inputs: now.slice(common),
             };
-      const head: KeptHead = { ...rest, id: this.#id!, form: 1, inputs: now.length, savedAt: this.#unixNow() };
+      const head: KeptHead = {
+        ...rest,
+        id: this.#id!,
+        form: 1,
+        inputs: now.length,
+        userInputs: countUserInputs(now),
+        savedAt: this.#unixNow(),
+      };
       await this.store.put(head, batch);
       if (batch) this.#batches++;
       this.#kept = now;
@@ -135,11 +143,11 @@ export class Keeper {
     const [heads, held] = await Promise.all([this.store.heads(), openElsewhere()]);
     return heads
       .filter(({ id }) => id !== this.#id)
-      .map(({ id, title, at, inputs, savedAt, aside }) => ({
+      .map(({ id, title, at, inputs, userInputs, savedAt, aside }) => ({
         id,
         title: String(title),
         at: Number(at),
-        inputs: Number(inputs),
+        inputs: Number(userInputs ?? inputs),
         savedAt: Number(savedAt),
         elsewhere: held.has(lockName(id)),
         aside: aside ?? null,
@@ -161,7 +169,7 @@ export class Keeper {
 
   async #beginAnother(owner: object): Promise<void> {
     const before = this.#id;
-    const isEmpty = this.#kept.length === 0;
+    const isEmpty = countUserInputs(this.#kept) === 0;
     const id = newId();
     this.#adopt(id, (await lock(id, LOCK_MS)) ?? (() => {}));
     this.#owner = owner;

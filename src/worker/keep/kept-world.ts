@@ -19,6 +19,8 @@ export interface KeptHead {
   at: Micros;
   executed: number;
   inputs: number;
+  /** How many of the inputs are the user's work. Older versions did not store it. */
+  userInputs?: number;
   hash: string;
   /** An earlier moment that was shown; null: the newest. */
   shown: Micros | null;

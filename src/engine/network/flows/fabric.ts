@@ -45,7 +45,7 @@ import {
   type Walk,
   type Wire,
 } from './flow-state.ts';
-import { Loads } from './loads.ts';
+import { type ClientTargets, Loads } from './loads.ts';
 
 /** Between two rooms of one machine, for flows that are watched. */
 const HOP_TIME: Micros = 10;
@@ -74,6 +74,8 @@ export interface FabricHost {
   container(machine: string, id: string): Pick<Container, 'state' | 'listening'> | undefined;
   /** The machine's own process that listens on a port, as `dockerd`; null: none. */
   hostProcess(machine: string, port: number, protocol: Transport): string | null;
+  /** Returns the targets of the ambient load, given those it has now. */
+  clientTargets: ClientTargets;
 }
 
 export class Fabric implements FabricApi, Ground {
@@ -97,7 +99,7 @@ export class Fabric implements FabricApi, Ground {
     this.hardware = hardware;
     this.state = state;
     this.host = host;
-    this.loadBook = new Loads(kernel, state, (request) => this.open(request));
+    this.loadBook = new Loads(kernel, state, (request) => this.open(request), host.clientTargets);
     kernel.on<number>('flow.step', (id) => this.goOn(id));
     kernel.on<number>('flow.timeout', (id) => this.timedOut(id));
     kernel.on('flow.fail', (data) => {

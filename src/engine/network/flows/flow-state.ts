@@ -158,7 +158,8 @@ export interface Flow {
 /** A load generator and its counts. */
 export interface Load {
   readonly id: number;
-  readonly request: LoadRequest;
+  /** An ambient load gets a new request whenever its targets change. */
+  request: LoadRequest;
   running: boolean;
   cause: EventId;
   next: number;

@@ -17,18 +17,28 @@ const SHORTEST_TICK: Micros = 1_000;
 /** Time between sampled requests: long enough to read the explanation of one. */
 const SAMPLE_INTERVAL: Micros = 4 * SECOND;
 
+export type ClientTargets = (current: LoadRequest['targets']) => LoadRequest['targets'];
+
 export class Loads {
   private readonly kernel: Kernel;
   private readonly state: FabricState;
   private readonly open: (request: FlowRequest) => number;
+  private readonly clientTargets: ClientTargets;
 
-  constructor(kernel: Kernel, state: FabricState, open: (request: FlowRequest) => number) {
+  constructor(
+    kernel: Kernel,
+    state: FabricState,
+    open: (request: FlowRequest) => number,
+    clientTargets: ClientTargets,
+  ) {
     this.kernel = kernel;
     this.state = state;
     this.open = open;
+    this.clientTargets = clientTargets;
   }
 
-  start(request: LoadRequest): number {
+  start(given: LoadRequest): number {
+    const request = given.ambient ? this.replaceAmbient(given) : given;
     const id = this.state.nextLoad++;
     const second = { at: Math.floor(this.kernel.now / SECOND), sent: 0, answered: 0, failed: 0 };
     const counts = { next: 0, sent: 0, answered: 0, failed: 0, inFlight: 0 };
@@ -54,6 +64,22 @@ export class Loads {
     return id;
   }
 
+  /** Removes the ambient load, if there is one, and returns the request of its successor with targets. */
+  private replaceAmbient(request: LoadRequest): LoadRequest {
+    const previous = [...this.state.loads.values()].find((load) => load.request.ambient);
+    if (previous) {
+      this.stop(previous.id);
+      this.state.loads.delete(previous.id);
+    }
+    return { ...request, targets: this.clientTargets(previous?.request.targets ?? []) };
+  }
+
+  /** Updates an ambient load's targets. An unchanged list stays the same object. */
+  private followCluster(load: Load): void {
+    const targets = this.clientTargets(load.request.targets);
+    if (JSON.stringify(targets) !== JSON.stringify(load.request.targets)) load.request = { ...load.request, targets };
+  }
+
   stop(id: number): void {
     const load = this.state.loads.get(id);
     if (!load?.running) return;
@@ -64,11 +90,15 @@ export class Loads {
   tick(id: number): void {
     const load = this.state.loads.get(id);
     if (!load?.running) return;
+    // Ten times a second is often enough, whatever the rate.
+    if (load.request.ambient && load.next % Math.ceil(load.request.perSecond / 10) === 0) this.followCluster(load);
     const { perSecond, targets, origin, payload, timeout } = load.request;
     const pause = Math.max(SHORTEST_TICK, SECOND / perSecond);
     const batch = Math.max(1, Math.round((perSecond * pause) / SECOND));
     this.turn(load);
-    for (let i = 0; i < batch; i++) {
+    // An idle ambient load keeps looking for targets.
+    if (targets.length === 0) load.next = 0;
+    for (let i = 0; i < batch && targets.length > 0; i++) {
       const index = load.next++ % targets.length;
       const target = targets[index]!;
       const sampled = this.takeSample(load, index);
@@ -128,7 +158,9 @@ export class Loads {
   }
 
   views(): LoadView[] {
-    return [...this.state.loads.values()].map((load) => {
+    const isAmbient = (load: Load): number => Number(load.request.ambient ?? false);
+    const loads = [...this.state.loads.values()].sort((a, b) => isAmbient(a) - isAmbient(b));
+    return loads.map((load) => {
       this.turn(load);
       const sorted = load.latencies.filter((value) => value !== undefined).sort((a, b) => a - b);
       const at = (share: number): Micros => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
@@ -137,6 +169,7 @@ export class Loads {
         id,
         perSecond: load.request.perSecond,
         targets: load.request.targets,
+        ...(load.request.ambient && { ambient: true }),
         running,
         sent,
         answered,

@@ -1,0 +1,37 @@
+/**
+ * The addresses that the ambient clients send their requests to: every published TCP port on every node.
+ * Simplified: the clients act like an external load balancer that is fed from the managers' node list. It uses a failed node until
+ * that node is marked Down, and it takes up a port once the service behind it has a running task.
+ */
+import type { FlowGoal } from '../protocol/network-view.ts';
+import { TaskState } from './store/objects.ts';
+import type { Store } from './store/store.ts';
+
+/** `current` holds the targets in use; their ports stay in use when the service loses its tasks. */
+export function clientTargets(store: Store, current: readonly FlowGoal[]): FlowGoal[] {
+  const inUse = new Set(current.map(({ port }) => port));
+  const nodes = [...store.all('node')].filter(({ status }) => status.state !== 'down');
+  const targets = new Map<string, FlowGoal>();
+  for (const service of store.all('service')) {
+    for (const { publishedPort: port, protocol, publishMode } of service.endpoint?.ports ?? []) {
+      if (protocol !== 'tcp' || port === 0) continue;
+      const isMesh = publishMode === 'ingress';
+      const needsTasks = !isMesh || !inUse.has(port);
+      const tasks = needsTasks ? store.tasksOfService(service.id) : [];
+      const serving = new Set(
+        tasks.filter(({ status }) => status.state === TaskState.running).map(({ nodeId }) => nodeId),
+      );
+      if (needsTasks && serving.size === 0) continue;
+      for (const { id, description } of nodes) {
+        const host = description?.hostname;
+        if (host && (isMesh || serving.has(id))) targets.set(`${host}:${port}`, { host, port, protocol });
+      }
+    }
+  }
+  return [...targets.values()].sort((a, b) => naturalOrder(a.host, b.host) || a.port - b.port);
+}
+
+/** Sorts node2 before node10, in every locale. */
+function naturalOrder(a: string, b: string): number {
+  return a.length - b.length || Number(a > b) - Number(a < b);
+}

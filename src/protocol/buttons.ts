@@ -1,0 +1,13 @@
+/** What a button of the page asks the worker to do. `terminal` names the host whose terminal prints the commands. */
+
+export type ButtonRequest =
+  /** Runs a command on `host`. Commands with the same `queue` run one after the other. */
+  | { kind: 'command'; terminal: string; host: string; command: string; queue: string }
+  /** Creates a node and joins it to the swarm; with `machine`, joins that existing host instead. */
+  | { kind: 'add-node'; terminal: string; role: 'manager' | 'worker'; machine?: string };
+
+/** The exit status and output of the last command that ran. */
+export interface ButtonResult {
+  exit: number;
+  output: string;
+}
