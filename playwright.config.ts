@@ -5,6 +5,7 @@ const port = Number(process.env.SWARMSCOPE_PORT ?? 4173);
 
 export default defineConfig({
   testDir: 'e2e',
+  tsconfig: './e2e/tsconfig.runtime.json',
   outputDir: 'test-results',
   fullyParallel: true,
   workers: 2,

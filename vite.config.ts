@@ -9,7 +9,7 @@ import { rolldown } from 'rolldown';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { languages } from './src/languages/catalog.ts';
-import { inLanguage } from './src/languages/in-language.ts';
+import { inLanguage } from './src/languages/plugin.ts';
 
 const underTest = process.env.VITEST !== undefined;
 
@@ -90,7 +90,7 @@ const offline: Plugin = {
 
 /** `SWARMSCOPE_LANGUAGE=de`: the page in German, in a folder of its own below the English one. */
 const language = languages.find((name) => name === process.env.SWARMSCOPE_LANGUAGE);
-const words = (): Plugin[] => (language ? [inLanguage(language, import.meta.dirname)] : []);
+const words = (): Plugin[] => [inLanguage(language ?? 'en', import.meta.dirname)];
 
 /** Puts the first picture of the usual world into the page, as this build's own engine makes it. */
 const firstWorld: Plugin = {
@@ -181,7 +181,7 @@ const single = {
 };
 
 const folder = {
-  plugins: underTest ? [] : [...words(), firstWorld, react(), tailwindcss(), bootFirst, policy, offline],
+  plugins: underTest ? words() : [...words(), firstWorld, react(), tailwindcss(), bootFirst, policy, offline],
   worker: { format: 'es' as const, plugins: words },
   build: {
     outDir: language ? `dist/${language}` : 'dist',

@@ -2,6 +2,7 @@
  * What people paste of a swarm of theirs: the JSON that `docker node inspect`, `docker service inspect` and `docker network inspect` print, one after the other
  * and in any order, or the table of `docker node ls`. Each object is told by its fields. Prompts and other words between are passed over.
  */
+import { t } from '@lingui/core/macro';
 import { fieldsOf } from '../protocol/untrusted.ts';
 import type { DockerObjects } from './start-from-docker.ts';
 
@@ -12,7 +13,7 @@ export type ReadOutput = { ok: true; objects: DockerObjects } | { ok: false; mes
 
 export function readDockerOutput(pasted: string): ReadOutput {
   if (pasted.length > MAX_PASTED)
-    return { ok: false, message: `This is longer than ${MAX_PASTED / 1e6} million characters.` };
+    return { ok: false, message: t`This is longer than ${MAX_PASTED / 1e6} million characters.` };
   const documents = documentsIn(pasted);
   if (documents.broken !== null) return { ok: false, message: documents.broken };
   const things = documents.values.flatMap((value) => (Array.isArray(value) ? value : [value]));
@@ -23,7 +24,7 @@ export function readDockerOutput(pasted: string): ReadOutput {
   if (listed.length === 0)
     return {
       ok: false,
-      message: 'There is no node in it. Paste what docker node inspect $(docker node ls -q) prints.',
+      message: t`There is no node in it. Paste what docker node inspect $(docker node ls -q) prints.`,
     };
   return { ok: true, objects: { nodes: listed, services, networks } };
 }
@@ -43,12 +44,12 @@ function documentsIn(text: string): { values: unknown[]; broken: string | null }
     const start = nextOf(text, at);
     if (start < 0) break;
     const end = endOf(text, start);
-    if (end < 0) return { values, broken: `The JSON that begins in line ${lineOf(text, start)} has no end.` };
+    if (end < 0) return { values, broken: t`The JSON that begins in line ${lineOf(text, start)} has no end.` };
     try {
       values.push(JSON.parse(text.slice(start, end)));
     } catch (error) {
       if (!(error instanceof SyntaxError)) throw error;
-      return { values, broken: `The JSON that begins in line ${lineOf(text, start)} is broken: ${error.message}` };
+      return { values, broken: t`The JSON that begins in line ${lineOf(text, start)} is broken: ${error.message}` };
     }
     at = end;
   }

@@ -1,4 +1,5 @@
 /** A compose file that was pasted: three managers and two workers with the file in every home; the page types what deploys it. */
+import { t } from '@lingui/core/macro';
 import type { Start } from '../protocol/start.ts';
 import { hostsNamed } from './starts.ts';
 
@@ -12,7 +13,7 @@ export function startFromCompose(text: string): Start | null {
   if (text.length > 500_000 || !/^services:\s*$/m.test(text)) return null;
   return {
     name: 'pasted',
-    title: 'A stack of your own',
+    title: t`A stack of your own`,
     seed: 41,
     profile: 'docker',
     hosts: hostsNamed(5),

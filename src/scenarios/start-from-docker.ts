@@ -3,6 +3,7 @@
  * API) say of it. Hosts keep their names, roles, labels, availability and size, services their whole specs; networks, secrets and configs
  * are made anew (secrets with other contents: nobody gives those away). What cannot be taken along is named.
  */
+import { t } from '@lingui/core/macro';
 import { encodeBase64, utf8Bytes } from '../protocol/base64.ts';
 import type { Start, StartHost, StartRequest } from '../protocol/start.ts';
 import {
@@ -40,21 +41,22 @@ export function startFromDocker(objects: DockerObjects, seed = 1): FromDocker {
     .filter((node) => idOf(node) !== null)
     .sort((a, b) => hostnames.compare(hostnameOf(a), hostnameOf(b)));
   if (nodes.length === 0)
-    return { ok: false, message: 'there is no node in it: docker node inspect $(docker node ls -q)' };
+    return { ok: false, message: t`there is no node in it: docker node inspect $(docker node ls -q)` };
   const managers = nodes.filter((node) => word(inner(node, 'Spec'), 'Role', ['worker', 'manager']) === 'manager');
-  if (managers.length === 0) return { ok: false, message: 'there is no manager among the nodes' };
+  if (managers.length === 0) return { ok: false, message: t`there is no manager among the nodes` };
   const leader = managers.find((node) => flag(inner(node, 'ManagerStatus'), 'Leader')) ?? managers[0]!;
   const ordered = [
     leader,
     ...managers.filter((node) => node !== leader),
     ...nodes.filter((node) => !managers.includes(node)),
   ];
-  if (ordered.length > MOST_HOSTS) notes.push(`${ordered.length - MOST_HOSTS} of ${ordered.length} nodes are left out`);
+  if (ordered.length > MOST_HOSTS)
+    notes.push(t`${ordered.length - MOST_HOSTS} of ${ordered.length} nodes are left out`);
   const kept = ordered.slice(0, MOST_HOSTS);
   const hosts = hostsOf(kept);
   for (const [index, node] of kept.entries()) {
     const state = text(inner(node, 'Status'), 'State');
-    if (state !== '' && state !== 'ready') notes.push(`${hosts[index]!.name} is ${state} there; here it begins ready`);
+    if (state !== '' && state !== 'ready') notes.push(t`${hosts[index]!.name} is ${state} there; here it begins ready`);
   }
   const requests = requestsOf(
     rows(objects.services).sort(byAge),
@@ -68,7 +70,7 @@ export function startFromDocker(objects: DockerObjects, seed = 1): FromDocker {
     notes,
     start: {
       name: 'taken-home',
-      title: `A swarm of ${hosts.length}, taken home`,
+      title: t`A swarm of ${hosts.length}, taken home`,
       seed,
       profile: 'docker',
       hosts,
@@ -143,13 +145,13 @@ function requestsOf(
   );
   const kept = services.filter((service) => idOf(service) !== null).slice(0, MOST_SERVICES);
   if (services.length > MOST_SERVICES)
-    notes.push(`${services.length - MOST_SERVICES} of ${services.length} services are left out`);
+    notes.push(t`${services.length - MOST_SERVICES} of ${services.length} services are left out`);
   const specs = kept.map((service) => specOf(inner(service, 'Spec'), networkNames, hosts, notes));
   const names = (kind: 'Secret' | 'Config') => [
     ...new Set(specs.flatMap((spec) => list(containerOf(spec), `${kind}s`).map((one) => text(one, `${kind}Name`)))),
   ];
   const secrets = names('Secret');
-  if (secrets.length > 0) notes.push(`the contents of ${secrets.join(', ')} are not known: they are other ones here`);
+  if (secrets.length > 0) notes.push(t`the contents of ${secrets.join(', ')} are not known: they are other ones here`);
   const data = (name: string) => encodeBase64(utf8Bytes(`contents of ${name}`));
   return [
     ...overlays.map((network) => ({
@@ -194,7 +196,7 @@ function specOf(
   const attached = [...list(template, 'Networks'), ...list(spec, 'Networks')].flatMap((network) => {
     const target = text(network, 'Target');
     const name = networks.get(target) ?? (/^[a-z0-9]{25}$/.test(target) ? null : target);
-    if (name === null) notes.push(`${text(spec, 'Name')} loses a network that is not in the list`);
+    if (name === null) notes.push(t`${text(spec, 'Name')} loses a network that is not in the list`);
     return name === null ? [] : [{ ...network, Target: name }];
   });
   const { Networks: _, ...rest } = spec;

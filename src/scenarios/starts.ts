@@ -2,6 +2,7 @@
  * The worlds one can begin with, as data: the one the page opens on, those of the chooser, and any size by number
  * (`50x1000` = 50 machines, 1,000 tasks).
  */
+import { t } from '@lingui/core/macro';
 import type { Start, StartRequest, StartService } from '../protocol/start.ts';
 import { votingAppRequests } from './voting-app-requests.ts';
 
@@ -54,7 +55,7 @@ function createStart(shape: Shape): Start {
 export const starts: readonly Start[] = [
   createStart({
     name: 'first-swarm',
-    title: 'A first swarm',
+    title: t`A first swarm`,
     managers: 3,
     workers: 2,
     services: [
@@ -68,10 +69,10 @@ export const starts: readonly Start[] = [
     ],
   }),
   createStart({ name: 'voting-app', title: 'Voting app', managers: 3, workers: 2, requests: votingAppRequests }),
-  createStart({ name: 'blank', title: 'Blank hosts', managers: 0, workers: 0, blank: 5 }),
-  createStart({ name: '1+2', title: '1 manager, 2 workers', managers: 1, workers: 2 }),
-  createStart({ name: '3+2', title: '3 managers, 2 workers', managers: 3, workers: 2 }),
-  createStart({ name: '5+5', title: '5 managers, 5 workers', managers: 5, workers: 5 }),
+  createStart({ name: 'blank', title: t`Blank hosts`, managers: 0, workers: 0, blank: 5 }),
+  createStart({ name: '1+2', title: t`1 manager, 2 workers`, managers: 1, workers: 2 }),
+  createStart({ name: '3+2', title: t`3 managers, 2 workers`, managers: 3, workers: 2 }),
+  createStart({ name: '5+5', title: t`5 managers, 5 workers`, managers: 5, workers: 5 }),
 ];
 
 /** Managers that fit a swarm of so many machines: an odd number, at most 5 when nobody says otherwise. */
@@ -86,7 +87,7 @@ export function startOfSize(machines: number, tasks: number, managers = managers
   const workers = machines - managers;
   return createStart({
     name: `${machines}x${tasks}`,
-    title: tasks > 0 ? `${machines} machines, ${tasks} tasks` : `${managers} + ${workers} machines`,
+    title: tasks > 0 ? t`${machines} machines, ${tasks} tasks` : t`${managers} + ${workers} machines`,
     managers,
     workers,
     services: tasks > 0 ? [service] : [],

@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { chmodSync, copyFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { englishMacros } from './english-macros.mjs';
 import { ensurePackages, root } from './ensure.mjs';
 
 ensurePackages();
@@ -20,6 +21,7 @@ for (const [name, input] of [
   const bundle = await rolldown({
     input: join(root, input),
     platform: 'node',
+    plugins: [englishMacros],
     // Sockets do without these, which would have to be compiled.
     external: [/^node:/, 'bufferutil', 'utf-8-validate'],
     logLevel: 'warn',

@@ -3,6 +3,7 @@
 import { mkdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { englishMacros } from './english-macros.mjs';
 import { ensurePackages, root } from './ensure.mjs';
 
 ensurePackages();
@@ -18,7 +19,8 @@ const output = join(folder, `${basename(file, '.ts')}-${process.pid}.mjs`);
 const bundle = await rolldown({
   input: resolve(root, file),
   platform: 'node',
-  external: [/^node:/, /node_modules/, /^[@a-z]/i],
+  plugins: [englishMacros],
+  external: [/^node:/, /node_modules/, /^(?!@lingui\/core\/macro$)[@a-z]/i],
   logLevel: 'warn',
 });
 // In one file: what is loaded lazily in the page may be loaded at once here.

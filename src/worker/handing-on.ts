@@ -1,4 +1,5 @@
 /** A moment of the world as a link or a file for somebody else, and the way back: what was shared, or kept in this browser, goes on here. */
+import { t } from '@lingui/core/macro';
 import type { Start } from '../protocol/start.ts';
 import type { KeptOutcome, PageCall, PageCallResult, WorkerMessage } from '../protocol/worker-messages.ts';
 import { type Returned, SetAside } from './keep/keeping-door.ts';
@@ -21,7 +22,7 @@ export async function share(
   { lens, marks = [] }: ShareCall,
 ): Promise<Extract<PageCallResult, { call: 'share' }>> {
   const { recording } = travel.branch;
-  if (!recording.complete) throw new Refusal('so much has been done in this world that it cannot be handed on');
+  if (!recording.complete) throw new Refusal(t`so much has been done in this world that it cannot be handed on`);
   const { at, executed, inputs } = travel.position;
   const hash = travel.shown.eventHash;
   const past = marks.filter((mark) => mark.at <= at);
@@ -153,6 +154,6 @@ function outcome(kept: KeptOutcome, hash = ''): Opened {
 /** A session that was being played again is not wanted any more. */
 class NobodyWaits extends BadSession {
   constructor() {
-    super('nobody waits for it');
+    super(t`nobody waits for it`);
   }
 }

@@ -2,6 +2,7 @@
  * The terminal of one machine: a session of a shell while there is power. Without it what ran is over, a line says why, and keys go
  * nowhere; with power again there is a new prompt.
  */
+import { t } from '@lingui/core/macro';
 import { isDestructive } from '../cli/docker/destructive.ts';
 import type { InputStream } from '../cli/process.ts';
 import { whyNotWritable } from '../cli/shell/memory-files.ts';
@@ -107,14 +108,16 @@ export class HostTerminal {
   /** A file that was dropped here is written where the shell is; a line says so. */
   drop(name: string, text: string): void {
     const shell = this.#session?.shell;
-    if (!shell) return this.note(`${name} was not written: ${this.host} has no power`);
+    if (!shell) return this.note(t`${name} was not written: ${this.host} has no power`);
     const { files } = shell.host;
     const path = resolvePath(shell.cwd, name);
     const why = whyNotWritable(files, path);
     const isThere = files.read(path) !== null;
     if (why === null) files.write(path, text);
-    const size = `${utf8Bytes(text).length} bytes`;
-    this.note(why === null ? `${isThere ? 'replaced' : 'wrote'} ${path} (${size})` : `${path} was not written: ${why}`);
+    const size = t`${utf8Bytes(text).length} bytes`;
+    this.note(
+      why === null ? `${isThere ? t`replaced` : t`wrote`} ${path} (${size})` : t`${path} was not written: ${why}`,
+    );
   }
 
   resize({ columns, rows }: TerminalSize): void {
@@ -144,6 +147,6 @@ export class HostTerminal {
 
   #sayDark(): void {
     this.#noteLine('');
-    this.#write(HIDE_CURSOR + noteLine(`${this.host} has no power`));
+    this.#write(HIDE_CURSOR + noteLine(t`${this.host} has no power`));
   }
 }

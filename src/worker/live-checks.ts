@@ -5,6 +5,7 @@
  * Simplified: looks at pictures, not at events; what comes and goes between two pictures is not seen. The simulations of `npm run simulate` look
  * after every event, at more.
  */
+import { t } from '@lingui/core/macro';
 import type { Micros } from '../protocol/events.ts';
 import type { CheckView, MachineView, RaftView, Snapshot, TaskView } from '../protocol/snapshot.ts';
 
@@ -48,17 +49,17 @@ export class LiveChecks {
     oneLeaderPerTerm(),
     {
       id: 'logs-match',
-      words: 'Logs that have an entry of the same index and term are equal up to it',
+      words: t`Logs that have an entry of the same index and term are equal up to it`,
       look: logsMatch,
     },
     committedStays(),
     taskStatesGoForward(),
     {
       id: 'one-task-per-slot',
-      words: 'Every slot of a service has one task that is wanted to run',
+      words: t`Every slot of a service has one task that is wanted to run`,
       look: oneTaskPerSlot,
     },
-    { id: 'addresses', words: 'No two tasks have the same address on a network', look: addressesDiffer },
+    { id: 'addresses', words: t`No two tasks have the same address on a network`, look: addressesDiffer },
     backendsRun(),
   ];
 
@@ -72,7 +73,7 @@ export class LiveChecks {
     };
     this.#leader = leader;
     const views = this.#checks.map(({ id, words, look }): CheckView => {
-      const found = look(picture) ?? { state: 'idle', told: 'nothing to look at' };
+      const found = look(picture) ?? { state: 'idle', told: t`nothing to look at` };
       return { id, words, ...found };
     });
     const isSame = views.every(({ state, told }, index) => {
@@ -99,7 +100,7 @@ function oneLeaderPerTerm(): Check {
   const known = new Map<number, Manager[]>();
   return {
     id: 'one-leader',
-    words: 'A term has at most one leader',
+    words: t`A term has at most one leader`,
     look({ managers }) {
       if (managers.length === 0) return null;
       const leaders = managers.filter(({ raft }) => raft.role === 'leader');
@@ -107,12 +108,12 @@ function oneLeaderPerTerm(): Check {
         const { term, raftId } = leader.raft;
         const before = known.get(term) ?? [];
         const other = before.find((one) => one.raft.raftId !== raftId && areOneGroup(one, leader));
-        if (other) return broken(`term ${term} has two: ${other.name} and ${leader.name}`);
+        if (other) return broken(t`term ${term} has two: ${other.name} and ${leader.name}`);
         if (!before.some((one) => one.raft.raftId === raftId)) known.set(term, [...before, leader]);
       }
       for (const term of known.keys()) if (known.size > TERMS_KEPT) known.delete(term);
-      const told = leaders.map(({ name, raft }) => `term ${raft.term}: ${name}`).join(', ');
-      return holds(told || 'nobody leads now');
+      const told = leaders.map(({ name, raft }) => t`term ${raft.term}: ${name}`).join(', ');
+      return holds(told || t`nobody leads now`);
     },
   };
 }
@@ -129,15 +130,15 @@ function logsMatch({ managers }: Picture): Finding | null {
       if (!other) continue;
       compared++;
       if (other.term === entry.term) {
-        if (other.note !== entry.note) return broken(`entry ${entry.index} differs on ${a.name} and ${b.name}`);
+        if (other.note !== entry.note) return broken(t`entry ${entry.index} differs on ${a.name} and ${b.name}`);
         isSame = true;
       } else if (isSame)
-        return broken(`${a.name} and ${b.name} differ at entry ${entry.index}, before one that is equal`);
+        return broken(t`${a.name} and ${b.name} differ at entry ${entry.index}, before one that is equal`);
     }
   }
   const newest = Math.max(...managers.map(({ raft }) => raft.lastIndex));
   return holds(
-    compared > 0 ? `equal on ${managers.length} managers, newest entry ${newest}` : `newest entry ${newest}`,
+    compared > 0 ? t`equal on ${managers.length} managers, newest entry ${newest}` : t`newest entry ${newest}`,
   );
 }
 
@@ -147,7 +148,7 @@ function committedStays(): Check {
   const kept = new Map<string, Map<number, number>>();
   return {
     id: 'committed-stays',
-    words: 'What is committed is never lost: no manager changes it, every leader has it',
+    words: t`What is committed is never lost: no manager changes it, every leader has it`,
     look({ managers }) {
       if (managers.length === 0) return null;
       for (const { name, raft } of managers) {
@@ -156,7 +157,7 @@ function committedStays(): Check {
         for (const { index, term } of raft.entries) {
           if (index > raft.commitIndex) break;
           const before = own.get(index);
-          if (before !== undefined && before !== term) return broken(`${name} has changed committed entry ${index}`);
+          if (before !== undefined && before !== term) return broken(t`${name} has changed committed entry ${index}`);
           own.set(index, term);
         }
         for (const index of own.keys()) if (index < raft.commitIndex - 100) own.delete(index);
@@ -169,11 +170,11 @@ function committedStays(): Check {
           if (leader.raft.role !== 'leader' || leader.raft.term < other.raft.term) continue;
           if (leader.raft.lastIndex < other.raft.commitIndex)
             return broken(
-              `leader ${leader.name} lacks entry ${other.raft.commitIndex}, which ${other.name} has committed`,
+              t`leader ${leader.name} lacks entry ${other.raft.commitIndex}, which ${other.name} has committed`,
             );
         }
       }
-      return holds(`committed up to ${Math.max(...managers.map(({ raft }) => raft.commitIndex))}`);
+      return holds(t`committed up to ${Math.max(...managers.map(({ raft }) => raft.commitIndex))}`);
     },
   };
 }
@@ -202,12 +203,12 @@ function taskStatesGoForward(): Check {
   let before: readonly TaskView[] = [];
   return {
     id: 'states-forward',
-    words: 'The state of a task only moves forward',
+    words: t`The state of a task only moves forward`,
     look({ snapshot: { tasks }, isLed }) {
       const was = before;
       before = tasks;
       if (tasks.length === 0) return null;
-      const told = holds(`${tasks.length.toLocaleString('en-US')} tasks`);
+      const told = holds(t`${tasks.length.toLocaleString(t`en-US`)} tasks`);
       if (!isLed || was === tasks) return told;
       // Rows keep their order: most are the same object at the same place.
       let old: Map<string, TaskView> | null = null;
@@ -216,7 +217,7 @@ function taskStatesGoForward(): Check {
         old ??= new Map(was.map((row) => [row.id, row]));
         const known = old.get(task.id);
         if (known && rankOf.get(task.state)! < rankOf.get(known.state)!)
-          return broken(`${task.serviceName}.${task.slot} went from ${known.state} back to ${task.state}`);
+          return broken(t`${task.serviceName}.${task.slot} went from ${known.state} back to ${task.state}`);
       }
       return told;
     },
@@ -230,7 +231,7 @@ function oneTaskPerSlot({ snapshot, isLed }: Picture): Finding | null {
     services.filter(({ mode }) => mode === 'replicated').map((service) => [service.id, service]),
   );
   if (replicated.size === 0) return null;
-  if (!isLed) return holds('no leader to ask');
+  if (!isLed) return holds(t`no leader to ask`);
   const taken = new Map<string, TaskView>();
   let twice = 0;
   for (const task of tasks) {
@@ -240,13 +241,13 @@ function oneTaskPerSlot({ snapshot, isLed }: Picture): Finding | null {
     const slot = `${service.id} ${task.slot}`;
     if (taken.has(slot)) {
       const isUpdating = /updating|rollback_started|paused/.test(service.updateStatus?.state ?? '');
-      if (!isUpdating) return broken(`${service.name}.${task.slot} has two tasks that are wanted`);
+      if (!isUpdating) return broken(t`${service.name}.${task.slot} has two tasks that are wanted`);
       twice++;
     }
     taken.set(slot, task);
   }
-  const slots = `${taken.size.toLocaleString('en-US')} slots`;
-  return holds(twice > 0 ? `${slots}, ${twice} with a new task beside the old one: an update starts it first` : slots);
+  const slots = t`${taken.size.toLocaleString(t`en-US`)} slots`;
+  return holds(twice > 0 ? t`${slots}, ${twice} with a new task beside the old one: an update starts it first` : slots);
 }
 
 /** swarmkit: manager/allocator. A task that is wanted has its addresses to itself. */
@@ -261,11 +262,11 @@ function addressesDiffer({ snapshot }: Picture): Finding | null {
       if (kind !== 'overlay') continue;
       const key = `${network} ${address}`;
       const owner = owners.get(key);
-      if (owner !== undefined) return broken(`${owner} and ${name} have ${address} on ${networkName}`);
+      if (owner !== undefined) return broken(t`${owner} and ${name} have ${address} on ${networkName}`);
       owners.set(key, name);
     }
   }
-  return owners.size > 0 ? holds(`${owners.size.toLocaleString('en-US')} addresses`) : null;
+  return owners.size > 0 ? holds(t`${owners.size.toLocaleString(t`en-US`)} addresses`) : null;
 }
 
 /** moby: libnetwork/service_linux.go. A backend is a container that is there; news of its end takes its time (gossip). */
@@ -274,7 +275,7 @@ function backendsRun(): Check {
   const since = new Map<string, Micros>();
   return {
     id: 'backends',
-    words: 'Load balancers send to tasks that are there',
+    words: t`Load balancers send to tasks that are there`,
     look({ snapshot }) {
       const { network, now, machines, links = [] } = snapshot;
       if (!network || network.balancers.length === 0) return null;
@@ -294,12 +295,12 @@ function backendsRun(): Check {
           if (!hears.has(machine)) since.delete(news);
           else if (!since.has(news)) since.set(news, now);
           else if (now - since.get(news)! > LATEST_NEWS)
-            return broken(`${machine} still sends to ${name}, which is gone`);
+            return broken(t`${machine} still sends to ${name}, which is gone`);
         }
       }
       for (const news of since.keys()) if (!late.has(news)) since.delete(news);
-      if (late.size === 0) return holds(`${backends.toLocaleString('en-US')} backends`);
-      return { state: 'lags', told: `${late.size} of ${backends} are gone; the news is on its way` };
+      if (late.size === 0) return holds(t`${backends.toLocaleString(t`en-US`)} backends`);
+      return { state: 'lags', told: t`${late.size} of ${backends} are gone; the news is on its way` };
     },
   };
 }

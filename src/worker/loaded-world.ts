@@ -2,6 +2,7 @@
  * Everything that belongs to one world and goes with it: its moments, its shells, what is open in editors. What runs commands is fetched
  * when the first terminal opens, which is after the first picture; what is meant for terminals until then waits here.
  */
+import { t } from '@lingui/core/macro';
 import type { Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
 import type { PageMessage, WorkerMessage } from '../protocol/worker-messages.ts';
@@ -172,7 +173,7 @@ export class LoadedWorld {
   /** What a world that is gone can no longer answer is refused. */
   whileHere<T>(answer: Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
-      const gone = (): void => reject(new Refusal('another world has been loaded'));
+      const gone = (): void => reject(new Refusal(t`another world has been loaded`));
       this.#onGone.add(gone);
       const settled = answer.finally(() => this.#onGone.delete(gone));
       settled.then((value) => (this.isGone ? gone() : resolve(value)), reject);

@@ -2,6 +2,7 @@
  * Why a task is not on a machine, and the smallest change that would bring it there. Each change that is offered has been made on a copy of the
  * world, through the same commands and faults as anybody's, and the copy's own scheduler has said what comes of it.
  */
+import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../protocol/events.ts';
 import type { Fault } from '../protocol/faults.ts';
 import type { Fit, TriedChange } from '../protocol/fit.ts';
@@ -75,7 +76,7 @@ function refusalOf(world: World, task: TaskView, machine: string): Refusal | nul
   const row = rows.find(([name]) => name === machine);
   const node = world.snapshot().nodes.find((one) => one.machine === machine);
   if (node && (node.state !== 'ready' || node.availability !== 'active')) {
-    const words = node.state !== 'ready' ? `the node is ${node.state}` : `availability is ${node.availability}`;
+    const words = node.state !== 'ready' ? t`the node is ${node.state}` : t`availability is ${node.availability}`;
     return {
       filter: 'ready',
       words,
@@ -100,7 +101,7 @@ function changesFor(snapshot: Snapshot, task: TaskView, host: MachineView, refus
 }
 
 const joined = (changes: Change[]): Change => ({
-  words: changes.map(({ words }) => words).join(', and '),
+  words: changes.map(({ words }) => words).join(t`, and `),
   commands: changes.flatMap(({ commands }) => commands),
   faults: changes.flatMap(({ faults }) => faults),
 });
@@ -110,7 +111,7 @@ const fault = (words: string, ...faults: Fault[]): Change => ({ words, commands:
 
 function pinned({ serviceName }: TaskView, machine: string): Change {
   return command(
-    `let ${serviceName} run on ${machine} only`,
+    t`let ${serviceName} run on ${machine} only`,
     `docker service update -d --constraint-add node.hostname==${machine} ${serviceName}`,
   );
 }
@@ -137,10 +138,18 @@ function remedies(
       const cpus = /free ([\d.]+) CPU/.exec(words);
       if (memory)
         return [
-          command(`reserve ${megabytes} MiB`, `docker service update -d --reserve-memory ${megabytes}m ${serviceName}`),
+          command(
+            t`reserve ${megabytes} MiB`,
+            `docker service update -d --reserve-memory ${megabytes}m ${serviceName}`,
+          ),
         ];
       return cpus
-        ? [command(`reserve ${cpus[1]} CPUs`, `docker service update -d --reserve-cpu ${cpus[1]} ${serviceName}`)]
+        ? [
+            command(
+              t`reserve ${String(cpus[1])} CPUs`,
+              `docker service update -d --reserve-cpu ${cpus[1]} ${serviceName}`,
+            ),
+          ]
         : [];
     }
     case 'max-replicas': {
@@ -148,7 +157,7 @@ function remedies(
       return most > 0
         ? [
             command(
-              `allow ${most + 1} per node`,
+              t`allow ${most + 1} per node`,
               `docker service update -d --replicas-max-per-node ${most + 1} ${serviceName}`,
             ),
           ]
@@ -160,14 +169,14 @@ function remedies(
         ({ id, ports }) =>
           id !== serviceId && ports.some(({ mode, published }) => mode === 'host' && String(published) === port),
       );
-      if (other) return [command(`scale ${other.name} to 0`, `docker service scale -d ${other.name}=0`)];
+      if (other) return [command(t`scale ${other.name} to 0`, `docker service scale -d ${other.name}=0`)];
       const own = snapshot.services
         .find(({ id }) => id === serviceId)
         ?.ports.find(({ published }) => String(published) === port);
       return own && isOn !== name
         ? [
             command(
-              `publish port ${port} by the mesh instead of the host`,
+              t`publish port ${{ port: String(port) }} by the mesh instead of the host`,
               `docker service update -d --publish-rm ${own.target} --publish-add published=${port},target=${own.target} ${serviceName}`,
             ),
           ]
@@ -180,13 +189,13 @@ function remedies(
 
 function readied({ name, power, cable, daemon, troubles }: MachineView, availability: string): Change[] {
   const done: Change[] = [];
-  if (!power) done.push(fault(`give ${name} power`, { kind: 'power-on', machine: name }));
-  if (!cable) done.push(fault(`mend the cable of ${name}`, { kind: 'cable-mend', machine: name }));
+  if (!power) done.push(fault(t`give ${name} power`, { kind: 'power-on', machine: name }));
+  if (!cable) done.push(fault(t`mend the cable of ${name}`, { kind: 'cable-mend', machine: name }));
   if (power && daemon === 'stopped')
-    done.push(fault(`start the daemon of ${name}`, { kind: 'daemon-start', machine: name }));
-  if (troubles?.paused) done.push(fault(`let the daemon of ${name} go on`, { kind: 'daemon-resume', machine: name }));
+    done.push(fault(t`start the daemon of ${name}`, { kind: 'daemon-start', machine: name }));
+  if (troubles?.paused) done.push(fault(t`let the daemon of ${name} go on`, { kind: 'daemon-resume', machine: name }));
   if (availability !== 'active')
-    done.push(command(`set ${name} to active`, `docker node update --availability active ${name}`));
+    done.push(command(t`set ${name} to active`, `docker node update --availability active ${name}`));
   return done.length > 0 ? [joined(done)] : [];
 }
 
@@ -197,20 +206,20 @@ function constraintRemedies(words: string, machine: string, service: string): Ch
   const [, key = '', operator = '', value = ''] = found;
   const label = /^node\.labels\.(.+)$/.exec(key)?.[1];
   const without = command(
-    `take the constraint ${key}${operator}${value} away`,
+    t`take the constraint ${key}${operator}${value} away`,
     `docker service update -d --constraint-rm ${key}${operator}${value} ${service}`,
   );
   if (label && operator === '==')
     return [
       command(
-        `give ${machine} the label ${label}=${value}`,
+        t`give ${machine} the label ${label}=${value}`,
         `docker node update --label-add ${label}=${value} ${machine}`,
       ),
       without,
     ];
   if (label)
     return [
-      command(`take the label ${label} from ${machine}`, `docker node update --label-rm ${label} ${machine}`),
+      command(t`take the label ${label} from ${machine}`, `docker node update --label-rm ${label} ${machine}`),
       without,
     ];
   return [without];

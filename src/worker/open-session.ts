@@ -2,6 +2,7 @@
  * Plays a shared moment into a world of its own, in slices, so that pages hear how far it is and nothing else has to wait; gives up
  * when it takes too long, when an input does not fit, and when the course turns out to be another one than was shared.
  */
+import { t } from '@lingui/core/macro';
 import { Replayer } from './recording.ts';
 import { BadSession, positionOf, type SharedMoment } from './session-link.ts';
 import type { SessionPlatform } from './session-platform.ts';
@@ -32,7 +33,7 @@ export async function playMoment(
   const startedAt = platform.wallNow();
   const opened = await played(moment, platform, (share) => {
     if (platform.wallNow() - startedAt > maxMs)
-      throw new BadSession(`This session is too long: after ${maxMs / 1000} s of playing it was not at its moment.`);
+      throw new BadSession(t`This session is too long: after ${maxMs / 1000} s of playing it was not at its moment.`);
     onProgress(share);
   });
   if (opened.world.eventHash !== moment.hash) throw new BadSession(otherCourse);
@@ -66,9 +67,8 @@ async function played(
   } catch (error) {
     if (error instanceof BadSession) throw error;
     // What a healthy session never does: an input that the engine refuses to take.
-    throw new BadSession(`This session cannot be played: ${error instanceof Error ? error.message : String(error)}`);
+    throw new BadSession(t`This session cannot be played: ${error instanceof Error ? error.message : String(error)}`);
   }
 }
 
-const otherCourse =
-  'This session was made with another version of Swarmscope: the same inputs lead to another course here, so its moment cannot be shown.';
+const otherCourse = t`This session was made with another version of Swarmscope: the same inputs lead to another course here, so its moment cannot be shown.`;

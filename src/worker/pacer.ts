@@ -5,6 +5,7 @@
  * what the scheduler has just decided, until it is on its way to the machines. The other way round, where nothing happens and something is
  * waited for, time goes faster. Each of these can be turned off.
  */
+import { t } from '@lingui/core/macro';
 import type { Micros } from '../protocol/events.ts';
 import type { FlowView } from '../protocol/network-view.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
@@ -39,12 +40,12 @@ const slowRates: Readonly<Record<Mood, number>> = {
 
 const reasons: Readonly<Record<Mood, string | null>> = {
   calm: null,
-  leaderless: 'there is no leader',
-  voting: 'ballots are on their way',
-  deciding: 'the scheduler is working',
-  'packet in a room': 'a watched packet is on its way',
-  'packet on a wire': 'a watched packet is on a wire',
-  'packet on a long wire': 'a watched packet is on a slow wire',
+  leaderless: t`there is no leader`,
+  voting: t`ballots are on their way`,
+  deciding: t`the scheduler is working`,
+  'packet in a room': t`a watched packet is on its way`,
+  'packet on a wire': t`a watched packet is on a wire`,
+  'packet on a long wire': t`a watched packet is on a slow wire`,
 };
 
 /** Which change of pace a mood is. */
@@ -236,7 +237,7 @@ export class Pacer {
     return {
       ...said,
       rate: reached,
-      slowed: lags ? 'it runs as fast as it can here' : null,
+      slowed: lags ? t`it runs as fast as it can here` : null,
     };
   }
 }

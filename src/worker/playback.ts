@@ -2,6 +2,7 @@
  * One world as time passes in it: plays it at the pacer's rate, forwards by a given time or by one event, shows its earlier moments, stops
  * where one wants to stop, and sends each page pictures - never more than it has drawn.
  */
+import { t } from '@lingui/core/macro';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
 import type { AdvanceResult, LookTarget, TimeState, WorkerMessage } from '../protocol/worker-messages.ts';
@@ -295,7 +296,7 @@ export class Playback {
     const { id, world } = travel.fork();
     driver.rebind(world);
     terminals?.powerMayHaveChanged();
-    terminals?.noteAll(`time was turned back to ${(world.now / 1e6).toFixed(1)} s: from here on this is branch ${id}`);
+    terminals?.noteAll(t`time was turned back to ${(world.now / 1e6).toFixed(1)} s: from here on this is branch ${id}`);
     this.#movedInTime();
     this.#host.post(branches(travel, lastEventId));
   }
@@ -305,11 +306,11 @@ export class Playback {
     const { travel, driver, terminals } = this.loaded;
     const before = travel.branch;
     const branch = travel.switchTo(id);
-    if (!branch) throw new Refusal(`there is no branch ${id}`);
+    if (!branch) throw new Refusal(t`there is no branch ${id}`);
     if (branch === before) return this.#movedInTime();
     driver.rebind(branch.world);
     terminals?.powerMayHaveChanged();
-    terminals?.noteAll(`this is branch ${id} again, at ${(branch.world.now / 1e6).toFixed(1)} s`);
+    terminals?.noteAll(t`this is branch ${id} again, at ${(branch.world.now / 1e6).toFixed(1)} s`);
     this.#host.pacer.playing = false;
     this.#movedInTime();
     this.#host.post(branches(travel, travel.lastCommonEvent(before, branch)));

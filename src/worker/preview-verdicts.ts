@@ -1,4 +1,5 @@
 /** What would be different after a command, in sentences: who leads and whether anything can be decided, nodes, services, what is lost for good. */
+import { t } from '@lingui/core/macro';
 import type { PreviewVerdict } from '../protocol/preview.ts';
 import type { QuorumView, ServiceView, Snapshot } from '../protocol/snapshot.ts';
 
@@ -10,8 +11,8 @@ interface Trial {
 
 /** The command itself would be refused: its first line says why. */
 export function failureVerdict(screen: readonly string[]): PreviewVerdict {
-  const [why = 'it ends with an error'] = screen.map((line) => line.trim()).filter((line) => line !== '');
-  return { text: `It would fail: ${why}`, grave: true };
+  const [why = t`it ends with an error`] = screen.map((line) => line.trim()).filter((line) => line !== '');
+  return { text: t`It would fail: ${why}`, grave: true };
 }
 
 /** Gravest first; one sentence if nothing would change. */
@@ -23,7 +24,7 @@ export function verdictsOf(before: Snapshot, after: Snapshot, trial: Trial): Pre
     ...ofContainers(before, after),
     ...ofVolumes(before, after),
   ];
-  if (verdicts.length === 0) return [{ text: `Nothing would change in ${trial.seconds} s.`, grave: false }];
+  if (verdicts.length === 0) return [{ text: t`Nothing would change in ${trial.seconds} s.`, grave: false }];
   return verdicts.sort((a, b) => Number(b.grave) - Number(a.grave));
 }
 
@@ -32,20 +33,20 @@ const grave = (text: string): PreviewVerdict => ({ text, grave: true });
 
 function ofQuorum(before: QuorumView | null, after: QuorumView | null): PreviewVerdict[] {
   if (!before) return [];
-  if (!after) return [grave('The swarm would be gone.')];
+  if (!after) return [grave(t`The swarm would be gone.`)];
   const reachable = after.members.filter((member) => member.reachable).length;
-  const managers = `${reachable} of ${after.members.length} managers`;
+  const managers = t`${reachable} of ${after.members.length} managers`;
   if (reachable < after.needed)
-    return [grave(`Quorum would be lost: ${managers}. Nothing could be changed; containers would run on.`)];
+    return [grave(t`Quorum would be lost: ${managers}. Nothing could be changed; containers would run on.`)];
   const verdicts: PreviewVerdict[] = [];
-  if (!after.leader) verdicts.push(grave(`There would be no leader yet: ${managers} vote.`));
-  else if (before.leader && after.leader !== before.leader) verdicts.push(calm(`${after.leader} would lead.`));
+  if (!after.leader) verdicts.push(grave(t`There would be no leader yet: ${managers} vote.`));
+  else if (before.leader && after.leader !== before.leader) verdicts.push(calm(t`${after.leader} would lead.`));
   const spare = reachable - after.needed;
   if (spare < before.members.filter((member) => member.reachable).length - before.needed)
     verdicts.push(
       spare === 0
-        ? grave(`${managers} would be left: none more may fail.`)
-        : calm(`${managers} would be left: ${spare} more may fail.`),
+        ? grave(t`${managers} would be left: none more may fail.`)
+        : calm(t`${managers} would be left: ${spare} more may fail.`),
     );
   return verdicts;
 }
@@ -55,28 +56,28 @@ function ofNodes(before: Snapshot, after: Snapshot): PreviewVerdict[] {
   return before.nodes.flatMap((was): PreviewVerdict[] => {
     const is = then.get(was.id);
     const name = was.machine;
-    if (!is) return [calm(`${name} would be off the list of nodes.`)];
+    if (!is) return [calm(t`${name} would be off the list of nodes.`)];
     const said: PreviewVerdict[] = [];
-    if (was.state !== 'down' && is.state === 'down') said.push(grave(`${name} would be Down.`));
-    if (was.availability !== is.availability) said.push(calm(`${name} would be ${availabilities[is.availability]}.`));
-    if (was.role !== is.role) said.push(calm(`${name} would be a ${is.role}.`));
+    if (was.state !== 'down' && is.state === 'down') said.push(grave(t`${name} would be Down.`));
+    if (was.availability !== is.availability) said.push(calm(t`${name} would be ${availabilities[is.availability]}.`));
+    if (was.role !== is.role) said.push(calm(t`${name} would be a ${is.role}.`));
     return said;
   });
 }
 
-const availabilities = { active: 'Active', pause: 'Paused', drain: 'Drained' } as const;
+const availabilities = { active: 'Active', pause: t`Paused`, drain: t`Drained` } as const;
 
 function ofServices(before: Snapshot, after: Snapshot, { seconds, least }: Trial): PreviewVerdict[] {
   const then = new Map(after.services.map((service) => [service.id, service]));
   const verdicts = before.services.flatMap((was): PreviewVerdict[] => {
     const is = then.get(was.id);
-    if (!is) return [grave(`${was.name} would be gone, with its ${count(was.running, 'task')}.`)];
+    if (!is) return [grave(t`${was.name} would be gone, with its ${count(was.running, t`task`)}.`)];
     return ofService(was, is, after, seconds, least.get(was.id));
   });
   const known = new Set(before.services.map(({ id }) => id));
   for (const { id, name, running, desired } of after.services)
     if (!known.has(id))
-      verdicts.push(calm(`${name} would be new: ${running} of ${desired} would run after ${seconds} s.`));
+      verdicts.push(calm(t`${name} would be new: ${running} of ${desired} would run after ${seconds} s.`));
   return verdicts;
 }
 
@@ -93,14 +94,14 @@ function ofService(
   if (is.running < is.desired && is.running < was.running) {
     const why = after.tasks.find((task) => task.serviceId === is.id && task.state === 'pending')?.err;
     const reason = why ? ` (${why})` : '';
-    verdicts.push(grave(`${name}: ${is.running} of ${is.desired} would run after ${seconds} s${reason}.`));
-  } else if (was.desired !== is.desired) verdicts.push(calm(`${name}: ${is.running} of ${is.desired} would run.`));
-  if (was.image !== is.image) verdicts.push(calm(`${name} would run ${is.image}.`));
+    verdicts.push(grave(t`${name}: ${is.running} of ${is.desired} would run after ${seconds} s${reason}.`));
+  } else if (was.desired !== is.desired) verdicts.push(calm(t`${name}: ${is.running} of ${is.desired} would run.`));
+  if (was.image !== is.image) verdicts.push(calm(t`${name} would run ${is.image}.`));
   if (!least || is.running < is.desired || is.desired === 0) return verdicts;
   if (least.running === 0 && was.running > 0)
-    verdicts.push(grave(`${name} would be away for about ${Math.max(1, Math.round(least.noneFor))} s.`));
+    verdicts.push(grave(t`${name} would be away for about ${Math.max(1, Math.round(least.noneFor))} s.`));
   else if (least.running < Math.min(was.running, is.desired))
-    verdicts.push(calm(`${name} would never run fewer than ${least.running} of ${is.desired}.`));
+    verdicts.push(calm(t`${name} would never run fewer than ${least.running} of ${is.desired}.`));
   return verdicts;
 }
 
@@ -114,9 +115,9 @@ function ofContainers(before: Snapshot, after: Snapshot): PreviewVerdict[] {
       if (was.taskId !== null) return [];
       const is = then.get(was.id);
       const name = was.name.replace(/^\//, '');
-      if (!is) return [grave(`Container ${name} on ${machine} would be gone.`)];
+      if (!is) return [grave(t`Container ${name} on ${machine} would be gone.`)];
       const stops = was.state === 'running' && (is.state !== 'running' || !is.power);
-      return stops ? [calm(`Container ${name} on ${machine} would stop.`)] : [];
+      return stops ? [calm(t`Container ${name} on ${machine} would stop.`)] : [];
     }),
   );
 }
@@ -128,8 +129,8 @@ function ofVolumes(before: Snapshot, after: Snapshot): PreviewVerdict[] {
       .filter(({ name }) => !then.get(machine)?.has(name))
       .map(({ name, empty }) =>
         empty
-          ? calm(`Volume ${short(name)} on ${machine} would be gone.`)
-          : grave(`Volume ${short(name)} on ${machine} would be gone, and what is in it.`),
+          ? calm(t`Volume ${short(name)} on ${machine} would be gone.`)
+          : grave(t`Volume ${short(name)} on ${machine} would be gone, and what is in it.`),
       ),
   );
 }

@@ -4,6 +4,7 @@
  * base64url. Links of the first form, without columns, are read as well.
  * What comes from outside is read with mistrust: sizes are bounded, and whatever is not as expected is refused in words.
  */
+import { t } from '@lingui/core/macro';
 import type { Micros } from '../protocol/events.ts';
 import type { Mark } from '../protocol/kept.ts';
 import type { Start } from '../protocol/start.ts';
@@ -53,14 +54,14 @@ export async function encodeLink(moment: SharedMoment): Promise<string> {
 
 /** Reads what stood behind `#s=`. Throws `BadSession`. */
 export async function decodeLink(link: string): Promise<SharedMoment> {
-  if (link.length > MAX_TEXT) throw new BadSession('This link is too long to be read.');
+  if (link.length > MAX_TEXT) throw new BadSession(t`This link is too long to be read.`);
   const isFirst = link.startsWith(firstForm);
   if (!isFirst && !link.startsWith(form)) {
     const isOther = /^\d+\./.test(link);
     throw new BadSession(
       isOther
-        ? 'This link was made by another version of Swarmscope, in a form that this one does not know.'
-        : 'This link holds no session: it has been cut short or changed.',
+        ? t`This link was made by another version of Swarmscope, in a form that this one does not know.`
+        : t`This link holds no session: it has been cut short or changed.`,
     );
   }
   let text: string;
@@ -71,14 +72,14 @@ export async function decodeLink(link: string): Promise<SharedMoment> {
   } catch (error) {
     if (error instanceof BadSession) throw error;
     // Whatever the decoders say, the reader is told the same: the letters are not those that were sent.
-    throw new BadSession('This link is broken: it has been cut short or changed on its way.');
+    throw new BadSession(t`This link is broken: it has been cut short or changed on its way.`);
   }
   return isFirst ? readMoment(text) : momentOf(fromColumns(parsed(text)));
 }
 
 /** Reads a session file. Throws `BadSession`. */
 export function readMoment(text: string): SharedMoment {
-  if (text.length > MAX_UNPACKED) throw new BadSession('This session is too long to be read.');
+  if (text.length > MAX_UNPACKED) throw new BadSession(t`This session is too long to be read.`);
   return momentOf(parsed(text));
 }
 
@@ -86,14 +87,14 @@ function parsed(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new BadSession('This is no session: it cannot be read as JSON.');
+    throw new BadSession(t`This is no session: it cannot be read as JSON.`);
   }
 }
 
 function momentOf(value: unknown): SharedMoment {
-  if (!isRecord(value) || !('swarmscope' in value)) throw new BadSession('This is no session of Swarmscope.');
+  if (!isRecord(value) || !('swarmscope' in value)) throw new BadSession(t`This is no session of Swarmscope.`);
   if (value.swarmscope !== 1)
-    throw new BadSession('This session is of another version of Swarmscope, in a form that this one does not know.');
+    throw new BadSession(t`This session is of another version of Swarmscope, in a form that this one does not know.`);
   const isWhole =
     isStart(value.start) &&
     isNumber(value.at, MAX_TIME) &&
@@ -101,15 +102,15 @@ function momentOf(value: unknown): SharedMoment {
     typeof value.hash === 'string' &&
     (value.marks === undefined || areMarks(value.marks)) &&
     Array.isArray(value.inputs);
-  if (!isWhole) throw new BadSession('This session is incomplete: parts of it are missing.');
+  if (!isWhole) throw new BadSession(t`This session is incomplete: parts of it are missing.`);
   const inputs = value.inputs as unknown[];
-  if (inputs.length > MAX_INPUTS) throw new BadSession(`This session has more than ${MAX_INPUTS} inputs.`);
+  if (inputs.length > MAX_INPUTS) throw new BadSession(t`This session has more than ${MAX_INPUTS} inputs.`);
   if (inputs.filter(addsLoad).length > MAX_LOADS)
-    throw new BadSession(`This session starts more than ${MAX_LOADS} load generators.`);
+    throw new BadSession(t`This session starts more than ${MAX_LOADS} load generators.`);
   let before = 0;
   for (const input of inputs) {
     if (!isInput(input) || input.at < before || input.at > (value.at as number))
-      throw new BadSession('This session is broken: one of its inputs makes no sense.');
+      throw new BadSession(t`This session is broken: one of its inputs makes no sense.`);
     before = input.at;
   }
   return value as unknown as SharedMoment;
@@ -163,17 +164,17 @@ function inColumns(inputs: readonly RecordedInput[]): Columns {
 /** The session with its inputs one by one; what is in them is looked at afterwards. */
 function fromColumns(value: unknown): unknown {
   const columns = isRecord(value) ? value.inputs : null;
-  const broken = new BadSession('This session is broken: its inputs cannot be read.');
+  const broken = new BadSession(t`This session is broken: its inputs cannot be read.`);
   if (!isRecord(value) || !isRecord(columns)) throw broken;
   const { what, of, at, after, id } = columns;
   const lists = [what, of, at, after, id];
   if (!lists.every(Array.isArray)) throw broken;
   const [whats, places, ats, afters, ids] = lists as [unknown[], number[], number[], number[], (number | null)[]];
-  if (places.length > MAX_INPUTS) throw new BadSession(`This session has more than ${MAX_INPUTS} inputs.`);
+  if (places.length > MAX_INPUTS) throw new BadSession(t`This session has more than ${MAX_INPUTS} inputs.`);
   // A large input may be named often.
   const sizes = whats.map((one) => JSON.stringify(one).length);
   if (places.reduce((sum, place) => sum + (sizes[place] ?? 0), 0) > MAX_UNPACKED)
-    throw new BadSession('This session is too long to be read.');
+    throw new BadSession(t`This session is too long to be read.`);
   let last = { at: 0, after: 0, id: 0 };
   const inputs = places.map((place, index) => {
     const one = whats[place];
@@ -290,7 +291,7 @@ async function allOf(stream: ReadableStream<Uint8Array>, most: number): Promise<
     length += value.length;
     if (length > most) {
       await reader.cancel();
-      throw new BadSession('This session is too long to be read.');
+      throw new BadSession(t`This session is too long to be read.`);
     }
     parts.push(value);
   }

@@ -3,6 +3,7 @@
  * that is wanted; how time passes in a world is `Playback`'s. In the browser there is one page; `npm run serve` has as many as come, and real
  * docker clients beside them. Knows the platform only through `SessionPlatform`, so that tests play it without a worker or a clock.
  */
+import { t } from '@lingui/core/macro';
 import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../protocol/api.ts';
 import type { ButtonRequest } from '../protocol/buttons.ts';
 import type { Micros, TraceEvent } from '../protocol/events.ts';
@@ -170,7 +171,7 @@ export class Session {
 
   #receive(page: PageView, message: PageMessage): void {
     if (this.#crashed && !(message.type === 'call' && ['load', 'open'].includes(message.call.call))) {
-      if (message.type === 'call') fail(page, message.id, 'the world has stopped');
+      if (message.type === 'call') fail(page, message.id, t`the world has stopped`);
       return;
     }
     if (message.type === 'call') void this.#answer(page, message.id, message.call);
@@ -266,7 +267,7 @@ export class Session {
     switch (call.call) {
       case 'load': {
         const snapshot = await this.load(call.start, call.paused, call.clients);
-        if (!snapshot) throw new Refusal(`there is no start named "${call.start}"`);
+        if (!snapshot) throw new Refusal(t`there is no start named "${String(call.start)}"`);
         return { call: 'load', snapshot };
       }
       case 'run':
@@ -325,7 +326,7 @@ export class Session {
   }
 
   get #current(): Playback {
-    if (!this.#playback) throw new Refusal('no world has been loaded yet');
+    if (!this.#playback) throw new Refusal(t`no world has been loaded yet`);
     return this.#playback;
   }
 
@@ -390,7 +391,7 @@ export class Session {
 
   async #run(host: string, command: string, columns: number): Promise<RunResult> {
     const loaded = this.#loaded;
-    if (!loaded.hasHost(host)) throw new Refusal(`no host is named "${host}"`);
+    if (!loaded.hasHost(host)) throw new Refusal(t`no host is named "${host}"`);
     const runner = await loaded.whileHere(loaded.commands());
     loaded.inputs.before();
     this.#postAll({ type: 'ran', host, command });
@@ -441,7 +442,7 @@ export class Session {
   async #request(host: string, request: ApiRequest): Promise<ApiResponse> {
     const loaded = this.#loaded;
     const { driver, travel, inputs } = loaded;
-    if (!loaded.hasHost(host)) throw new Refusal(`no host is named "${host}"`);
+    if (!loaded.hasHost(host)) throw new Refusal(t`no host is named "${host}"`);
     if (travel.isPast && isLook(request)) return this.#exclusive(() => this.#askPast(travel.shown, host, request));
     inputs.before();
     const { world } = driver;
@@ -459,7 +460,7 @@ export class Session {
   /** Time that stands still stands still for the browser window, too: its request goes on with the clock. */
   #browse({ network }: PageView, channel: number, connect: ConnectCall): Promise<CallResult | null> {
     const loaded = this.#loaded;
-    if (!network) throw new Refusal('no world has been loaded yet');
+    if (!network) throw new Refusal(t`no world has been loaded yet`);
     const answer = network.browse(channel, connect);
     this.#wake();
     return loaded.whileHere(answer);
@@ -554,11 +555,11 @@ export class Session {
   // --- beside one another -------------------------------------------------------------------------------------------------------
 
   async #compare(wanted: CompareWith): Promise<void> {
-    if (this.#leader) throw new Refusal('this is one side of a comparison already');
+    if (this.#leader) throw new Refusal(t`this is one side of a comparison already`);
     if ('branch' in wanted) {
       const { travel, start } = this.#loaded;
       const beside = wanted.branch === travel.branch.id ? null : travel.beside(wanted.branch);
-      if (!beside) throw new Refusal(`there is no other branch ${wanted.branch}`);
+      if (!beside) throw new Refusal(t`there is no other branch ${wanted.branch}`);
       this.#endCompare();
       const other = new Session(this.#platform, this);
       other.#load(start, { world: beside.branch.world, travel: beside });
@@ -667,7 +668,8 @@ function fail(page: PageView, id: number, message: string): void {
 
 function startLoad({ network }: PageView, order: LoadOrder): number {
   const id = network?.startLoad(order) ?? null;
-  if (id === null) throw new Refusal('a load generator needs a target, 1 to 1000 requests per second and a time limit');
+  if (id === null)
+    throw new Refusal(t`a load generator needs a target, 1 to 1000 requests per second and a time limit`);
   return id;
 }
 

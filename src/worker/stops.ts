@@ -1,4 +1,5 @@
 /** Where time stops: conditions in words (`stop-conditions.ts`), and the one that has been met just now. */
+import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../protocol/events.ts';
 import { Refusal } from './session-platform.ts';
 import { parseStopCondition, type StopCondition, stopConditionForms } from './stop-conditions.ts';
@@ -17,7 +18,7 @@ export class Stops {
   set(texts: readonly string[]): void {
     this.#conditions = texts.map((condition) => {
       const fits = parseStopCondition(condition);
-      if (!fits) throw new Refusal(`"${condition}" is no condition; there are: ${stopConditionForms.join(', ')}`);
+      if (!fits) throw new Refusal(t`"${condition}" is no condition; there are: ${stopConditionForms.join(', ')}`);
       return { condition, fits };
     });
   }

@@ -2,6 +2,7 @@
  * The terminals of a world, one per host. What they write is gathered and sent in pieces, so that a command that prints a
  * thousand lines is a few messages; while the page is behind with drawing, only the end of a flood is kept.
  */
+import { t } from '@lingui/core/macro';
 import type { EditedText } from '../cli/process.ts';
 import { noteLine } from '../cli/shell/terminal-session.ts';
 import type { CancelSignal } from '../protocol/api.ts';
@@ -112,7 +113,7 @@ export class TerminalSessions {
   /** What terminals showed before this world came back. */
   restore(screens: Readonly<Record<string, string>>): void {
     for (const [host, text] of Object.entries(screens))
-      if (this.#runner.host(host)) this.#write(host, `${text}\r\n${noteLine('the page was opened again here')}`);
+      if (this.#runner.host(host)) this.#write(host, `${text}\r\n${noteLine(t`the page was opened again here`)}`);
   }
 
   /** All files of all hosts' shells. */

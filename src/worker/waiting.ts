@@ -2,6 +2,7 @@
  * What a world waits for that is sure to come without anybody's doing: a dead machine to be missed, a delay to be over, an update to go on. While
  * nothing else happens, that time may pass quickly.
  */
+import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../protocol/events.ts';
 import type { MachineView, NodeView, Snapshot, TaskView } from '../protocol/snapshot.ts';
 
@@ -31,14 +32,14 @@ export function waitedFor(
   if (isWatched) return null;
   const byName = new Map(machines.map((machine) => [machine.name, machine]));
   const unheard = nodes.find((node) => node.state === 'ready' && isSilent(byName.get(node.machine)));
-  if (unheard) return `${unheard.machine} is not missed yet`;
+  if (unheard) return t`${unheard.machine} is not missed yet`;
   const ready = new Set(nodes.filter(({ state }) => state === 'ready').map(({ machine }) => machine));
   const delayed = tasks.find((task) => isOnItsWay(task, ready));
   if (delayed) return `${delayed.serviceName}${delayed.slot > 0 ? `.${delayed.slot}` : ''} ${waitWords(delayed)}`;
   const updated = services.find(({ updateStatus }) =>
     ['updating', 'rollback_started'].includes(updateStatus?.state ?? ''),
   );
-  return updated ? `the update of ${updated.name} goes on in a while` : null;
+  return updated ? t`the update of ${updated.name} goes on in a while` : null;
 }
 
 const isUnderWay = ({ state }: { state: string }): boolean => !['done', 'failed', 'held'].includes(state);
@@ -60,7 +61,7 @@ function isOnItsWay({ state, desiredState, machine }: TaskView, ready: ReadonlyS
 }
 
 function waitWords({ state, desiredState }: TaskView): string {
-  if (desiredState === 'shutdown') return 'is being stopped';
-  if (desiredState === 'ready') return 'waits for its delay';
-  return state === 'preparing' ? 'is being prepared' : 'starts';
+  if (desiredState === 'shutdown') return t`is being stopped`;
+  if (desiredState === 'ready') return t`waits for its delay`;
+  return state === 'preparing' ? t`is being prepared` : t`starts`;
 }

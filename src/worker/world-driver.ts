@@ -3,6 +3,7 @@
  * advances the world to whichever comes first, delivers it, lets the programs act on it, and only then goes on. So a command
  * sends its next request at the very moment the last answer came, however fast the world is being played.
  */
+import { t } from '@lingui/core/macro';
 import type { ApiChunk, ApiClient, ApiReply, ApiRequest, ApiResponse, CancelSignal } from '../protocol/api.ts';
 import { ConnectionError, StreamError, type VirtualClock } from '../protocol/api.ts';
 import type { Micros } from '../protocol/events.ts';
@@ -100,7 +101,7 @@ export class WorldDriver {
     for (const timer of this.#timers) timer.at += later;
     const waiting = [...this.#waiting.values()];
     this.#waiting.clear();
-    for (const one of waiting) this.#refuse(one, 'time has been turned back');
+    for (const one of waiting) this.#refuse(one, t`time has been turned back`);
     const listening = [...this.#listening.values()];
     this.#listening.clear();
     for (const one of listening) {
@@ -336,7 +337,7 @@ export class WorldDriver {
         else stream?.reject(new StreamError(reply.error));
         break;
       case 'refused':
-        this.#refuse(waiting, 'the daemon does not answer');
+        this.#refuse(waiting, t`the daemon does not answer`);
         break;
     }
     this.#waiting.delete(reply.id);

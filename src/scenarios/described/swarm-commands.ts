@@ -2,6 +2,7 @@
  * The docker commands that make a swarm as it is described: by hand on a real one, or typed by this page on a simulated one. Flags are
  * those of `docker service create`; what is as docker has it by itself is left out.
  */
+import { t } from '@lingui/core/macro';
 import { type Json, list, type NodeFacts, part, type ServiceFacts, type SwarmFacts, text } from './swarm-facts.ts';
 
 /** On a manager, once the swarm stands: nodes' labels and availability, networks, configs, secrets, services. */
@@ -26,13 +27,13 @@ export function wholeScript(facts: SwarmFacts, title: string): string {
     nodes.length === 0
       ? []
       : [
-          `# On ${nodes.map(({ name }) => name).join(', ')} (the token: docker swarm join-token -q ${role}, on ${first?.name}):`,
+          t`# On ${nodes.map(({ name }) => name).join(', ')} (the token: docker swarm join-token -q ${role}, on ${String(first?.name)}):`,
           `#   docker swarm join --token TOKEN ${address}:2377`,
         ];
   return [
     '#!/bin/sh',
     `# ${title.replaceAll('\n', ' ')}`,
-    `# Makes this swarm on real machines with Docker on them. Run it on ${first?.name ?? 'the first manager'}.`,
+    t`# Makes this swarm on real machines with Docker on them. Run it on ${first?.name ?? t`the first manager`}.`,
     'set -e',
     '',
     `docker swarm init --advertise-addr ${address}`,
@@ -41,7 +42,7 @@ export function wholeScript(facts: SwarmFacts, title: string): string {
     ...(facts.nodes.length > 1
       ? [`until [ "$(docker node ls -q | wc -l)" -ge ${facts.nodes.length} ]; do sleep 2; done`, '']
       : ['']),
-    ...(facts.secrets.length > 0 ? ['# Nobody can read a secret back: put the real ones in here.'] : []),
+    ...(facts.secrets.length > 0 ? [t`# Nobody can read a secret back: put the real ones in here.`] : []),
     ...objectCommands(facts),
     '',
   ].join('\n');

@@ -2,6 +2,7 @@
  * Faults as lessons write them: `power-off node1`, `port-close node2 4789/udp`, `link-quality node1 node2 delayMs=200 loss=0.1`. A container is
  * named by how its name begins (`container-crash node4 web 137`), for its id is another one in every world.
  */
+import { t } from '@lingui/core/macro';
 import type { Fault, FaultKind } from '../../protocol/faults.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 
@@ -106,76 +107,76 @@ const sorted = (fault: Fault): object =>
 export function faultWords(fault: Fault): string {
   switch (fault.kind) {
     case 'power-off':
-      return `Cut the power of ${fault.machine}`;
+      return t`Cut the power of ${fault.machine}`;
     case 'power-on':
-      return `Give power to ${fault.machine}`;
+      return t`Give power to ${fault.machine}`;
     case 'daemon-stop':
-      return `Stop the daemon of ${fault.machine}`;
+      return t`Stop the daemon of ${fault.machine}`;
     case 'daemon-start':
-      return `Start the daemon of ${fault.machine}`;
+      return t`Start the daemon of ${fault.machine}`;
     case 'daemon-restart':
-      return `Restart the daemon of ${fault.machine}`;
+      return t`Restart the daemon of ${fault.machine}`;
     case 'daemon-pause':
-      return `Hold the daemon of ${fault.machine}`;
+      return t`Hold the daemon of ${fault.machine}`;
     case 'daemon-resume':
-      return `Let go the daemon of ${fault.machine}`;
+      return t`Let go the daemon of ${fault.machine}`;
     case 'disk-full':
-      return `Fill the disk of ${fault.machine}`;
+      return t`Fill the disk of ${fault.machine}`;
     case 'disk-mend':
-      return `Put the disk of ${fault.machine} in order`;
+      return t`Put the disk of ${fault.machine} in order`;
     case 'disk-slow':
-      return `Slow down the disk of ${fault.machine}: ${fault.syncMs} ms per write`;
+      return t`Slow down the disk of ${fault.machine}: ${fault.syncMs} ms per write`;
     case 'disk-lost':
       return fault.what === 'raft'
-        ? `Take from ${fault.machine} what Raft keeps on its disk`
-        : `Take the disk of ${fault.machine} away`;
+        ? t`Take from ${fault.machine} what Raft keeps on its disk`
+        : t`Take the disk of ${fault.machine} away`;
     case 'clock-rate':
-      return `Let the clock of ${fault.machine} run ${fault.rate} times as fast`;
+      return t`Let the clock of ${fault.machine} run ${fault.rate} times as fast`;
     case 'clock-jump':
       return fault.seconds < 0
-        ? `Set the clock of ${fault.machine} back by ${-fault.seconds} s`
-        : `Set the clock of ${fault.machine} ahead by ${fault.seconds} s`;
+        ? t`Set the clock of ${fault.machine} back by ${-fault.seconds} s`
+        : t`Set the clock of ${fault.machine} ahead by ${fault.seconds} s`;
     case 'clock-mend':
-      return `Set the clock of ${fault.machine} right`;
+      return t`Set the clock of ${fault.machine} right`;
     case 'cable-cut':
-      return `Pull the cable of ${fault.machine}`;
+      return t`Pull the cable of ${fault.machine}`;
     case 'cable-mend':
-      return `Plug in the cable of ${fault.machine}`;
+      return t`Plug in the cable of ${fault.machine}`;
     case 'link-cut':
-      return `Cut the link from ${fault.from} to ${fault.to}`;
+      return t`Cut the link from ${fault.from} to ${fault.to}`;
     case 'link-mend':
-      return `Mend the link from ${fault.from} to ${fault.to}`;
+      return t`Mend the link from ${fault.from} to ${fault.to}`;
     case 'link-clog':
-      return `Clog the link from ${fault.from} to ${fault.to}`;
+      return t`Clog the link from ${fault.from} to ${fault.to}`;
     case 'link-unclog':
-      return `Free the link from ${fault.from} to ${fault.to}`;
+      return t`Free the link from ${fault.from} to ${fault.to}`;
     case 'link-quality':
-      return `Link of ${fault.from} and ${fault.to}: ${qualityWords(fault)}`;
+      return t`Link of ${fault.from} and ${fault.to}: ${qualityWords(fault)}`;
     case 'partition':
-      return `Cut ${fault.machines.join(', ')} off from the rest`;
+      return t`Cut ${fault.machines.join(', ')} off from the rest`;
     case 'links-mend':
-      return `Mend the links of ${fault.machines.join(', ')}`;
+      return t`Mend the links of ${fault.machines.join(', ')}`;
     case 'port-close':
-      return `Close port ${fault.port}/${fault.protocol} on ${fault.machine}`;
+      return t`Close port ${fault.port}/${fault.protocol} on ${fault.machine}`;
     case 'port-open':
-      return `Open port ${fault.port}/${fault.protocol} on ${fault.machine}`;
+      return t`Open port ${fault.port}/${fault.protocol} on ${fault.machine}`;
     case 'machine-create':
-      return `Make a new machine ${fault.machine}`;
+      return t`Make a new machine ${fault.machine}`;
     case 'machine-remove':
-      return `Take ${fault.machine} away for good`;
+      return t`Take ${fault.machine} away for good`;
     case 'container-crash':
-      return `Kill a container of ${fault.container} on ${fault.machine}`;
+      return t`Kill a container of ${fault.container} on ${fault.machine}`;
   }
 }
 
 function qualityWords({ delayMs, jitterMs, loss, duplication, reordering }: Extract<Fault, { kind: 'link-quality' }>) {
   const percent = (share: number): string => `${Math.round(share * 1000) / 10} %`;
   return [
-    delayMs !== undefined && `delay ${delayMs} ms`,
-    jitterMs !== undefined && `jitter ${jitterMs} ms`,
-    loss !== undefined && `loss ${percent(loss)}`,
-    duplication !== undefined && `doubled ${percent(duplication)}`,
-    reordering !== undefined && `overtaken ${percent(reordering)}`,
+    delayMs !== undefined && t`delay ${delayMs} ms`,
+    jitterMs !== undefined && t`jitter ${jitterMs} ms`,
+    loss !== undefined && t`loss ${percent(loss)}`,
+    duplication !== undefined && t`doubled ${percent(duplication)}`,
+    reordering !== undefined && t`overtaken ${percent(reordering)}`,
   ]
     .filter(Boolean)
     .join(', ');

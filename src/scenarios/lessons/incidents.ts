@@ -3,6 +3,7 @@
  * and machines drawn from that number. An incident is a lesson of two steps: put it right, and read what it was.
  */
 
+import { t } from '@lingui/core/macro';
 import type { Goal, Hint, Lesson } from './lesson.ts';
 import { type LessonWorld, lessonStart, web } from './lesson-start.ts';
 
@@ -69,12 +70,12 @@ const kinds: readonly Kind[] = [
           `node1: docker service scale -d ${name}=0`,
           'wait 12',
         ],
-        symptom: `Port 80 refuses every connection. Yesterday \`${name}\` answered there. Two tasks should serve it.`,
-        goals: [{ say: `Two tasks of ${name} run`, check: { service: name, running: 2 } }],
+        symptom: t`Port 80 refuses every connection. Yesterday \`${name}\` answered there. Two tasks should serve it.`,
+        goals: [{ say: t`Two tasks of ${name} run`, check: { service: name, running: 2 } }],
         solution: [`node1: docker service scale ${name}=2`],
         answer: [
-          `Somebody has scaled \`${name}\` to zero. The service, its port and its virtual address are all still there, with nobody behind them.`,
-          'A node opens a published port only while it knows of a task behind it; without one the connection is refused. `docker service ls` shows it: 0/0.',
+          t`Somebody has scaled \`${name}\` to zero. The service, its port and its virtual address are all still there, with nobody behind them.`,
+          t`A node opens a published port only while it knows of a task behind it; without one the connection is refused. \`docker service ls\` shows it: 0/0.`,
         ],
       };
     },
@@ -85,18 +86,18 @@ const kinds: readonly Kind[] = [
     draw(dice) {
       const node = dice.of(['node4', 'node5']);
       const fault = dice.of([
-        ['power-off', 'power-on', 'has no power'],
-        ['daemon-stop', 'daemon-start', 'runs no Docker daemon'],
-        ['cable-cut', 'cable-mend', 'has lost its network cable'],
+        ['power-off', 'power-on', t`has no power`],
+        ['daemon-stop', 'daemon-start', t`runs no Docker daemon`],
+        ['cable-cut', 'cable-mend', t`has lost its network cable`],
       ]);
       return {
         world: { ...usual, services: [web(4)] },
         setup: [`!${fault[0]} ${node}`, 'wait 30'],
-        symptom: 'The swarm works, but one machine of five is missing. Bring it back.',
-        goals: [{ say: 'All five nodes are ready', check: { nodes: 5, state: 'ready' } }],
+        symptom: t`The swarm works, but one machine of five is missing. Bring it back.`,
+        goals: [{ say: t`All five nodes are ready`, check: { nodes: 5, state: 'ready' } }],
         solution: [`!${fault[1]} ${node}`],
         answer: [
-          `${node} ${fault[2]}. After three missed heartbeats its node was called Down, and its tasks were made anew elsewhere. No power, no daemon, no cable: from a manager they look the same, at the machine they do not.`,
+          t`${node} ${String(fault[2])}. After three missed heartbeats its node was called Down, and its tasks were made anew elsewhere. No power, no daemon, no cable: from a manager they look the same, at the machine they do not.`,
         ],
       };
     },
@@ -113,12 +114,12 @@ const kinds: readonly Kind[] = [
           `node1: docker service create -d --name ${name} --replicas 2 --constraint node.labels.${label.replace('=', '==')} redis:7`,
           'wait 5',
         ],
-        symptom: `\`${name}\` was deployed, and none of its two tasks has ever run. Nothing has failed, either.`,
-        goals: [{ say: `Two tasks of ${name} run`, check: { service: name, running: 2 } }],
+        symptom: t`\`${name}\` was deployed, and none of its two tasks has ever run. Nothing has failed, either.`,
+        goals: [{ say: t`Two tasks of ${name} run`, check: { service: name, running: 2 } }],
         solution: [`node1: docker node update --label-add ${label} node4`],
         answer: [
-          `The service may only run on machines with the label \`${label}\`, and none has it. Such tasks stay Pending for ever, and without a word on the screen.`,
-          '`docker service ps --no-trunc` tells: no suitable node (scheduling constraints not satisfied on 5 nodes).',
+          t`The service may only run on machines with the label \`${label}\`, and none has it. Such tasks stay Pending for ever, and without a word on the screen.`,
+          t`\`docker service ps --no-trunc\` tells: no suitable node (scheduling constraints not satisfied on 5 nodes).`,
         ],
       };
     },
@@ -131,10 +132,10 @@ const kinds: readonly Kind[] = [
       return {
         world: { ...usual, services: [web(replicas)] },
         setup: ['wait 3', 'node1: docker service update -d --image nginx-missing:1.28 web', 'wait 25'],
-        symptom: `The new version of \`web\` was shipped an hour ago. One of its ${replicas} tasks is gone since, and the others are old.`,
+        symptom: t`The new version of \`web\` was shipped an hour ago. One of its ${replicas} tasks is gone since, and the others are old.`,
         goals: [
           {
-            say: `${replicas} tasks of web run, all of one version`,
+            say: t`${replicas} tasks of web run, all of one version`,
             check: {
               all: [
                 { service: 'web', running: replicas, image: 'nginx:' },
@@ -145,7 +146,7 @@ const kinds: readonly Kind[] = [
         ],
         solution: ['node1: docker service rollback web'],
         answer: [
-          'There is no image of that name. The first new task was rejected, and the failure action "pause" stopped the update there: with stop-first one old task was gone already.',
+          t`There is no image of that name. The first new task was rejected, and the failure action "pause" stopped the update there: with stop-first one old task was gone already.`,
         ],
       };
     },
@@ -163,14 +164,14 @@ const kinds: readonly Kind[] = [
           `node1: docker service create -d --name ${name} --replicas 3 --constraint node.role==worker nginx:1.26`,
           'wait 5',
         ],
-        symptom: `Maintenance is over. \`${name}\` is to run on workers only, and does not run at all.`,
-        goals: [{ say: `Three tasks of ${name} run`, check: { service: name, running: 3 } }],
+        symptom: t`Maintenance is over. \`${name}\` is to run on workers only, and does not run at all.`,
+        goals: [{ say: t`Three tasks of ${name} run`, check: { service: name, running: 3 } }],
         solution: [
           'node1: docker node update --availability active node4',
           'node1: docker node update --availability active node5',
         ],
         answer: [
-          'Both workers are still drained. Managers are left out by the constraint, so no node is left. `docker node ls` shows Drain in the column AVAILABILITY.',
+          t`Both workers are still drained. Managers are left out by the constraint, so no node is left. \`docker node ls\` shows Drain in the column AVAILABILITY.`,
         ],
       };
     },
@@ -189,17 +190,17 @@ const kinds: readonly Kind[] = [
           `node1: docker node update --availability active ${node}`,
           'wait 20',
         ],
-        symptom: `${node} came back from maintenance, and does nothing, while the others are crowded.`,
+        symptom: t`${node} came back from maintenance, and does nothing, while the others are crowded.`,
         goals: [
           {
-            say: `${node} has tasks of web again`,
+            say: t`${node} has tasks of web again`,
             check: { tasks: 'web', on: node, state: 'running', count: { min: 1 } },
           },
-          { say: 'Eight tasks of web run', check: { service: 'web', running: 8 } },
+          { say: t`Eight tasks of web run`, check: { service: 'web', running: 8 } },
         ],
         solution: ['node1: docker service update --force web'],
         answer: [
-          'Nothing is broken. Swarm does not move what runs; new tasks go where there are few. `docker service update --force` makes new ones of all.',
+          t`Nothing is broken. Swarm does not move what runs; new tasks go where there are few. \`docker service update --force\` makes new ones of all.`,
         ],
       };
     },
@@ -212,19 +213,19 @@ const kinds: readonly Kind[] = [
       return {
         world: usual,
         setup: [`node1: docker service create -d --name ${name} postgres:15`, 'wait 25'],
-        symptom: `\`${name}\` starts, ends, starts, ends. It should stay.`,
+        symptom: t`\`${name}\` starts, ends, starts, ends. It should stay.`,
         goals: [
-          { say: `${name} runs, and has for 8 seconds`, check: { held: { service: name, running: 1 }, seconds: 8 } },
+          { say: t`${name} runs, and has for 8 seconds`, check: { held: { service: name, running: 1 }, seconds: 8 } },
         ],
         hints: [
           {
             when: { typed: 'service ps' },
-            say: 'Exit code 1: the program itself has ended. What has it said? docker service logs tells.',
+            say: t`Exit code 1: the program itself has ended. What has it said? docker service logs tells.`,
           },
         ],
         solution: [`node1: docker service update --env-add POSTGRES_PASSWORD=secret ${name}`],
         answer: [
-          "The image wants a password for its superuser and ends without one. The swarm does what it can: a new task every 5 seconds. Only the program's own words help: `docker service logs`.",
+          t`The image wants a password for its superuser and ends without one. The swarm does what it can: a new task every 5 seconds. Only the program's own words help: \`docker service logs\`.`,
         ],
       };
     },
@@ -241,11 +242,11 @@ const kinds: readonly Kind[] = [
       return {
         world: usual,
         setup: [`node1: docker service create -d --name ${name} --replicas 2 ${flag} nginx:1.26`, 'wait 5'],
-        symptom: `\`${name}\` waits for a machine, though five of them stand around idle.`,
-        goals: [{ say: `Two tasks of ${name} run`, check: { service: name, running: 2 } }],
+        symptom: t`\`${name}\` waits for a machine, though five of them stand around idle.`,
+        goals: [{ say: t`Two tasks of ${name} run`, check: { service: name, running: 2 } }],
         solution: [`node1: docker service update ${right} ${name}`],
         answer: [
-          'It reserves more than any machine has: insufficient resources on 5 nodes. Reservations count, whether used or not.',
+          t`It reserves more than any machine has: insufficient resources on 5 nodes. Reservations count, whether used or not.`,
         ],
       };
     },
@@ -262,11 +263,11 @@ const kinds: readonly Kind[] = [
           `node1: docker service create -d --name ${name} --replicas 2 -p 80:80 --health-cmd "curl -f http://localhost/${path}" --health-interval 4s --health-retries 2 nginx:1.26`,
           'wait 30',
         ],
-        symptom: `\`${name}\` starts well, its log is clean, and nobody ever gets an answer on port 80.`,
-        goals: [{ say: `Two tasks of ${name} run`, check: { held: { service: name, running: 2 }, seconds: 5 } }],
+        symptom: t`\`${name}\` starts well, its log is clean, and nobody ever gets an answer on port 80.`,
+        goals: [{ say: t`Two tasks of ${name} run`, check: { held: { service: name, running: 2 }, seconds: 5 } }],
         solution: [`node1: docker service update -d --health-cmd "curl -f http://localhost/" ${name}`],
         answer: [
-          `The health check asks for \`/${path}\`, which this server does not have. A task that is not healthy is Starting, is sent nothing, and is replaced in the end.`,
+          t`The health check asks for \`/${path}\`, which this server does not have. A task that is not healthy is Starting, is sent nothing, and is replaced in the end.`,
         ],
       };
     },
@@ -283,16 +284,16 @@ const kinds: readonly Kind[] = [
           `node1: docker service create -d --name ${name} --replicas ${replicas} -p mode=host,published=8080,target=80 nginx:1.26`,
           'wait 12',
         ],
-        symptom: `Of \`${name}\` five tasks run, never more, and ${replicas} are wanted. Every one of them must run.`,
+        symptom: t`Of \`${name}\` five tasks run, never more, and ${replicas} are wanted. Every one of them must run.`,
         goals: [
-          { say: `${replicas} tasks of ${name} run`, check: { service: name, running: replicas, desired: replicas } },
+          { say: t`${replicas} tasks of ${name} run`, check: { service: name, running: replicas, desired: replicas } },
         ],
         solution: [
           `node1: docker service update -d --publish-rm mode=host,published=8080,target=80 ${name}`,
           `node1: docker service update -d --publish-add 8080:80 ${name}`,
         ],
         answer: [
-          'The port is published with mode=host: each task takes port 8080 of its machine, so each machine can have one. The sixth finds: host-mode port already in use on 5 nodes. Through the mesh there is no such limit.',
+          t`The port is published with mode=host: each task takes port 8080 of its machine, so each machine can have one. The sixth finds: host-mode port already in use on 5 nodes. Through the mesh there is no such limit.`,
         ],
       };
     },
@@ -305,11 +306,11 @@ const kinds: readonly Kind[] = [
       return {
         world: { ...usual, services: [web(5)] },
         setup: ['wait 4', `!port-close ${node} 4789/udp`, 'wait 5'],
-        symptom: 'Of five requests to port 80 of node1 one hangs, always one. All tasks run, all nodes are ready.',
-        goals: [{ say: 'What is sent to any of the tasks arrives', check: { machine: node, ports: 'open' } }],
+        symptom: t`Of five requests to port 80 of node1 one hangs, always one. All tasks run, all nodes are ready.`,
+        goals: [{ say: t`What is sent to any of the tasks arrives`, check: { machine: node, ports: 'open' } }],
         solution: [`!port-open ${node} 4789/udp`],
         answer: [
-          `${node} takes no VXLAN: port 4789/udp is closed there. Names, balancers and tasks are in order, and whatever is sent to its task through the overlay is lost without a word.`,
+          t`${node} takes no VXLAN: port 4789/udp is closed there. Names, balancers and tasks are in order, and whatever is sent to its task through the overlay is lost without a word.`,
         ],
       };
     },
@@ -330,14 +331,14 @@ const kinds: readonly Kind[] = [
       return {
         world: { ...usual, services: [web(4)], seed: 12 },
         setup: [`!${fault[0]} ${one}`, `!${fault[0]} ${two}`, 'wait 30'],
-        symptom: 'The site is up. But whatever the swarm is asked ends in an error, on every machine.',
+        symptom: t`The site is up. But whatever the swarm is asked ends in an error, on every machine.`,
         goals: [
-          { say: 'Somebody leads', check: { leader: 'somebody' } },
-          { say: 'Four tasks of web run', check: { service: 'web', running: 4 } },
+          { say: t`Somebody leads`, check: { leader: 'somebody' } },
+          { say: t`Four tasks of web run`, check: { service: 'web', running: 4 } },
         ],
         solution: [`!${fault[1]} ${one}`, `!${fault[1]} ${two}`],
         answer: [
-          'Two of three managers are gone, and one is no majority: nobody leads, nothing can be changed, nothing is repaired. One of them back is enough. Only if none can ever come back is `docker swarm init --force-new-cluster` the way.',
+          t`Two of three managers are gone, and one is no majority: nobody leads, nothing can be changed, nothing is repaired. One of them back is enough. Only if none can ever come back is \`docker swarm init --force-new-cluster\` the way.`,
         ],
       };
     },
@@ -356,17 +357,16 @@ const kinds: readonly Kind[] = [
           'wait 15',
           'node1: docker node update --availability active node2',
         ],
-        symptom:
-          'Since the maintenance of node2 the database is empty. Its files have been in a volume all the time. Get the data back.',
+        symptom: t`Since the maintenance of node2 the database is empty. Its files have been in a volume all the time. Get the data back.`,
         goals: [
           {
-            say: 'db runs on node2, where its data are',
+            say: t`db runs on node2, where its data are`,
             check: { tasks: 'db', on: 'node2', state: 'running', count: 1 },
           },
         ],
         solution: ['node1: docker service update --constraint-add node.hostname==node2 db'],
         answer: [
-          'When node2 was drained, the task moved to node3 and found no volume there, so an empty one was made. The old one is still on node2. A service with a local volume belongs to one machine; say so by a constraint.',
+          t`When node2 was drained, the task moved to node3 and found no volume there, so an empty one was made. The old one is still on node2. A service with a local volume belongs to one machine; say so by a constraint.`,
         ],
       };
     },
@@ -400,7 +400,7 @@ export function incidentOf(id: string, number: number): Lesson {
   const dice = new Dice(number);
   dice.below(1000);
   const { world, setup, symptom, goals, hints, solution, answer } = kind.draw(dice);
-  const title = `Incident ${number}`;
+  const title = t`Incident ${number}`;
   return {
     id: `incident-${number}-${id}`,
     title,
@@ -409,13 +409,13 @@ export function incidentOf(id: string, number: number): Lesson {
     setup,
     steps: [
       {
-        title: 'Put it right',
-        text: [symptom, 'Look around, find what it is, and mend it. Terminals, buttons, whatever you like.'],
+        title: t`Put it right`,
+        text: [symptom, t`Look around, find what it is, and mend it. Terminals, buttons, whatever you like.`],
         goals,
         ...(hints && { hints }),
         solution,
       },
-      { title: 'What it was', text: answer },
+      { title: t`What it was`, text: answer },
     ],
   };
 }

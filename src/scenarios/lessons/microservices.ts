@@ -1,4 +1,5 @@
 /** The microservice demo: customers, products, invoices and a gateway; scale, lose a container, lose a machine, ship a new version. */
+import { t } from '@lingui/core/macro';
 import type { Chapter } from './lesson.ts';
 import { lessonStart } from './lesson-start.ts';
 
@@ -30,23 +31,23 @@ const files = { 'shop.yml': shop };
 
 export const microservices: Chapter = {
   id: 'microservices',
-  title: 'The microservice demo',
+  title: t`The microservice demo`,
   lessons: [
     {
       id: 'shop',
-      title: 'Four services behind a gateway',
-      about: 'Deploy the shop, ask it, and scale what is asked most',
-      start: lessonStart('The shop as a file', { managers: 3, workers: 2, files }),
+      title: t`Four services behind a gateway`,
+      about: t`Deploy the shop, ask it, and scale what is asked most`,
+      start: lessonStart(t`The shop as a file`, { managers: 3, workers: 2, files }),
       steps: [
         {
-          title: 'Deploy',
+          title: t`Deploy`,
           text: [
-            '`gateway` takes requests and passes them on, by their path, to `customers`, `products` and `invoices`.',
+            t`\`gateway\` takes requests and passes them on, by their path, to \`customers\`, \`products\` and \`invoices\`.`,
             '[node1: docker stack deploy -c shop.yml shop]',
           ],
           goals: [
             {
-              say: 'All four services run',
+              say: t`All four services run`,
               check: {
                 all: [
                   { service: 'shop_gateway', running: 2 },
@@ -59,48 +60,48 @@ export const microservices: Chapter = {
           ],
         },
         {
-          title: 'Ask',
+          title: t`Ask`,
           text: [
             '[node4: curl -s localhost/customers/1]',
             '[node4: curl -s localhost/products/2]',
-            'Two balancers are at work: the mesh chooses a gateway, and the gateway asks a virtual address.',
+            t`Two balancers are at work: the mesh chooses a gateway, and the gateway asks a virtual address.`,
           ],
           goals: [
             {
-              say: 'The shop has answered twice',
+              say: t`The shop has answered twice`,
               check: { happened: 'packet.answered', on: 'node4', times: { min: 2 } },
             },
           ],
         },
         {
-          title: 'Scale',
+          title: t`Scale`,
           text: [
-            'Everybody looks at products:',
+            t`Everybody looks at products:`,
             '[node1: docker service scale shop_products=5]',
             '[node4: for i in 1 2 3 4 5 6; do curl -s localhost/products | head -c 60; echo; done]',
           ],
-          goals: [{ say: 'Five tasks of shop_products run', check: { service: 'shop_products', running: 5 } }],
+          goals: [{ say: t`Five tasks of shop_products run`, check: { service: 'shop_products', running: 5 } }],
         },
       ],
     },
     {
       id: 'shop-bad-day',
-      title: 'A bad day for the shop',
-      about: 'A container dies, a machine dies, and a new version ships all the same',
-      start: lessonStart('The shop runs', { managers: 3, workers: 2, files }),
+      title: t`A bad day for the shop`,
+      about: t`A container dies, a machine dies, and a new version ships all the same`,
+      start: lessonStart(t`The shop runs`, { managers: 3, workers: 2, files }),
       setup,
       steps: [
         {
-          title: 'A container dies',
+          title: t`A container dies`,
           text: [
-            'See where customers run, and then kill a container of the shop on node4, whichever it is:',
+            t`See where customers run, and then kill a container of the shop on node4, whichever it is:`,
             '[node1: docker service ps -f desired-state=running shop_customers]',
             '[node4: docker kill $(docker ps -q | head -n 1)]',
           ],
           goals: [
-            { say: 'A container has been killed', check: { happened: 'container.exited', where: { exitCode: 137 } } },
+            { say: t`A container has been killed`, check: { happened: 'container.exited', where: { exitCode: 137 } } },
             {
-              say: 'Everything runs in full again',
+              say: t`Everything runs in full again`,
               check: {
                 held: {
                   all: [
@@ -116,12 +117,12 @@ export const microservices: Chapter = {
           ],
         },
         {
-          title: 'A machine dies',
+          title: t`A machine dies`,
           text: ['[!power-off node4]'],
           goals: [
-            { say: 'node4 is down', check: { node: 'node4', state: 'down' } },
+            { say: t`node4 is down`, check: { node: 'node4', state: 'down' } },
             {
-              say: 'Everything runs in full again, elsewhere',
+              say: t`Everything runs in full again, elsewhere`,
               check: {
                 all: [
                   { service: 'shop_gateway', running: 2 },
@@ -134,18 +135,18 @@ export const microservices: Chapter = {
           ],
         },
         {
-          title: 'And a new version',
+          title: t`And a new version`,
           text: [
-            'The file says start-first for customers, so nobody has to notice:',
+            t`The file says start-first for customers, so nobody has to notice:`,
             '[node1: sed -i "s/customers:1.0/customers:2.0/" shop.yml]',
             '[node1: docker stack deploy -c shop.yml shop]',
           ],
           goals: [
             {
-              say: 'customers is version 2.0',
+              say: t`customers is version 2.0`,
               check: { all: [{ service: 'shop_customers', image: 'shop/customers:2.0', update: 'completed' }] },
             },
-            { say: 'Two of them served all the time', check: { available: 'shop_customers', atLeast: 2 } },
+            { say: t`Two of them served all the time`, check: { available: 'shop_customers', atLeast: 2 } },
           ],
         },
       ],

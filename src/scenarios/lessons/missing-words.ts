@@ -1,4 +1,5 @@
 /** Something that a world still lacks, and how it is said. */
+import { t } from '@lingui/core/macro';
 
 /** Something that is not there yet. */
 export interface Missing {
@@ -17,12 +18,12 @@ export function missingWords({ kind, count, on, service, words }: Missing): stri
   const what =
     kind === 'task'
       ? count === 1
-        ? `one more task of ${service}`
-        : `${count} more tasks of ${service}`
+        ? t`one more task of ${{ service: String(service) }}`
+        : t`${count} more tasks of ${{ service: String(service) }}`
       : kind === 'manager'
         ? count === 1
-          ? 'one more manager'
-          : `${count} more managers`
+          ? t`one more manager`
+          : t`${count} more managers`
         : service
           ? `${service}: ${words}`
           : words;

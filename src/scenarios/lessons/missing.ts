@@ -3,6 +3,7 @@
  * is to be. Made of the same checks that decide about a goal, so that no lesson tells its goal twice. What has to happen, be typed or last for a
  * while has no shape and is left to words.
  */
+import { t } from '@lingui/core/macro';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { type Check, type Count, fits, type StateCheck } from './check.ts';
 import type { Missing } from './missing-words.ts';
@@ -63,12 +64,12 @@ function ofState(check: StateCheck, snapshot: Snapshot): Missing[] {
   if ('nodes' in check) return ofNodes(check, snapshot);
   if ('machine' in check) return machineWishes(check, snapshot).map((words) => wish(words, check.machine));
   if ('leader' in check) {
-    if (check.leader === 'nobody') return [wish('no leader')];
-    return [wish('Leader', check.leader === 'somebody' ? null : check.leader)];
+    if (check.leader === 'nobody') return [wish(t`no leader`)];
+    return [wish(t`Leader`, check.leader === 'somebody' ? null : check.leader)];
   }
   if ('managers' in check) return ofManagers(check.managers, snapshot);
   if ('volume' in check) return [wish(`volume ${check.volume}`, check.on)];
-  return [wish(`network ${check.overlay}`)];
+  return [wish(t`network ${check.overlay}`)];
 }
 
 const wish = (words: string, on: string | null = null, service: string | null = null): Missing => ({
@@ -131,18 +132,18 @@ function ofSpread(check: Extract<StateCheck, { spread: string }>, snapshot: Snap
     : [task(check.spread, needed, null)];
 }
 
-const availabilities = { active: 'Active', pause: 'Pause', drain: 'Drain' } as const;
+const availabilities = { active: t`Active`, pause: t`Pause`, drain: t`Drain` } as const;
 
 function nodeWishes(check: Extract<StateCheck, { node: string }>, { nodes }: Snapshot): string[] {
   const node = nodes.find(({ machine }) => machine === check.node);
   const { role, state, availability, label, reachability } = check;
   const wishes: string[] = [];
   if (role && node?.role !== role) wishes.push(role);
-  if (state && node?.state !== state) wishes.push(state === 'down' ? 'Down' : 'Ready');
+  if (state && node?.state !== state) wishes.push(state === 'down' ? t`Down` : t`Ready`);
   if (availability && node?.availability !== availability) wishes.push(availabilities[availability]);
   if (label && node?.labels[label[0]] !== label[1]) wishes.push(label.join('='));
   if (reachability && node?.manager?.reachability !== reachability)
-    wishes.push(reachability === 'reachable' ? 'Reachable' : 'Unreachable');
+    wishes.push(reachability === 'reachable' ? t`Reachable` : t`Unreachable`);
   return wishes;
 }
 
@@ -153,10 +154,10 @@ function ofNodes(check: Extract<StateCheck, { nodes: Count }>, { nodes, machines
   const others = machines.filter(({ name }) => !fit.some(({ machine }) => machine === name));
   const needed = leastOf(check.nodes) - fit.length;
   const change = `${fit.length} → ${leastOf(check.nodes)}`;
-  if (needed <= 0) return [wish(`nodes: ${change}`)];
-  const words = role ?? (state === 'down' ? 'Down' : 'Ready');
+  if (needed <= 0) return [wish(t`nodes: ${change}`)];
+  const words = role ?? (state === 'down' ? t`Down` : t`Ready`);
   if (needed === others.length) return others.map(({ name }) => wish(words, name));
-  return [wish(role === 'worker' ? `workers: ${change}` : `nodes: ${change}`)];
+  return [wish(role === 'worker' ? t`workers: ${change}` : t`nodes: ${change}`)];
 }
 
 function ofManagers(count: Count, { quorum, machines }: Snapshot): Missing[] {
@@ -179,10 +180,10 @@ function machineWishes(check: Extract<StateCheck, { machine: string }>, { machin
   if (!machine) return [];
   const { power, cable, swarm, container, ports } = check;
   const wishes: string[] = [];
-  if (power !== undefined && machine.power !== power) wishes.push(power ? 'power' : 'no power');
-  if (cable !== undefined && machine.cable !== cable) wishes.push(cable ? 'cable plugged in' : 'cable pulled');
-  if (swarm !== undefined && machine.swarm !== swarm) wishes.push(swarm === 'active' ? 'in the swarm' : swarm);
-  if (ports !== undefined && machine.closedPorts.length > 0) wishes.push('all ports open');
+  if (power !== undefined && machine.power !== power) wishes.push(power ? t`power` : t`no power`);
+  if (cable !== undefined && machine.cable !== cable) wishes.push(cable ? t`cable plugged in` : t`cable pulled`);
+  if (swarm !== undefined && machine.swarm !== swarm) wishes.push(swarm === 'active' ? t`in the swarm` : swarm);
+  if (ports !== undefined && machine.closedPorts.length > 0) wishes.push(t`all ports open`);
   if (
     container !== undefined &&
     !machine.containers.some(({ name, state }) => isUp(state) && name.startsWith(container))

@@ -2,6 +2,7 @@
  * Goals for a step that somebody plays while it is recorded: what is otherwise now than when it began, each as a check that did not hold
  * then, and the looks that were taken. Whoever makes the lesson chooses among them.
  */
+import { t } from '@lingui/core/macro';
 import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Check } from './check.ts';
 import type { Goal } from './lesson.ts';
@@ -20,7 +21,7 @@ export function proposeGoals(before: Snapshot, now: Snapshot, commands: readonly
 }
 
 function goneService({ name }: ServiceView): Goal {
-  return { say: `There is no service ${name}`, check: { service: name, desired: 0 } };
+  return { say: t`There is no service ${name}`, check: { service: name, desired: 0 } };
 }
 
 function ofService(service: ServiceView, before: Snapshot): Goal[] {
@@ -30,11 +31,11 @@ function ofService(service: ServiceView, before: Snapshot): Goal[] {
   if (was?.desired !== desired || was.running !== running)
     goals.push(
       running === desired
-        ? { say: `Tasks of ${name} that run: ${running}`, check: { service: name, desired, running } }
-        : { say: `Tasks of ${name} that are wanted: ${desired}`, check: { service: name, desired } },
+        ? { say: t`Tasks of ${name} that run: ${running}`, check: { service: name, desired, running } }
+        : { say: t`Tasks of ${name} that are wanted: ${desired}`, check: { service: name, desired } },
     );
   if (was && was.image !== image)
-    goals.push({ say: `${name} has the image ${image}`, check: { service: name, image } });
+    goals.push({ say: t`${name} has the image ${image}`, check: { service: name, image } });
   // A number that was there before is no goal: the tasks have moved, or come again.
   return goals.filter(({ check }) => !isSo(check as Parameters<typeof isSo>[0], before));
 }
@@ -43,18 +44,18 @@ function ofSwarm(before: Snapshot, now: Snapshot): Goal[] {
   const goals: Goal[] = [];
   const led = before.quorum?.leader ?? null;
   const leads = now.quorum?.leader ?? null;
-  if (leads === null && led !== null) goals.push({ say: 'Nobody leads', check: { leader: 'nobody' } });
-  else if (led === null && leads !== null) goals.push({ say: 'There is a leader', check: { leader: 'somebody' } });
+  if (leads === null && led !== null) goals.push({ say: t`Nobody leads`, check: { leader: 'nobody' } });
+  else if (led === null && leads !== null) goals.push({ say: t`There is a leader`, check: { leader: 'somebody' } });
   else if (led !== null && leads !== led)
     goals.push({
-      say: `Another manager than ${led} leads`,
+      say: t`Another manager than ${led} leads`,
       check: { all: [{ leader: 'somebody' }, { not: { leader: led } }] },
     });
   const managers = now.quorum?.members.length ?? 0;
   if (managers !== (before.quorum?.members.length ?? 0))
-    goals.push({ say: `Managers in the swarm: ${managers}`, check: { managers } });
+    goals.push({ say: t`Managers in the swarm: ${managers}`, check: { managers } });
   if (now.nodes.length !== before.nodes.length)
-    goals.push({ say: `Nodes in the swarm: ${now.nodes.length}`, check: { nodes: now.nodes.length } });
+    goals.push({ say: t`Nodes in the swarm: ${now.nodes.length}`, check: { nodes: now.nodes.length } });
   return goals;
 }
 
@@ -67,19 +68,22 @@ function ofNode(node: NodeView, before: Snapshot): Goal[] {
   const goals: Goal[] = [];
   if (was.state !== state && (state === 'down' || state === 'ready'))
     goals.push({
-      say: state === 'down' ? `${machine} is Down` : `${machine} is Ready`,
+      say: state === 'down' ? t`${machine} is Down` : t`${machine} is Ready`,
       check: { node: machine, state },
     });
   if (was.availability !== availability)
-    goals.push({ say: `${machine} is set to ${availabilities[availability]}`, check: { node: machine, availability } });
+    goals.push({
+      say: t`${machine} is set to ${availabilities[availability]}`,
+      check: { node: machine, availability },
+    });
   if (was.role !== role)
     goals.push({
-      say: role === 'manager' ? `${machine} is a manager` : `${machine} is a worker`,
+      say: role === 'manager' ? t`${machine} is a manager` : t`${machine} is a worker`,
       check: { node: machine, role },
     });
   for (const [key, value] of Object.entries(labels))
     if (was.labels[key] !== value)
-      goals.push({ say: `${machine} has the label ${key}=${value}`, check: { node: machine, label: [key, value] } });
+      goals.push({ say: t`${machine} has the label ${key}=${value}`, check: { node: machine, label: [key, value] } });
   return goals;
 }
 
@@ -90,9 +94,9 @@ function ofMachines(before: Snapshot, now: Snapshot): Goal[] {
     if (!was) return [];
     const goals: Goal[] = [];
     if (was.power !== power)
-      goals.push({ say: power ? `${name} has power` : `${name} has no power`, check: { machine: name, power } });
+      goals.push({ say: power ? t`${name} has power` : t`${name} has no power`, check: { machine: name, power } });
     if (was.cable !== cable)
-      goals.push({ say: cable ? `${name} is connected` : `${name} is cut off`, check: { machine: name, cable } });
+      goals.push({ say: cable ? t`${name} is connected` : t`${name} is cut off`, check: { machine: name, cable } });
     return goals;
   });
 }
@@ -103,5 +107,5 @@ const look =
 /** Commands that change nothing are goals themselves. */
 function looks(commands: readonly string[]): Goal[] {
   const typed = new Set(commands.flatMap((command) => look.exec(command.replace(/\s+/g, ' '))?.[0] ?? []));
-  return [...typed].map((words) => ({ say: `You have typed ${words}`, check: { typed: words } satisfies Check }));
+  return [...typed].map((words) => ({ say: t`You have typed ${words}`, check: { typed: words } satisfies Check }));
 }

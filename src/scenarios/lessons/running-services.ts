@@ -1,110 +1,110 @@
 /** Running services: create, scale, spread, heal, place, drain, promote. */
+import { t } from '@lingui/core/macro';
 import type { Chapter } from './lesson.ts';
 import { lessonStart, web } from './lesson-start.ts';
 
 export const runningServices: Chapter = {
   id: 'services',
-  title: 'Running services',
+  title: t`Running services`,
   lessons: [
     {
       id: 'create-and-scale',
-      title: 'Create, scale, spread',
-      about: 'Say how many; the swarm finds the places',
-      start: lessonStart('An empty swarm', { managers: 3, workers: 2 }),
+      title: t`Create, scale, spread`,
+      about: t`Say how many; the swarm finds the places`,
+      start: lessonStart(t`An empty swarm`, { managers: 3, workers: 2 }),
       steps: [
         {
-          title: 'A service',
+          title: t`A service`,
           text: [
-            'You do not start containers; you say what should run.',
+            t`You do not start containers; you say what should run.`,
             '[node1: docker service create --name web --replicas 3 nginx:1.26]',
-            'The command waits until the tasks have run for five seconds.',
+            t`The command waits until the tasks have run for five seconds.`,
           ],
-          goals: [{ say: 'Three tasks of web run', check: { service: 'web', running: 3, desired: 3 } }],
+          goals: [{ say: t`Three tasks of web run`, check: { service: 'web', running: 3, desired: 3 } }],
           hints: [
             {
               when: { all: [{ service: 'web' }, { not: { service: 'web', desired: 3 } }] },
-              say: 'There is a service web, with another number of tasks: docker service scale web=3.',
+              say: t`There is a service web, with another number of tasks: docker service scale web=3.`,
             },
           ],
         },
         {
-          title: 'More of it',
+          title: t`More of it`,
           text: [
             '[node1: docker service scale web=5]',
-            'The scheduler prefers nodes with the fewest tasks of this service, then those with the fewest tasks in all.',
+            t`The scheduler prefers nodes with the fewest tasks of this service, then those with the fewest tasks in all.`,
           ],
           predict: {
-            question: 'Five tasks, five machines. Where do they run?',
-            answers: ['All on the workers', 'One on each machine, managers too', 'Wherever there is most memory'],
+            question: t`Five tasks, five machines. Where do they run?`,
+            answers: [t`All on the workers`, t`One on each machine, managers too`, t`Wherever there is most memory`],
             right: 1,
-            because:
-              'Managers are nodes like others unless you drain them. Free memory does not count, only numbers of tasks.',
+            because: t`Managers are nodes like others unless you drain them. Free memory does not count, only numbers of tasks.`,
           },
           goals: [
-            { say: 'Five tasks run', check: { service: 'web', running: 5 } },
-            { say: 'They are on five machines', check: { spread: 'web', machines: 5 } },
+            { say: t`Five tasks run`, check: { service: 'web', running: 5 } },
+            { say: t`They are on five machines`, check: { spread: 'web', machines: 5 } },
           ],
         },
         {
-          title: 'Less of it',
+          title: t`Less of it`,
           text: ['[node1: docker service scale web=2]'],
-          goals: [{ say: 'Two tasks are wanted and run', check: { service: 'web', desired: 2, running: 2 } }],
+          goals: [{ say: t`Two tasks are wanted and run`, check: { service: 'web', desired: 2, running: 2 } }],
         },
         {
-          title: 'And away',
+          title: t`And away`,
           text: [
             '[node1: docker service rm web]',
-            'The service is gone at once; its containers get ten seconds to end.',
+            t`The service is gone at once; its containers get ten seconds to end.`,
           ],
-          goals: [{ say: 'There is no service web', check: { service: 'web', desired: 0 } }],
+          goals: [{ say: t`There is no service web`, check: { service: 'web', desired: 0 } }],
         },
       ],
     },
     {
       id: 'self-healing',
-      title: 'It heals itself',
-      about: 'A container dies, a machine dies; the number stays',
-      start: lessonStart('A running swarm', { managers: 3, workers: 2, services: [web(5)] }),
+      title: t`It heals itself`,
+      about: t`A container dies, a machine dies; the number stays`,
+      start: lessonStart(t`A running swarm`, { managers: 3, workers: 2, services: [web(5)] }),
       steps: [
         {
-          title: 'A container dies',
+          title: t`A container dies`,
           text: [
-            "Kill the container on node4, behind the swarm's back:",
+            t`Kill the container on node4, behind the swarm's back:`,
             '[node4: docker kill $(docker ps -q)]',
-            'Its task has failed. A new task takes its slot, 5 seconds later: that is the restart delay.',
+            t`Its task has failed. A new task takes its slot, 5 seconds later: that is the restart delay.`,
           ],
           goals: [
             {
-              say: 'A container has ended with code 137',
+              say: t`A container has ended with code 137`,
               check: { happened: 'container.exited', where: { exitCode: 137 } },
             },
             {
-              say: 'Five tasks run',
+              say: t`Five tasks run`,
               check: { all: [{ service: 'web', running: 5 }, { happened: 'container.started' }] },
             },
           ],
         },
         {
-          title: 'What was, is kept',
+          title: t`What was, is kept`,
           text: [
             '[node1: docker service ps web]',
-            'Failed tasks stay in the list as history: up to five per slot, with the one that runs.',
+            t`Failed tasks stay in the list as history: up to five per slot, with the one that runs.`,
           ],
-          goals: [{ say: 'You have listed the tasks', check: { typed: 'docker (service|node|stack) ps' } }],
+          goals: [{ say: t`You have listed the tasks`, check: { typed: 'docker (service|node|stack) ps' } }],
         },
         {
-          title: 'A machine dies',
-          text: ['[!power-off node4]', 'This takes longer: a machine that is silent may only be slow.'],
+          title: t`A machine dies`,
+          text: ['[!power-off node4]', t`This takes longer: a machine that is silent may only be slow.`],
           predict: {
-            question: 'After about how many seconds do the managers call node4 Down?',
-            answers: ['About 1', 'About 15', 'About 60'],
+            question: t`After about how many seconds do the managers call node4 Down?`,
+            answers: [t`About 1`, t`About 15`, t`About 60`],
             right: 1,
-            because: 'Heartbeats come every 5 seconds, give or take half of one; three missed ones make a node Down.',
+            because: t`Heartbeats come every 5 seconds, give or take half of one; three missed ones make a node Down.`,
           },
           goals: [
-            { say: 'node4 is down', check: { node: 'node4', state: 'down' } },
+            { say: t`node4 is down`, check: { node: 'node4', state: 'down' } },
             {
-              say: 'Five tasks run elsewhere',
+              say: t`Five tasks run elsewhere`,
               check: {
                 all: [
                   { service: 'web', running: 5 },
@@ -118,29 +118,29 @@ export const runningServices: Chapter = {
     },
     {
       id: 'no-rebalancing',
-      title: 'It does not rebalance',
-      about: 'A machine returns and stays empty, until you say force',
-      start: lessonStart('A machine was away', { managers: 3, workers: 2, services: [web(6)] }),
+      title: t`It does not rebalance`,
+      about: t`A machine returns and stays empty, until you say force`,
+      start: lessonStart(t`A machine was away`, { managers: 3, workers: 2, services: [web(6)] }),
       setup: ['!power-off node5', 'wait 45'],
       steps: [
         {
-          title: 'The machine returns',
+          title: t`The machine returns`,
           text: [
-            'node5 was without power. Its tasks are on the others now. Give it power:',
+            t`node5 was without power. Its tasks are on the others now. Give it power:`,
             '[!power-on node5]',
-            'Wait and see what comes back.',
+            t`Wait and see what comes back.`,
             '[wait 25]',
           ],
           predict: {
-            question: 'Will tasks move back to node5?',
-            answers: ['Yes, to spread the load', 'No: what runs well is left alone'],
+            question: t`Will tasks move back to node5?`,
+            answers: [t`Yes, to spread the load`, t`No: what runs well is left alone`],
             right: 1,
-            because: 'Moving a task means stopping it. Swarm never does that just for balance.',
+            because: t`Moving a task means stopping it. Swarm never does that just for balance.`,
           },
           goals: [
-            { say: 'node5 is ready', check: { node: 'node5', state: 'ready' } },
+            { say: t`node5 is ready`, check: { node: 'node5', state: 'ready' } },
             {
-              say: 'For 20 seconds no task has come to it',
+              say: t`For 20 seconds no task has come to it`,
               check: {
                 held: {
                   all: [
@@ -154,33 +154,33 @@ export const runningServices: Chapter = {
           ],
         },
         {
-          title: 'By force',
+          title: t`By force`,
           text: [
-            'An update that changes nothing, with force, replaces each task by a new one, and new tasks go where there are few:',
+            t`An update that changes nothing, with force, replaces each task by a new one, and new tasks go where there are few:`,
             '[node1: docker service update --force web]',
           ],
           goals: [
-            { say: 'node5 has a task of web again', check: { tasks: 'web', on: 'node5', count: { min: 1 } } },
-            { say: 'The update is completed', check: { service: 'web', update: 'completed', running: 6 } },
+            { say: t`node5 has a task of web again`, check: { tasks: 'web', on: 'node5', count: { min: 1 } } },
+            { say: t`The update is completed`, check: { service: 'web', update: 'completed', running: 6 } },
           ],
         },
       ],
     },
     {
       id: 'global-and-labels',
-      title: 'Everywhere, or only here',
-      about: 'Global services, labels and constraints',
-      start: lessonStart('An empty swarm', { managers: 3, workers: 2 }),
+      title: t`Everywhere, or only here`,
+      about: t`Global services, labels and constraints`,
+      start: lessonStart(t`An empty swarm`, { managers: 3, workers: 2 }),
       steps: [
         {
-          title: 'One on each node',
+          title: t`One on each node`,
           text: [
-            'A collector of logs or metrics belongs on every machine, once. That is a global service:',
+            t`A collector of logs or metrics belongs on every machine, once. That is a global service:`,
             '[node1: docker service create --name metrics --mode global prom/node-exporter]',
           ],
           goals: [
             {
-              say: 'metrics runs on all five machines',
+              say: t`metrics runs on all five machines`,
               check: {
                 all: [
                   { service: 'metrics', mode: 'global' },
@@ -192,20 +192,20 @@ export const runningServices: Chapter = {
           hints: [
             {
               when: { service: 'metrics', mode: 'replicated' },
-              say: 'This one is replicated. A mode cannot be changed: remove the service and create it with --mode global.',
+              say: t`This one is replicated. A mode cannot be changed: remove the service and create it with --mode global.`,
             },
           ],
         },
         {
-          title: 'Labels',
+          title: t`Labels`,
           text: [
-            'Two machines have fast disks. Say so with labels:',
+            t`Two machines have fast disks. Say so with labels:`,
             '[node1: docker node update --label-add disk=ssd node4]',
             '[node1: docker node update --label-add disk=ssd node5]',
           ],
           goals: [
             {
-              say: 'node4 and node5 are labelled disk=ssd',
+              say: t`node4 and node5 are labelled disk=ssd`,
               check: {
                 all: [
                   { node: 'node4', label: ['disk', 'ssd'] },
@@ -216,12 +216,12 @@ export const runningServices: Chapter = {
           ],
         },
         {
-          title: 'A constraint',
+          title: t`A constraint`,
           text: ['[node1: docker service create --name db --replicas 4 --constraint node.labels.disk==ssd redis:7]'],
           goals: [
-            { say: 'Four tasks of db run', check: { service: 'db', running: 4 } },
+            { say: t`Four tasks of db run`, check: { service: 'db', running: 4 } },
             {
-              say: 'All of them are on the two machines',
+              say: t`All of them are on the two machines`,
               check: {
                 all: [
                   { spread: 'db', machines: 2 },
@@ -233,25 +233,25 @@ export const runningServices: Chapter = {
           hints: [
             {
               when: { tasks: 'db', err: 'scheduling constraints not satisfied', count: { min: 1 } },
-              say: 'No node fits the constraint, so the tasks stay pending. Keys and values must be spelled as in the label.',
+              say: t`No node fits the constraint, so the tasks stay pending. Keys and values must be spelled as in the label.`,
             },
           ],
         },
         {
-          title: 'What fits nowhere',
+          title: t`What fits nowhere`,
           text: [
-            'Ask for what no machine has:',
+            t`Ask for what no machine has:`,
             '[node1: docker service create -d --name gpu --constraint node.labels.gpu==yes redis:7]',
             '[node1: docker service ps --no-trunc gpu]',
-            'It is not refused. The task waits, and says why. Give a machine the label and it goes on at once:',
+            t`It is not refused. The task waits, and says why. Give a machine the label and it goes on at once:`,
             '[node1: docker node update --label-add gpu=yes node4]',
           ],
           goals: [
             {
-              say: 'The task has waited for a node',
+              say: t`The task has waited for a node`,
               check: { ever: { tasks: 'gpu', err: 'no suitable node', count: 1 } },
             },
-            { say: 'It runs', check: { service: 'gpu', running: 1 } },
+            { say: t`It runs`, check: { service: 'gpu', running: 1 } },
           ],
           solution: [
             'node1: docker service create -d --name gpu --constraint node.labels.gpu==yes redis:7',
@@ -264,21 +264,21 @@ export const runningServices: Chapter = {
     },
     {
       id: 'drain',
-      title: 'Maintenance',
-      about: 'Drain a machine, work on it, take it back',
-      start: lessonStart('A running swarm', { managers: 3, workers: 2, services: [web(5)] }),
+      title: t`Maintenance`,
+      about: t`Drain a machine, work on it, take it back`,
+      start: lessonStart(t`A running swarm`, { managers: 3, workers: 2, services: [web(5)] }),
       steps: [
         {
-          title: 'Drain',
+          title: t`Drain`,
           text: [
-            'node4 needs a new disk. Before you switch it off, ask its tasks to leave:',
+            t`node4 needs a new disk. Before you switch it off, ask its tasks to leave:`,
             '[node1: docker node update --availability drain node4]',
-            'Each task is first taken out of the balancers, then stopped; its successor starts when it has ended.',
+            t`Each task is first taken out of the balancers, then stopped; its successor starts when it has ended.`,
           ],
           goals: [
-            { say: 'node4 is drained', check: { node: 'node4', availability: 'drain' } },
+            { say: t`node4 is drained`, check: { node: 'node4', availability: 'drain' } },
             {
-              say: 'No task of web is on it; five run',
+              say: t`No task of web is on it; five run`,
               check: {
                 all: [
                   { tasks: 'web', on: 'node4', count: 0 },
@@ -289,11 +289,11 @@ export const runningServices: Chapter = {
           ],
         },
         {
-          title: 'Work on it',
-          text: ['Now nobody minds if it is off:', '[!power-off node4]', '[wait 20]', '[!power-on node4]'],
+          title: t`Work on it`,
+          text: [t`Now nobody minds if it is off:`, '[!power-off node4]', '[wait 20]', '[!power-on node4]'],
           goals: [
             {
-              say: 'node4 was off, and is ready again',
+              say: t`node4 was off, and is ready again`,
               check: {
                 all: [
                   { happened: 'machine.power-off', on: 'node4' },
@@ -302,20 +302,20 @@ export const runningServices: Chapter = {
                 ],
               },
             },
-            { say: 'All the time, at least five tasks ran', check: { available: 'web', atLeast: 5 } },
+            { say: t`All the time, at least five tasks ran`, check: { available: 'web', atLeast: 5 } },
           ],
         },
         {
-          title: 'Take it back',
+          title: t`Take it back`,
           text: [
             '[node1: docker node update --availability active node4]',
-            'It is offered to the scheduler again. As always nothing moves by itself: what is new goes there.',
+            t`It is offered to the scheduler again. As always nothing moves by itself: what is new goes there.`,
             '[node1: docker service scale web=6]',
           ],
           goals: [
-            { say: 'node4 is active', check: { node: 'node4', availability: 'active' } },
+            { say: t`node4 is active`, check: { node: 'node4', availability: 'active' } },
             {
-              say: 'A new task of web runs there',
+              say: t`A new task of web runs there`,
               check: { tasks: 'web', on: 'node4', state: 'running', count: { min: 1 } },
             },
           ],
@@ -324,39 +324,39 @@ export const runningServices: Chapter = {
     },
     {
       id: 'promote-demote',
-      title: 'Promote and demote',
-      about: 'Roles change while everything runs',
-      start: lessonStart('Three managers, two workers', { managers: 3, workers: 2, services: [web(4)] }),
+      title: t`Promote and demote`,
+      about: t`Roles change while everything runs`,
+      start: lessonStart(t`Three managers, two workers`, { managers: 3, workers: 2, services: [web(4)] }),
       steps: [
         {
-          title: 'Two more managers',
+          title: t`Two more managers`,
           text: [
             '[node1: docker node promote node4 node5]',
-            'Each one gets a new certificate, starts a manager, and joins the Raft group.',
+            t`Each one gets a new certificate, starts a manager, and joins the Raft group.`,
           ],
           goals: [
-            { say: 'Five managers', check: { managers: 5 } },
-            { say: 'web was never touched: four tasks all the time', check: { available: 'web', atLeast: 4 } },
+            { say: t`Five managers`, check: { managers: 5 } },
+            { say: t`web was never touched: four tasks all the time`, check: { available: 'web', atLeast: 4 } },
           ],
         },
         {
-          title: 'The leader retires',
+          title: t`The leader retires`,
           text: [
-            'Demote the leader itself:',
+            t`Demote the leader itself:`,
             '[node2: docker node demote node1]',
-            'It cannot remove itself. It hands the leadership over first, and the next leader removes it.',
+            t`It cannot remove itself. It hands the leadership over first, and the next leader removes it.`,
           ],
           goals: [
-            { say: 'node1 is a worker', check: { node: 'node1', role: 'worker' } },
-            { say: 'Another manager leads', check: { all: [{ leader: 'somebody' }, { not: { leader: 'node1' } }] } },
-            { say: 'Four managers', check: { managers: 4 } },
+            { say: t`node1 is a worker`, check: { node: 'node1', role: 'worker' } },
+            { say: t`Another manager leads`, check: { all: [{ leader: 'somebody' }, { not: { leader: 'node1' } }] } },
+            { say: t`Four managers`, check: { managers: 4 } },
           ],
         },
         {
-          title: 'An odd number',
-          text: ['Four bear no more than three. Demote one more:', '[node2: docker node demote node5]'],
+          title: t`An odd number`,
+          text: [t`Four bear no more than three. Demote one more:`, '[node2: docker node demote node5]'],
           goals: [
-            { say: 'Three managers, one of them leads', check: { all: [{ managers: 3 }, { leader: 'somebody' }] } },
+            { say: t`Three managers, one of them leads`, check: { all: [{ managers: 3 }, { leader: 'somebody' }] } },
           ],
         },
       ],

@@ -1,4 +1,5 @@
 /** The actions of the selected thing as buttons, with their keys. */
+import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../protocol/events.ts';
 import { useWorld } from '../state/world.ts';
 import { actionsFor, subjectOf } from './actions.ts';
@@ -18,7 +19,7 @@ export function ActionButtons({ reference }: { reference: ObjectRef }) {
   if (!shown) return null;
   const offered = actionsFor(subjectOf(useWorld.getState().snapshot, reference)).filter(({ isRare }) => !isRare);
   return (
-    <fieldset className="flex flex-wrap gap-2 px-5 pt-3 max-[720px]:px-[14px]" aria-label="Do something to it">
+    <fieldset className="flex flex-wrap gap-2 px-5 pt-3 max-[720px]:px-[14px]" aria-label={t`Do something to it`}>
       {shown.split('\n').map((line, index) => {
         const [id, label, disabled] = line.split('\t');
         const action = offered[index];

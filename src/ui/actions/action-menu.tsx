@@ -1,4 +1,5 @@
 /** The context menu of a machine or a task: the same actions as the buttons, where the pointer is. */
+import { t } from '@lingui/core/macro';
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { type OpenMenu, useWorld } from '../state/world.ts';
 import { actionsFor, subjectName, subjectOf } from './actions.ts';
@@ -78,7 +79,7 @@ function Menu({ menu }: { menu: OpenMenu }) {
       className="fixed z-50 max-h-[calc(100dvh-8px)] min-w-[232px] overflow-y-auto border border-line2 bg-chrome py-1 text-t1 shadow-[0_8px_24px_#0006]"
     >
       <div className="px-3 pt-1 pb-[6px] text-small font-[650]" aria-hidden="true">
-        {several > 1 ? `${subjectName(subject)} and ${several - 1} more` : subjectName(subject)}
+        {several > 1 ? t`${subjectName(subject)} and ${several - 1} more` : subjectName(subject)}
         {shared && <span className="block text-caption font-normal text-t2">{shared}</span>}
       </div>
       {actionsFor(subject).map((action, index) => {

@@ -2,6 +2,7 @@
  * Everything that can be done to a machine or a container with a button, the context menu or a key: one list of data. What an action
  * does is a list of effects: a docker command for a terminal, or a fault; so each click can print what it stands for.
  */
+import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { ContainerView, MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
@@ -52,8 +53,8 @@ export interface Action {
 }
 
 const hostOf = (subject: Subject) => subject.machine?.name ?? '';
-const noPower = (subject: Subject) => (subject.machine?.power ? null : `${hostOf(subject)} has no power`);
-const notInSwarm = (subject: Subject) => (subject.node ? null : `${hostOf(subject)} is in no swarm`);
+const noPower = (subject: Subject) => (subject.machine?.power ? null : t`${hostOf(subject)} has no power`);
+const notInSwarm = (subject: Subject) => (subject.node ? null : t`${hostOf(subject)} is in no swarm`);
 /** Docker wants an id where two node objects carry the same host name. */
 function nodeArgument(subject: Subject): string {
   const same = subject.snapshot.nodes.filter((node) => node.machine === subject.node?.machine);
@@ -68,43 +69,43 @@ const power: Action = {
   id: 'power',
   key: 'K',
   appliesTo: 'machine',
-  label: (subject) => (subject.machine?.power ? 'Power off' : 'Power on'),
+  label: (subject) => (subject.machine?.power ? t`Power off` : t`Power on`),
   disabled: () => null,
   effects: (subject) =>
     subject.machine?.power
-      ? fault({ kind: 'power-off', machine: hostOf(subject) }, `power off: ${hostOf(subject)}`)
-      : fault({ kind: 'power-on', machine: hostOf(subject) }, `power on: ${hostOf(subject)}`),
+      ? fault({ kind: 'power-off', machine: hostOf(subject) }, t`power off: ${hostOf(subject)}`)
+      : fault({ kind: 'power-on', machine: hostOf(subject) }, t`power on: ${hostOf(subject)}`),
 };
 
 const cable: Action = {
   id: 'cable',
   key: 'C',
   appliesTo: 'machine',
-  label: (subject) => (subject.machine?.cable ? 'Cut cable' : 'Mend cable'),
+  label: (subject) => (subject.machine?.cable ? t`Cut cable` : t`Mend cable`),
   disabled: () => null,
   effects: (subject) =>
     subject.machine?.cable
-      ? fault({ kind: 'cable-cut', machine: hostOf(subject) }, `cable cut: ${hostOf(subject)}`)
-      : fault({ kind: 'cable-mend', machine: hostOf(subject) }, `cable mended: ${hostOf(subject)}`),
+      ? fault({ kind: 'cable-cut', machine: hostOf(subject) }, t`cable cut: ${hostOf(subject)}`)
+      : fault({ kind: 'cable-mend', machine: hostOf(subject) }, t`cable mended: ${hostOf(subject)}`),
 };
 
 const daemon: Action = {
   id: 'daemon',
   key: 'R',
   appliesTo: 'machine',
-  label: (subject) => (subject.machine?.daemon === 'stopped' ? 'Start daemon' : 'Restart daemon'),
+  label: (subject) => (subject.machine?.daemon === 'stopped' ? t`Start daemon` : t`Restart daemon`),
   disabled: noPower,
   effects: (subject) =>
     subject.machine?.daemon === 'stopped'
-      ? fault({ kind: 'daemon-start', machine: hostOf(subject) }, `daemon start: ${hostOf(subject)}`)
-      : fault({ kind: 'daemon-restart', machine: hostOf(subject) }, `daemon restart: ${hostOf(subject)}`),
+      ? fault({ kind: 'daemon-start', machine: hostOf(subject) }, t`daemon start: ${hostOf(subject)}`)
+      : fault({ kind: 'daemon-restart', machine: hostOf(subject) }, t`daemon restart: ${hostOf(subject)}`),
 };
 
 const drain: Action = {
   id: 'drain',
   key: 'D',
   appliesTo: 'machine',
-  label: (subject) => (subject.node?.availability === 'active' || !subject.node ? 'Drain' : 'Activate'),
+  label: (subject) => (subject.node?.availability === 'active' || !subject.node ? 'Drain' : t`Activate`),
   disabled: notInSwarm,
   effects: (subject) =>
     nodeUpdate(subject, `--availability ${subject.node?.availability === 'active' ? 'drain' : 'active'}`),
@@ -114,7 +115,7 @@ const promote: Action = {
   id: 'promote',
   key: 'P',
   appliesTo: 'machine',
-  label: (subject) => (subject.node?.role === 'manager' ? 'Demote' : 'Promote'),
+  label: (subject) => (subject.node?.role === 'manager' ? t`Demote` : t`Promote`),
   disabled: notInSwarm,
   effects: (subject) => [
     {
@@ -129,7 +130,7 @@ const cutOff: Action = {
   id: 'cut-off',
   appliesTo: 'machine',
   isRare: true,
-  label: () => 'Cut off from the rest',
+  label: () => t`Cut off from the rest`,
   disabled: () => null,
   effects: (subject) => partitionActs(subject.snapshot, [hostOf(subject)]),
 };
@@ -138,7 +139,7 @@ const links: Action = {
   id: 'links',
   appliesTo: 'machine',
   isRare: true,
-  label: () => 'Links: delay, loss, cuts…',
+  label: () => t`Links: delay, loss, cuts…`,
   disabled: () => null,
   effects: (subject) => [{ type: 'links', machine: hostOf(subject) }],
 };
@@ -147,11 +148,11 @@ const stopDaemon: Action = {
   id: 'stop-daemon',
   appliesTo: 'machine',
   isRare: true,
-  label: () => 'Stop daemon',
+  label: () => t`Stop daemon`,
   disabled: (subject) =>
     noPower(subject) ??
-    (subject.machine?.daemon === 'stopped' ? `the daemon of ${hostOf(subject)} does not run` : null),
-  effects: (subject) => fault({ kind: 'daemon-stop', machine: hostOf(subject) }, `daemon stop: ${hostOf(subject)}`),
+    (subject.machine?.daemon === 'stopped' ? t`the daemon of ${hostOf(subject)} does not run` : null),
+  effects: (subject) => fault({ kind: 'daemon-stop', machine: hostOf(subject) }, t`daemon stop: ${hostOf(subject)}`),
 };
 
 /** A trouble that comes and goes with the same entry. */
@@ -189,7 +190,7 @@ const swarmPorts: readonly (readonly [number, ...('tcp' | 'udp')[]])[] = [
 const troubles: readonly Action[] = [
   trouble(
     'pause-daemon',
-    ['pause daemon', 'resume daemon'],
+    [t`pause daemon`, t`resume daemon`],
     ({ troubles: has }) => has?.paused === true,
     (machine) => [
       { kind: 'daemon-pause', machine },
@@ -198,7 +199,7 @@ const troubles: readonly Action[] = [
   ),
   trouble(
     'fill-disk',
-    ['fill disk', 'free disk'],
+    [t`fill disk`, t`free disk`],
     ({ troubles: has }) => has?.diskFull === true,
     (machine) => [
       { kind: 'disk-full', machine },
@@ -207,7 +208,7 @@ const troubles: readonly Action[] = [
   ),
   trouble(
     'slow-disk',
-    ['slow disk: 500 ms', 'mend disk'],
+    [t`slow disk: 500 ms`, t`mend disk`],
     ({ troubles: has }) => has?.diskSync !== undefined,
     (machine) => [
       { kind: 'disk-slow', machine, syncMs: 500 },
@@ -216,7 +217,7 @@ const troubles: readonly Action[] = [
   ),
   trouble(
     'fast-clock',
-    ['clock runs double', 'mend clock'],
+    [t`clock runs double`, t`mend clock`],
     ({ troubles: has }) => has?.clockRate !== undefined,
     (machine) => [
       { kind: 'clock-rate', machine, rate: 2 },
@@ -225,7 +226,7 @@ const troubles: readonly Action[] = [
   ),
   trouble(
     'wrong-clock',
-    ['clock an hour ahead', 'set clock right'],
+    [t`clock an hour ahead`, t`set clock right`],
     ({ troubles: has }) => has?.clockOffset !== undefined,
     (machine) => [
       { kind: 'clock-jump', machine, seconds: 3600 },
@@ -233,7 +234,7 @@ const troubles: readonly Action[] = [
     ],
   ),
   ...swarmPorts.map(([port, ...protocols]) =>
-    trouble(`close-${port}`, [`close port ${port}`, `open port ${port}`], isClosed(port), (machine) => [
+    trouble(`close-${port}`, [t`close port ${port}`, t`open port ${port}`], isClosed(port), (machine) => [
       protocols.map((protocol) => ({ kind: 'port-close', machine, port, protocol })),
       protocols.map((protocol) => ({ kind: 'port-open', machine, port, protocol })),
     ]),
@@ -242,10 +243,10 @@ const troubles: readonly Action[] = [
     id: 'lose-disk',
     appliesTo: 'machine',
     isRare: true,
-    label: () => 'Lose disk',
+    label: () => t`Lose disk`,
     disabled: noPower,
     effects: (subject) =>
-      fault({ kind: 'disk-lost', machine: hostOf(subject), what: 'everything' }, `lose disk: ${hostOf(subject)}`),
+      fault({ kind: 'disk-lost', machine: hostOf(subject), what: 'everything' }, t`lose disk: ${hostOf(subject)}`),
   },
 ];
 
@@ -253,10 +254,10 @@ const kill: Action = {
   id: 'kill',
   key: 'K',
   appliesTo: 'container',
-  label: () => 'Kill container',
+  label: () => t`Kill container`,
   disabled: (subject) => {
-    if (subject.container?.state !== 'running') return 'no container is running';
-    return subject.machine?.daemon === 'running' ? null : `the daemon of ${hostOf(subject)} does not answer`;
+    if (subject.container?.state !== 'running') return t`no container is running`;
+    return subject.machine?.daemon === 'running' ? null : t`the daemon of ${hostOf(subject)} does not answer`;
   },
   effects: (subject) => [
     { type: 'command', host: hostOf(subject), command: `docker kill ${subject.container?.id.slice(0, 12) ?? ''}` },
@@ -267,13 +268,13 @@ const crash: Action = {
   id: 'crash',
   appliesTo: 'container',
   isRare: true,
-  label: () => 'Crash with exit code 1',
-  disabled: (subject) => (subject.container?.state === 'running' ? null : 'no container is running'),
+  label: () => t`Crash with exit code 1`,
+  disabled: (subject) => (subject.container?.state === 'running' ? null : t`no container is running`),
   effects: (subject) => {
     const container = subject.container?.id ?? '';
     return fault(
       { kind: 'container-crash', machine: hostOf(subject), container, exitCode: 1 },
-      `container crash: ${container.slice(0, 12)} on ${hostOf(subject)}, exit code 1`,
+      t`container crash: ${container.slice(0, 12)} on ${hostOf(subject)}, exit code 1`,
     );
   },
 };
@@ -289,26 +290,26 @@ function serviceAction(
     id,
     appliesTo: 'service',
     label: () => label,
-    disabled: ({ service }) => (service ? disabled(service) : 'it is gone'),
+    disabled: ({ service }) => (service ? disabled(service) : t`it is gone`),
     effects: ({ service }) =>
       service ? [{ type: 'command', host: null, command: `docker service ${command(service)}` }] : [],
   };
 }
 
 const notScalable = ({ mode }: ServiceView): string | null =>
-  mode === 'global' || mode === 'global-job' ? 'a global service has one task per node' : null;
+  mode === 'global' || mode === 'global-job' ? t`a global service has one task per node` : null;
 
 const serviceActions: readonly Action[] = [
-  serviceAction('scale-up', 'One task more', ({ name, desired }) => `scale ${name}=${desired + 1}`, notScalable),
+  serviceAction('scale-up', t`One task more`, ({ name, desired }) => `scale ${name}=${desired + 1}`, notScalable),
   serviceAction(
     'scale-down',
-    'One task less',
+    t`One task less`,
     ({ name, desired }) => `scale ${name}=${Math.max(0, desired - 1)}`,
-    (service) => notScalable(service) ?? (service.desired === 0 ? 'there is none left' : null),
+    (service) => notScalable(service) ?? (service.desired === 0 ? t`there is none left` : null),
   ),
-  serviceAction('replace', 'Replace all tasks', ({ name }) => `update --force ${name}`),
-  serviceAction('rollback', 'Roll back', ({ name }) => `rollback ${name}`),
-  serviceAction('remove', 'Remove', ({ name }) => `rm ${name}`),
+  serviceAction('replace', t`Replace all tasks`, ({ name }) => `update --force ${name}`),
+  serviceAction('rollback', t`Roll back`, ({ name }) => `rollback ${name}`),
+  serviceAction('remove', t`Remove`, ({ name }) => `rm ${name}`),
 ];
 
 /** In the order in which menus and buttons show them. */

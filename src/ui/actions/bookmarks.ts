@@ -1,4 +1,5 @@
 /** Moments with names: where one wants to come back to, on any branch of the world. They go with the world they are of. */
+import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { Micros } from '../../protocol/events.ts';
 import type { Mark } from '../../protocol/kept.ts';
@@ -32,7 +33,7 @@ export function bookmarksOf(state: BookmarkState, worldNumber: number): readonly
 const none: readonly Bookmark[] = [];
 
 /** What a bookmark is called until somebody gives it a name. */
-export const usualName = (at: Micros): string => `Moment ${timeText(at, 1)}`;
+export const usualName = (at: Micros): string => t`Moment ${timeText(at, 1)}`;
 
 /** Keeps the moment that is shown. Returns its number. */
 export function addBookmark(name?: string): number {

@@ -3,6 +3,7 @@
  * modifier can be turned off in the help.
  */
 
+import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { retrying } from '../../worker/retrying.ts';
@@ -28,27 +29,27 @@ const always = (act: () => void) => () => {
 };
 
 export const keyBindings: readonly KeyBinding[] = [
-  { keys: [' '], does: 'Pause, play', press: always(togglePlaying) },
-  { keys: ['.'], does: 'Step to the next event', press: always(() => void stepToNextEvent()) },
-  { keys: [','], does: 'Back to before the last event', press: always(() => void lookAt('back')) },
-  { keys: ['<'], does: 'Back to before the last command or fault', press: always(() => void lookAt('command')) },
-  { keys: ['n'], does: 'To the newest moment', press: always(() => void lookNow()) },
-  { keys: ['m'], does: 'Bookmark this moment', press: always(() => void addBookmark()) },
+  { keys: [' '], does: t`Pause, play`, press: always(togglePlaying) },
+  { keys: ['.'], does: t`Step to the next event`, press: always(() => void stepToNextEvent()) },
+  { keys: [','], does: t`Back to before the last event`, press: always(() => void lookAt('back')) },
+  { keys: ['<'], does: t`Back to before the last command or fault`, press: always(() => void lookAt('command')) },
+  { keys: ['n'], does: t`To the newest moment`, press: always(() => void lookNow()) },
+  { keys: ['m'], does: t`Bookmark this moment`, press: always(() => void addBookmark()) },
   {
     keys: ['[', ']'],
-    does: 'Slower, faster',
+    does: t`Slower, faster`,
     press: (key) => {
       changeSpeed(key === ']' ? 1 : -1);
       return true;
     },
   },
-  { keys: ['1'], does: 'Lens: Cluster', press: always(() => useWorld.getState().setLens('cluster')) },
-  { keys: ['2'], does: 'Lens: Raft', press: always(() => useWorld.getState().setLens('raft')) },
-  { keys: ['3'], does: 'Lens: Network', press: always(() => useWorld.getState().setLens('network')) },
-  { keys: ['4'], does: 'Lens: Orchestration', press: always(() => useWorld.getState().setLens('orchestration')) },
+  { keys: ['1'], does: t`Lens: Cluster`, press: always(() => useWorld.getState().setLens('cluster')) },
+  { keys: ['2'], does: t`Lens: Raft`, press: always(() => useWorld.getState().setLens('raft')) },
+  { keys: ['3'], does: t`Lens: Network`, press: always(() => useWorld.getState().setLens('network')) },
+  { keys: ['4'], does: t`Lens: Orchestration`, press: always(() => useWorld.getState().setLens('orchestration')) },
   {
     keys: ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'],
-    does: 'Select the machine before, after (with Shift: that one, too)',
+    does: t`Select the machine before, after (with Shift: that one, too)`,
     press: (key, shift) => {
       const { snapshot, selection, picked, select, pick } = useWorld.getState();
       const next = neighbourMachine(snapshot, selection, key === 'ArrowLeft' || key === 'ArrowUp' ? -1 : 1);
@@ -60,7 +61,7 @@ export const keyBindings: readonly KeyBinding[] = [
   },
   {
     keys: ['Escape'],
-    does: 'Select nothing',
+    does: t`Select nothing`,
     press: () => {
       if (clearPreview()) return true;
       const { selection, select } = useWorld.getState();
@@ -68,16 +69,16 @@ export const keyBindings: readonly KeyBinding[] = [
       return selection !== null;
     },
   },
-  { keys: ['k'], does: 'Power off or on; on a task: kill its container', press: () => actOnSelection('K') },
-  { keys: ['c'], does: 'Cut or mend the cable', press: () => actOnSelection('C') },
-  { keys: ['r'], does: 'Restart the daemon', press: () => actOnSelection('R') },
-  { keys: ['d'], does: 'Drain, activate', press: () => actOnSelection('D') },
-  { keys: ['p'], does: 'Promote, demote', press: () => actOnSelection('P') },
-  { keys: ['x'], does: 'Scissors: draw a line that parts the machines', press: always(() => toggleTool('scissors')) },
-  { keys: ['l'], does: 'Lasso: draw a ring around what is to be selected', press: always(() => toggleTool('lasso')) },
+  { keys: ['k'], does: t`Power off or on; on a task: kill its container`, press: () => actOnSelection('K') },
+  { keys: ['c'], does: t`Cut or mend the cable`, press: () => actOnSelection('C') },
+  { keys: ['r'], does: t`Restart the daemon`, press: () => actOnSelection('R') },
+  { keys: ['d'], does: t`Drain, activate`, press: () => actOnSelection('D') },
+  { keys: ['p'], does: t`Promote, demote`, press: () => actOnSelection('P') },
+  { keys: ['x'], does: t`Scissors: draw a line that parts the machines`, press: always(() => toggleTool('scissors')) },
+  { keys: ['l'], does: t`Lasso: draw a ring around what is to be selected`, press: always(() => toggleTool('lasso')) },
   {
     keys: ['+', '-', '0'],
-    does: 'Zoom the map in, out, show it whole',
+    does: t`Zoom the map in, out, show it whole`,
     press: (key) => {
       const { move } = useTools.getState();
       if (key === '0') move?.showAll();
@@ -85,15 +86,15 @@ export const keyBindings: readonly KeyBinding[] = [
       return move !== null;
     },
   },
-  { keys: ['ContextMenu'], does: 'Menu of what is selected (also Shift+F10)', press: openMenuOfSelection },
-  { keys: ['t'], does: 'To the terminal (Shift+Esc leaves it)', press: always(focusTerminal) },
-  { keys: ['/'], does: 'Find and do anything (also Ctrl-K)', press: always(openPalette) },
+  { keys: ['ContextMenu'], does: t`Menu of what is selected (also Shift+F10)`, press: openMenuOfSelection },
+  { keys: ['t'], does: t`To the terminal (Shift+Esc leaves it)`, press: always(focusTerminal) },
+  { keys: ['/'], does: t`Find and do anything (also Ctrl-K)`, press: always(openPalette) },
   {
     keys: ['v'],
-    does: 'Large, for a room, and back',
+    does: t`Large, for a room, and back`,
     press: always(() => usePanels.getState().set({ projector: !usePanels.getState().projector })),
   },
-  { keys: ['?'], does: 'This help', press: always(() => usePanels.getState().set({ dialog: 'help' })) },
+  { keys: ['?'], does: t`This help`, press: always(() => usePanels.getState().set({ dialog: 'help' })) },
 ];
 
 let performing: typeof import('./perform.ts') | null = null;

@@ -2,6 +2,7 @@
  * What can be done to links, as effects like those of `actions.ts`: cuts of one pair, of an island from the rest, and the quality of a link. Each
  * says its fault as a line for the terminal.
  */
+import { t } from '@lingui/core/macro';
 import type { Fault } from '../../protocol/faults.ts';
 import { type LinkView, type Snapshot, usualLink } from '../../protocol/snapshot.ts';
 import type { Effect } from './actions.ts';
@@ -15,8 +16,8 @@ const effect = (fault: Fault, note: string): Effect => ({ type: 'fault', fault, 
 export function cableActs(machine: string, out: boolean): Effect[] {
   return [
     out
-      ? effect({ kind: 'cable-cut', machine }, `cable cut: ${machine}`)
-      : effect({ kind: 'cable-mend', machine }, `cable mended: ${machine}`),
+      ? effect({ kind: 'cable-cut', machine }, t`cable cut: ${machine}`)
+      : effect({ kind: 'cable-mend', machine }, t`cable mended: ${machine}`),
   ];
 }
 
@@ -43,7 +44,7 @@ export function partitionActs(snapshot: Snapshot, island: readonly string[]): Ef
   const rest = snapshot.machines.map(({ name }) => name).filter((name) => !inside.has(name));
   const machines = rest.length < island.length ? rest : [...island];
   if (machines.length === 0) return [];
-  return [effect({ kind: 'partition', machines }, `partition: ${machines.join(' ')} | the rest`)];
+  return [effect({ kind: 'partition', machines }, t`partition: ${machines.join(' ')} | the rest`)];
 }
 
 /** All links as they were made. */
@@ -65,7 +66,7 @@ export function qualityActs(snapshot: Snapshot, from: string, to: string | null,
     note:
       to === null
         ? other === others[0]
-          ? `link-quality: ${from} ↔ all others: ${words}`
+          ? t`link-quality: ${from} ↔ all others: ${words}`
           : ''
         : `link-quality: ${from} ↔ ${to}: ${words}`,
   }));

@@ -1,4 +1,5 @@
 /** Carries out an action's effects: commands through a terminal, faults through their own door; both print themselves. */
+import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../protocol/events.ts';
 import { usePanels } from '../state/panels.ts';
 import { printNote, typeCommand } from '../state/terminal-sessions.ts';
@@ -44,7 +45,7 @@ function carryOutOne(effect: Effect): void {
   if (effect.type === 'command') {
     const host = effect.host ?? commandHost(snapshot, panels.terminalHost);
     if (!host) {
-      note('no manager answers: a docker command would need one');
+      note(t`no manager answers: a docker command would need one`);
       return;
     }
     panels.set({ terminalHost: host });
@@ -52,7 +53,7 @@ function carryOutOne(effect: Effect): void {
     return;
   }
   const command = faultCommand(effect.fault, snapshot);
-  if (effect.note) note(command ? `${effect.note}, as by ${command}` : effect.note);
+  if (effect.note) note(command ? t`${effect.note}, as by ${command}` : effect.note);
   void causeFault(effect.fault).then((result) => {
     if (!result.ok) note(result.error.message);
   });

@@ -1,5 +1,6 @@
 /** The page: the grid of its panels on a wide screen, the phone's order on a narrow one, and what lies over both. */
 
+import { t } from '@lingui/core/macro';
 import { Suspense, useEffect } from 'react';
 import { retrying } from '../../worker/retrying.ts';
 import { listenToKeys } from '../actions/keyboard.ts';
@@ -163,12 +164,12 @@ function Desk() {
         <StageOrStages />
       </main>
       <aside
-        aria-label="Inspector"
+        aria-label={t`Inspector`}
         data-tour="why"
         className="relative row-span-2 flex min-h-0 min-w-0 flex-col border-l border-line bg-chrome"
       >
         <Splitter
-          name="Width of the inspector"
+          name={t`Width of the inspector`}
           orientation="vertical"
           value={inspectorWidth}
           min={300}
@@ -187,7 +188,7 @@ function Desk() {
       <div className="relative min-h-0 min-w-0">
         <TerminalPanel>
           <Splitter
-            name="Height of the terminal"
+            name={t`Height of the terminal`}
             orientation="horizontal"
             value={terminalHeight}
             min={80}

@@ -1,4 +1,5 @@
 /** The page in the frame: the other world's stage, and what is selected on it. Time, lens and theme are the outer page's. */
+import { t } from '@lingui/core/macro';
 import { Suspense, useEffect, useMemo } from 'react';
 import { listenToKeys } from '../actions/keyboard.ts';
 import { part } from '../components/part.tsx';
@@ -24,7 +25,7 @@ export default function BesideApp() {
       <Marks />
       {selection !== null && afterPicture && (
         <aside
-          aria-label="Inspector"
+          aria-label={t`Inspector`}
           className="relative flex h-[46%] min-h-0 flex-none flex-col overflow-y-auto border-t border-line bg-chrome"
         >
           <Suspense fallback={null}>

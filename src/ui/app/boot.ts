@@ -3,6 +3,7 @@
  * is fetched when all is there that draws it. For any other one the worker is asked at once, so that it is fetched and made while the page is still
  * being read; or the page is connected to the cluster of the server that it came from. What is said meanwhile is kept.
  */
+import { t } from '@lingui/core/macro';
 import type { FirstWorld } from '../../protocol/first-world.ts';
 import type { PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { worldsToGoOnWith } from '../features/sharing/autosave/this-tab.ts';
@@ -81,7 +82,7 @@ const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.s
 
 function startWorker(onBroken: (message: string) => void): WorldLink {
   const worker = new Worker(new URL('../../worker/worker.ts', import.meta.url), { type: 'module' });
-  worker.onerror = (event) => onBroken(event.message || 'The worker that runs the world could not be started.');
+  worker.onerror = (event) => onBroken(event.message || t`The worker that runs the world could not be started.`);
   return worker as WorldLink;
 }
 

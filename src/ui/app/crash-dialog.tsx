@@ -1,4 +1,5 @@
 /** The world has stopped by our own mistake: the whole message, where it happened, and the session that shows it again. */
+import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import { Dialog } from '../components/dialog.tsx';
 import { ScrollRegion } from '../components/scroll-region.tsx';
@@ -9,18 +10,18 @@ import { type Crash, useWorld } from '../state/world.ts';
 export default function CrashDialog({ crash }: { crash: Crash }) {
   const start = useWorld((state) => state.start);
   return (
-    <Dialog title="The simulation has stopped" width="w-[720px]">
+    <Dialog title={t`The simulation has stopped`} width="w-[720px]">
       <p className="text-t2">
-        A rule of the simulation was broken: that is our mistake, not yours. The session below repeats it exactly.
+        {t`A rule of the simulation was broken: that is our mistake, not yours. The session below repeats it exactly.`}
       </p>
       <dl className="my-3 grid grid-cols-[auto_1fr] gap-x-4 gap-y-1">
-        <dt className="text-t3">Seed</dt>
+        <dt className="text-t3">{t`Seed`}</dt>
         <dd className="font-mono">{crash.seed}</dd>
-        <dt className="text-t3">Virtual time</dt>
+        <dt className="text-t3">{t`Virtual time`}</dt>
         <dd className="font-mono">{timeText(crash.at, 6)}</dd>
       </dl>
       <ScrollRegion
-        name="Message"
+        name={t`Message`}
         className="max-h-[40vh] overflow-auto border border-line bg-stage p-3 text-small whitespace-pre-wrap font-mono"
       >
         {crash.message}
@@ -33,7 +34,7 @@ export default function CrashDialog({ crash }: { crash: Crash }) {
             className="inline-flex h-9 items-center gap-2 rounded-control bg-inverse px-4 font-semibold text-on-inverse focus-visible:outline-offset-2"
           >
             <Download size={18} strokeWidth={1.75} aria-hidden="true" />
-            Download the session
+            {t`Download the session`}
           </a>
         )}
         {start && (
@@ -42,7 +43,7 @@ export default function CrashDialog({ crash }: { crash: Crash }) {
             onClick={() => void loadStart(start)}
             className="h-9 rounded-control border border-line2 px-4 hover:bg-raise"
           >
-            Begin this world again
+            {t`Begin this world again`}
           </button>
         )}
       </div>

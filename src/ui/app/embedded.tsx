@@ -1,4 +1,5 @@
 /** The page within another one: the stage with its narrator, and of the rest what the address asks for. */
+import { t } from '@lingui/core/macro';
 import { ExternalLink } from 'lucide-react';
 import { Suspense } from 'react';
 import type { EmbeddedPart } from '../actions/requested-view.ts';
@@ -28,7 +29,7 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
         </main>
         {has('inspector') && (
           <aside
-            aria-label="Inspector"
+            aria-label={t`Inspector`}
             className="flex w-[min(340px,42vw)] flex-none flex-col border-l border-line bg-chrome"
           >
             <Suspense fallback={null}>{hasPicture && <Inspector />}</Suspense>
@@ -67,7 +68,7 @@ function WholePage() {
       rel="noreferrer"
       className="ml-auto inline-flex h-8 items-center gap-2 rounded-control px-2 text-small text-t2 hover:bg-raise hover:text-t1"
     >
-      Open in Swarmscope
+      {t`Open in Swarmscope`}
       <ExternalLink size={16} strokeWidth={1.75} aria-hidden="true" />
     </a>
   );

@@ -1,6 +1,8 @@
 /** Where the page begins, on the line to the worker that `boot.ts` has started. */
+import { I18nProvider } from '@lingui/react';
 import { StrictMode, Suspense } from 'react';
 import { createRoot } from 'react-dom/client';
+import { i18n } from '#i18n';
 import { startPace } from '../actions/time-control.ts';
 import { isBeside } from '../state/is-beside.ts';
 import { App } from './app.tsx';
@@ -52,15 +54,17 @@ function begin(): void {
   window.swarmscope = createSwarmscope();
   createRoot(document.getElementById('root') as HTMLElement).render(
     <StrictMode>
-      <Rescue>
-        {isBeside() ? (
-          <Suspense fallback={null}>
-            <BesideApp />
-          </Suspense>
-        ) : (
-          <App />
-        )}
-      </Rescue>
+      <I18nProvider i18n={i18n}>
+        <Rescue>
+          {isBeside() ? (
+            <Suspense fallback={null}>
+              <BesideApp />
+            </Suspense>
+          ) : (
+            <App />
+          )}
+        </Rescue>
+      </I18nProvider>
     </StrictMode>,
   );
 }

@@ -1,4 +1,5 @@
 /** The page on a narrow screen: stage on top, a sheet that pulls up, command chips instead of a keyboard, and the transport at thumb's reach. */
+import { t } from '@lingui/core/macro';
 import { BookOpen, Columns2, Globe, Menu, SquareTerminal } from 'lucide-react';
 import { Suspense, useEffect } from 'react';
 import { retrying } from '../../worker/retrying.ts';
@@ -59,12 +60,12 @@ export function Phone() {
         {!watched && <LearnButton phone />}
         <IconButton
           icon={Menu}
-          name="Help and settings"
+          name={t`Help and settings`}
           onClick={() => usePanels.getState().set({ dialog: 'help' })}
           className="size-11"
         />
       </header>
-      <nav aria-label="Lenses" className="h-11 flex-none border-b border-line bg-chrome">
+      <nav aria-label={t`Lenses`} className="h-11 flex-none border-b border-line bg-chrome">
         <LensTabs className="flex h-full" grow />
       </nav>
       <main className="flex min-h-0 flex-1 flex-col">
@@ -73,7 +74,7 @@ export function Phone() {
         <Chips />
       </main>
       <section
-        aria-label="Time"
+        aria-label={t`Time`}
         data-tour="time"
         className="relative flex h-[104px] flex-none flex-col border-t border-line bg-chrome"
       >
@@ -106,12 +107,12 @@ function Sheet() {
       <section
         aria-label={
           browserOpen
-            ? 'Browser window'
+            ? t`Browser window`
             : {
-                terminal: `Terminal of ${host ?? 'no host'}`,
-                lesson: 'Sheet with the lesson',
-                inspector: 'Inspector',
-                compare: 'Sheet with the comparison',
+                terminal: t`Terminal of ${host ?? t`no host`}`,
+                lesson: t`Sheet with the lesson`,
+                inspector: t`Inspector`,
+                compare: t`Sheet with the comparison`,
               }[sheet]
         }
         className={`absolute inset-x-0 bottom-0 z-10 flex flex-col border-t border-line transition-[height] duration-200 ease-chrome ${
@@ -121,7 +122,7 @@ function Sheet() {
         <button
           type="button"
           aria-expanded={up}
-          aria-label={up ? 'Lower the sheet' : 'Pull the sheet up'}
+          aria-label={up ? t`Lower the sheet` : t`Pull the sheet up`}
           onClick={() => set({ sheetUp: !up })}
           className="flex h-6 w-full flex-none items-center justify-center"
         >
@@ -180,7 +181,7 @@ function Chips() {
   };
   return (
     <fieldset
-      aria-label="Commands"
+      aria-label={t`Commands`}
       data-tour="terminal"
       className="flex h-14 min-w-0 flex-none items-center gap-2 overflow-x-auto border-t border-line bg-raise px-[14px] [scrollbar-width:none]"
     >
@@ -188,7 +189,7 @@ function Chips() {
         <button
           type="button"
           aria-pressed={sheet === 'compare' && !browserOpen}
-          aria-label="Comparison"
+          aria-label={t`Comparison`}
           onClick={() => usePanels.getState().set({ sheet: 'compare', browserOpen: false })}
           className="flex size-11 flex-none items-center justify-center rounded-control text-t2 aria-pressed:text-t1"
         >
@@ -199,7 +200,7 @@ function Chips() {
         <button
           type="button"
           aria-pressed={sheet === 'lesson' && !browserOpen}
-          aria-label="Lesson"
+          aria-label={t`Lesson`}
           onClick={() => usePanels.getState().set({ sheet: 'lesson', sheetUp: true, browserOpen: false })}
           className="flex size-11 flex-none items-center justify-center rounded-control text-t2 aria-pressed:text-t1"
         >
@@ -209,7 +210,7 @@ function Chips() {
       <button
         type="button"
         aria-pressed={sheet === 'terminal' && !browserOpen}
-        aria-label={`Terminal of ${host ?? 'no host'}`}
+        aria-label={t`Terminal of ${host ?? t`no host`}`}
         onClick={() =>
           usePanels
             .getState()
@@ -224,7 +225,7 @@ function Chips() {
         <button
           type="button"
           aria-pressed={browserOpen}
-          aria-label="Browser"
+          aria-label={t`Browser`}
           onClick={() => usePanels.getState().set({ browserOpen: !browserOpen, sheetUp: !browserOpen })}
           className="flex size-11 flex-none items-center justify-center rounded-control text-t2 aria-pressed:text-t1"
         >
@@ -254,11 +255,11 @@ function SpeedCycle() {
   const speed = useWorld((state) => wantedTime(state).speed);
   const stops = [0.01, 0.1, 1, 10, 100];
   const next = stops.find((stop) => stop > speed * 1.001) ?? (stops[0] as number);
-  if (useWatched()) return <span className="px-3 text-small text-t2">live</span>;
+  if (useWatched()) return <span className="px-3 text-small text-t2">{t`live`}</span>;
   return (
     <button
       type="button"
-      aria-label={`Speed ${speed}; tap for ${next}`}
+      aria-label={t`Speed ${speed}; tap for ${next}`}
       onClick={() => setSpeed(next)}
       className="rounded-control"
     >

@@ -2,6 +2,7 @@
  * The page for a room: what happened in a sentence, the stage, the time, and the last command, all so large that they are read at eight metres. The
  * same stage with the same hands; panels come back with Esc or the button.
  */
+import { t } from '@lingui/core/macro';
 import { Minimize2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { IconButton } from '../components/icon-button.tsx';
@@ -33,7 +34,7 @@ export function Projector() {
           <QuorumBar />
           <IconButton
             icon={Minimize2}
-            name="Back to the desk"
+            name={t`Back to the desk`}
             shortcut="v"
             onClick={() => usePanels.getState().set({ projector: false })}
           />
@@ -42,7 +43,7 @@ export function Projector() {
       <main className="flex min-h-0 min-w-0">
         <StageView />
       </main>
-      <section aria-label="Time" className="flex min-w-0 items-center gap-2 border-t border-line bg-chrome px-4">
+      <section aria-label={t`Time`} className="flex min-w-0 items-center gap-2 border-t border-line bg-chrome px-4">
         <BackButton className="size-10" />
         <PlayButton className="h-10 w-12" />
         <StepButton className="size-10" />
@@ -71,7 +72,7 @@ function LastCommand() {
   if (!last) return null;
   return (
     <p className="ml-auto min-w-0 truncate pl-4 font-mono text-body">
-      <span className="sr-only">Last command: </span>
+      <span className="sr-only">{t`Last command:`} </span>
       <span className="text-t2">{last.host} $</span> <b>{last.command}</b>
     </p>
   );

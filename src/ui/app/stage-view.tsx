@@ -1,4 +1,5 @@
 /** The stage with the narrator above it. */
+import { t } from '@lingui/core/macro';
 import { Suspense, useEffect, useRef } from 'react';
 import { retrying } from '../../worker/retrying.ts';
 import { part } from '../components/part.tsx';
@@ -73,7 +74,7 @@ export function StageView({ phone = false }: { phone?: boolean }) {
       </div>
       <Suspense fallback={null}>{hasCuts && <CutStrip />}</Suspense>
       {hasLesson && <div className="h-7 flex-none" />}
-      <div id="stage" role="tabpanel" aria-label="The swarm" className="relative min-h-0 flex-1">
+      <div id="stage" role="tabpanel" aria-label={t`The swarm`} className="relative min-h-0 flex-1">
         <div ref={content} className="h-full">
           {watched && (lens === 'raft' || lens === 'network') ? (
             <NotTold lens={lens} />
@@ -105,12 +106,11 @@ function NotTold({ lens }: { lens: 'raft' | 'network' }) {
 
 const notTold = {
   raft: {
-    what: 'A real swarm does not tell what its managers say to each other.',
-    instead:
-      'Terms, votes and log entries stay between them. Who leads and which managers can be reached is in the Cluster lens and in the bar above.',
+    what: t`A real swarm does not tell what its managers say to each other.`,
+    instead: t`Terms, votes and log entries stay between them. Who leads and which managers can be reached is in the Cluster lens and in the bar above.`,
   },
   network: {
-    what: 'A real swarm does not tell where packets go.',
-    instead: 'Its Engine API knows networks and published ports, but no traffic. A simulated swarm shows every hop.',
+    what: t`A real swarm does not tell where packets go.`,
+    instead: t`Its Engine API knows networks and published ports, but no traffic. A simulated swarm shows every hop.`,
   },
 } as const;

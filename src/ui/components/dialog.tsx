@@ -1,4 +1,5 @@
 /** A dialog over the page: the browser's own, with its focus trap and Escape. */
+import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { IconButton } from './icon-button.tsx';
@@ -33,7 +34,7 @@ export function Dialog(props: { title: string; onClose?: () => void; children: R
           <h2 id={titleId} className="text-heading font-[650]">
             {title}
           </h2>
-          {onClose && <IconButton icon={X} name="Close" onClick={onClose} className="-mt-1 -mr-1 size-8" />}
+          {onClose && <IconButton icon={X} name={t`Close`} onClick={onClose} className="-mt-1 -mr-1 size-8" />}
         </div>
         {children}
       </div>

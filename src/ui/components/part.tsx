@@ -2,6 +2,7 @@
  * Parts of the page that are fetched when they are needed. A network that is gone for a moment delays one; where it stays away the part says so,
  * and the rest of the page goes on.
  */
+import { t } from '@lingui/core/macro';
 import { lazy } from 'react';
 import { retrying } from '../../worker/retrying.ts';
 
@@ -12,7 +13,7 @@ export const part: typeof lazy = (load) => lazy(() => retrying(load).catch(() =>
 function Missing() {
   return (
     <div role="alert" className="flex flex-wrap items-center gap-3 border border-line2 bg-chrome p-3 text-small">
-      This part of the page could not be fetched.
+      {t`This part of the page could not be fetched.`}
       <ReloadButton />
     </div>
   );
@@ -26,7 +27,7 @@ export function ReloadButton() {
       onClick={() => location.reload()}
       className="h-8 rounded-control border border-line2 px-3 hover:bg-raise max-[720px]:h-11"
     >
-      Load the page again
+      {t`Load the page again`}
     </button>
   );
 }

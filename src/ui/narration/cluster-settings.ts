@@ -1,4 +1,5 @@
 /** The settings of a swarm (`docker swarm update`), each with its name as `docker info` has it, and its value in words. */
+import { t } from '@lingui/core/macro';
 import type { ClusterSettings } from '../../protocol/snapshot.ts';
 import { spanText } from './time-text.ts';
 
@@ -7,8 +8,8 @@ interface Setting<Value> {
   words(value: Value): string;
 }
 
-const entries = (count: number) => `${count} entries`;
-const yesNo = (on: boolean) => (on ? 'yes' : 'no');
+const entries = (count: number) => t`${count} entries`;
+const yesNo = (on: boolean) => (on ? t`yes` : t`no`);
 /** A tick is a second. */
 const ticks = (count: number) => `${count} s`;
 
@@ -16,7 +17,7 @@ const settings: { [Key in keyof ClusterSettings]: Setting<ClusterSettings[Key]> 
   autoLock: { name: 'Autolock managers', words: yesNo },
   certExpiry: { name: 'Certificate expiry', words: spanText },
   dispatcherHeartbeat: { name: 'Heartbeat period', words: spanText },
-  taskHistoryLimit: { name: 'Task history limit', words: (limit) => (limit < 0 ? 'none' : String(limit)) },
+  taskHistoryLimit: { name: 'Task history limit', words: (limit) => (limit < 0 ? t`none` : String(limit)) },
   snapshotInterval: { name: 'Snapshot interval', words: entries },
   keepOldSnapshots: { name: 'Old snapshots kept', words: String },
   heartbeatTick: { name: 'Raft heartbeat', words: ticks },

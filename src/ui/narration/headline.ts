@@ -2,6 +2,7 @@
  * The narrator's choice: of all that happens, the one sentence above the stage. Each kind has a weight; a lighter sentence does
  * not take the place of a heavier one that has only just been said, but waits until it may.
  */
+import { t } from '@lingui/core/macro';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { FlowView } from '../../protocol/network-view.ts';
 import type { QuorumView, Snapshot } from '../../protocol/snapshot.ts';
@@ -210,26 +211,27 @@ function answeredWords(event: TraceEvent, snapshot: Snapshot): Sentence | null {
   const task = taskWithId(snapshot, server.task ?? null);
   // The name of a global task ends with its machine.
   const name = task ? taskName(task).replace(/ \S+ \S+$/, '') : '';
-  const who = name ? `${name} on ${server.machine}` : server.machine || flow.target.host;
-  const status = typeof event.data?.status === 'number' && event.data.status >= 400 ? ` with ${event.data.status}` : '';
+  const who = name ? t`${name} on ${server.machine}` : server.machine || flow.target.host;
+  const status =
+    typeof event.data?.status === 'number' && event.data.status >= 400 ? t` with ${event.data.status}` : '';
   const door = flow.hops.find(({ room, way }) => room === 'nat' && way === 'out');
   const isMesh = flow.hops.some(({ room }) => room === 'ingress_sbox');
   return {
-    lead: `${who} answers${status}.`,
+    lead: t`${who} answers${status}.`,
     rest: door && isMesh ? doorWords(door.machine, server.machine) : goalWords(flow),
   };
 }
 
 function doorWords(door: string, server: string): string {
   return door === server
-    ? `The request came in at ${door}, and stayed there.`
-    : `Any door works: the request came in at ${door}.`;
+    ? t`The request came in at ${door}, and stayed there.`
+    : t`Any door works: the request came in at ${door}.`;
 }
 
 function goalWords({ target, origin }: FlowView): string {
-  const from = origin.kind === 'outside' ? 'outside' : origin.machine;
-  if (target.protocol === 'icmp') return `${target.host} was pinged from ${from}.`;
-  return `It was asked for ${target.host}:${target.port} from ${from}.`;
+  const from = origin.kind === 'outside' ? t`outside` : origin.machine;
+  if (target.protocol === 'icmp') return t`${target.host} was pinged from ${from}.`;
+  return t`It was asked for ${target.host}:${target.port} from ${from}.`;
 }
 
 /** All who count a machine as failed, in one sentence. */
@@ -238,10 +240,10 @@ function gossipWords(event: TraceEvent, snapshot: Snapshot): Sentence | null {
   const views = snapshot.network?.gossip.filter((view) => view.machine !== machine) ?? [];
   const by = views.filter(({ doubts }) => doubts.some((one) => one.machine === machine && one.state === 'failed'));
   if (machine === '' || by.length === 0) return null;
-  const who = by.length === views.length ? 'All others' : by.map((view) => view.machine).join(', ');
+  const who = by.length === views.length ? t`All others` : by.map((view) => view.machine).join(', ');
   return {
-    lead: `${machine} counts as failed.`,
-    rest: `${who}${by.length === 1 ? ' has' : ' have'} heard it: nothing is sent to its tasks any more.`,
+    lead: t`${machine} counts as failed.`,
+    rest: t`${who}${by.length === 1 ? t` has` : t` have`} heard it: nothing is sent to its tasks any more.`,
   };
 }
 
@@ -252,7 +254,7 @@ function movedTasks(snapshot: Snapshot, machine: string): string {
       task.machine === machine && task.state === 'running' && (task.desiredState === 'running' || task.successor),
   ).length;
   if (count === 0) return '';
-  return count === 1 ? 'Its one task gets a new place now.' : `Its ${count} tasks get new places now.`;
+  return count === 1 ? t`Its one task gets a new place now.` : t`Its ${count} tasks get new places now.`;
 }
 
 /** What the page says before anything has happened: an invitation that can be taken at once. */
@@ -260,21 +262,21 @@ export function invitation(snapshot: Snapshot, isTouch = false, subject: Subject
   const leader = snapshot.quorum?.leader;
   const said = { weight: 0, event: 0, at: snapshot.now };
   if (snapshot.machines[0]?.known === 'node')
-    return { lead: 'A real swarm.', rest: 'What its managers tell is shown as it changes.', ...said };
+    return { lead: t`A real swarm.`, rest: t`What its managers tell is shown as it changes.`, ...said };
   const door = subject === 'network' ? doorInvitation(snapshot) : null;
   if (door) return { ...door, ...said };
   if (snapshot.quorum && leader && snapshot.quorum.members.length > 2) {
-    const how = isTouch ? `Tap ${leader}, then Power off` : `Click ${leader} and press K`;
-    return { lead: 'Kill the leader.', rest: `${how}: the others choose a new one.`, ...said };
+    const how = isTouch ? t`Tap ${leader}, then Power off` : t`Click ${leader} and press K`;
+    return { lead: t`Kill the leader.`, rest: t`${how}: the others choose a new one.`, ...said };
   }
   if (!snapshot.quorum) {
     const first = snapshot.machines[0];
-    const rest = first ? `Type in its terminal: docker swarm init --advertise-addr ${first.address}` : '';
-    return { lead: first ? `${first.name} is in no swarm yet.` : 'This world is empty.', rest, ...said };
+    const rest = first ? t`Type in its terminal: docker swarm init --advertise-addr ${first.address}` : '';
+    return { lead: first ? t`${first.name} is in no swarm yet.` : t`This world is empty.`, rest, ...said };
   }
   return {
-    lead: `${leader ?? 'Nobody'} leads alone.`,
-    rest: 'Try in its terminal: docker service create --name web --replicas 4 -p 80:80 nginx:1.26',
+    lead: t`${leader ?? t`Nobody`} leads alone.`,
+    rest: t`Try in its terminal: docker service create --name web --replicas 4 -p 80:80 nginx:1.26`,
     ...said,
   };
 }
@@ -285,8 +287,8 @@ function doorInvitation({ services, machines }: Snapshot): Sentence | null {
   const port = service?.ports.find(({ mode }) => mode === 'ingress')?.published;
   if (port === undefined || machines.length < 2) return null;
   return {
-    lead: 'Any door works.',
-    rest: `Every machine answers for ${service!.name} on port ${port}: curl localhost${port === 80 ? '' : `:${port}`}`,
+    lead: t`Any door works.`,
+    rest: t`Every machine answers for ${service!.name} on port ${port}: curl localhost${port === 80 ? '' : `:${port}`}`,
   };
 }
 
@@ -298,8 +300,8 @@ const canChange = ({ leader, members, needed }: QuorumView) =>
 function leaderlessWords(quorum: QuorumView): string {
   const up = quorum.members.filter((member) => member.reachable).length;
   const total = quorum.members.length;
-  if (up < quorum.needed) return `${up} of ${total} managers: nothing can change. Containers keep running.`;
-  return `Nobody leads; the other ${up === total ? 'managers' : up} will vote. Containers keep running.`;
+  if (up < quorum.needed) return t`${up} of ${total} managers: nothing can change. Containers keep running.`;
+  return t`Nobody leads; the other ${up === total ? t`managers` : up} will vote. Containers keep running.`;
 }
 
 /** Whether the swarm can change, in plain words. */
@@ -313,14 +315,18 @@ export interface Verdict {
 }
 
 export function quorumVerdict(quorum: QuorumView | null): Verdict {
-  if (!quorum || quorum.members.length === 0) return verdict('no swarm yet', 'no swarm');
+  if (!quorum || quorum.members.length === 0) return verdict(t`no swarm yet`, t`no swarm`);
   const total = quorum.members.length;
   const up = quorum.members.filter((member) => member.reachable).length;
-  const managers = total === 1 ? 'manager' : 'managers';
-  if (up < quorum.needed) return verdict(`${up} of ${total} ${managers}: nothing can change`, 'no quorum');
+  const managers = total === 1 ? t`manager` : t`managers`;
+  if (up < quorum.needed) return verdict(t`${up} of ${total} ${managers}: nothing can change`, t`no quorum`);
   if (!quorum.leader)
-    return verdict(`${up} of ${total} up, no leader: nothing can change`, 'no leader', 'no leader: nothing can change');
-  return verdict(`${up} of ${total} ${managers}: writes OK`, 'writes OK');
+    return verdict(
+      t`${up} of ${total} up, no leader: nothing can change`,
+      t`no leader`,
+      t`no leader: nothing can change`,
+    );
+  return verdict(t`${up} of ${total} ${managers}: writes OK`, t`writes OK`);
 }
 
 const verdict = (long: string, short: string, beside = long): Verdict => ({ long, beside, short });

@@ -3,15 +3,16 @@
  * numbers.
  */
 
+import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { NarratorLevel } from '../state/panels.ts';
 import { plainText } from './facts.ts';
 import { type Sentence, termText } from './sentence.ts';
 
 export const narratorLevels: readonly { level: NarratorLevel; about: string }[] = [
-  { level: 'beginner', about: 'what it means' },
-  { level: 'user', about: 'what happened, and what follows' },
-  { level: 'engineer', about: 'with the event’s own numbers' },
+  { level: 'beginner', about: t`what it means` },
+  { level: 'user', about: t`what happened, and what follows` },
+  { level: 'engineer', about: t`with the event’s own numbers` },
 ];
 
 /** The sentence for this reader. `plain`: the rule that the event follows, for a beginner. */

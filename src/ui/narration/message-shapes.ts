@@ -3,6 +3,7 @@
  * (entries), half-discs (replies), crates (snapshots) and triangles (forwarded writes); what agents and managers say to each
  * other has its own shapes. Everything here is data; `draw-message.ts` draws it.
  */
+import { t } from '@lingui/core/macro';
 import type { MessageView } from '../../protocol/snapshot.ts';
 import { reasonText } from './reason-text.ts';
 
@@ -39,30 +40,30 @@ export interface MessageShape {
 type Row = [form: MessageForm, size: number, filled: boolean, words: string];
 
 const table: Record<string, Row> = {
-  'raft.vote-request': ['ballot', 15, true, 'vote request'],
-  'raft.pre-vote-request': ['ballot', 15, false, 'pre-vote request'],
-  'raft.vote-reply': ['half-disc', 17, true, 'vote'],
-  'raft.pre-vote-reply': ['half-disc', 17, false, 'pre-vote'],
-  'raft.heartbeat': ['beat', 8, false, 'heartbeat of the leader'],
-  'raft.heartbeat-reply': ['half-disc', 9, false, 'answer to the heartbeat'],
-  'raft.append': ['envelope', 20, true, 'entries'],
-  'raft.append-reply': ['half-disc', 13, true, 'answer to entries'],
-  'raft.snapshot': ['crate', 17, true, 'snapshot'],
-  'raft.snapshot-reply': ['half-disc', 13, true, 'answer to the snapshot'],
-  'raft.timeout-now': ['chevron', 13, true, 'lead now'],
-  'raft.forward': ['triangle', 14, true, 'forwarded write'],
-  'raft.forward-reply': ['half-disc', 12, true, 'answer to the forwarded write'],
-  'dispatcher.session': ['key', 11, false, 'session of an agent'],
-  'dispatcher.session-reply': ['half-disc', 10, false, 'session opened'],
-  'dispatcher.heartbeat': ['dot', 5, true, 'heartbeat of an agent'],
-  'dispatcher.heartbeat-reply': ['dot', 4, false, 'answer to an agent'],
-  'dispatcher.assignments': ['slip', 14, true, 'assignments'],
-  'dispatcher.status': ['flag', 12, true, 'status of tasks'],
-  'dispatcher.status-reply': ['half-disc', 9, false, 'status received'],
-  'control.request': ['triangle', 12, false, 'request to the leader'],
-  'control.reply': ['half-disc', 11, false, 'answer of the leader'],
-  'ca.request': ['key', 11, true, 'certificate request'],
-  'ca.reply': ['half-disc', 11, false, 'certificate'],
+  'raft.vote-request': ['ballot', 15, true, t`vote request`],
+  'raft.pre-vote-request': ['ballot', 15, false, t`pre-vote request`],
+  'raft.vote-reply': ['half-disc', 17, true, t`vote`],
+  'raft.pre-vote-reply': ['half-disc', 17, false, t`pre-vote`],
+  'raft.heartbeat': ['beat', 8, false, t`heartbeat of the leader`],
+  'raft.heartbeat-reply': ['half-disc', 9, false, t`answer to the heartbeat`],
+  'raft.append': ['envelope', 20, true, t`entries`],
+  'raft.append-reply': ['half-disc', 13, true, t`answer to entries`],
+  'raft.snapshot': ['crate', 17, true, t`snapshot`],
+  'raft.snapshot-reply': ['half-disc', 13, true, t`answer to the snapshot`],
+  'raft.timeout-now': ['chevron', 13, true, t`lead now`],
+  'raft.forward': ['triangle', 14, true, t`forwarded write`],
+  'raft.forward-reply': ['half-disc', 12, true, t`answer to the forwarded write`],
+  'dispatcher.session': ['key', 11, false, t`session of an agent`],
+  'dispatcher.session-reply': ['half-disc', 10, false, t`session opened`],
+  'dispatcher.heartbeat': ['dot', 5, true, t`heartbeat of an agent`],
+  'dispatcher.heartbeat-reply': ['dot', 4, false, t`answer to an agent`],
+  'dispatcher.assignments': ['slip', 14, true, t`assignments`],
+  'dispatcher.status': ['flag', 12, true, t`status of tasks`],
+  'dispatcher.status-reply': ['half-disc', 9, false, t`status received`],
+  'control.request': ['triangle', 12, false, t`request to the leader`],
+  'control.reply': ['half-disc', 11, false, t`answer of the leader`],
+  'ca.request': ['key', 11, true, t`certificate request`],
+  'ca.reply': ['half-disc', 11, false, t`certificate`],
 };
 
 const shapes = new Map<string, MessageShape>();
@@ -112,9 +113,9 @@ function entryCount(note: string | undefined): string {
 export function messageSentence(message: MessageView): string {
   const shape = shapeOf(message);
   const parts = [`${message.from} → ${message.to}: ${shape.words}`];
-  if (message.term !== undefined) parts.push(`term ${message.term}`);
+  if (message.term !== undefined) parts.push(t`term ${message.term}`);
   if (shape.answer !== null) parts.push(shape.answer);
   if (message.note) parts.push(message.note);
-  if (message.dropped) parts.push(`lost: ${reasonText(message.dropped.reason)}`);
+  if (message.dropped) parts.push(t`lost: ${reasonText(message.dropped.reason)}`);
   return parts.join(', ');
 }

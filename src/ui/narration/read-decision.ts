@@ -2,6 +2,7 @@
  * The scheduler's receipt for one decision, made ready to read: what the task asked for, which filter refused which node and by which values, and
  * the order of the rest by what swarm compares: recent failures, tasks of this service, tasks in all.
  */
+import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../protocol/events.ts';
 import { reasonText } from './reason-text.ts';
 
@@ -53,7 +54,7 @@ export function comparedOf([, failures = '0', ...tasks]: readonly string[]): str
 }
 
 /** The receipt of a `scheduler.decision` or a `scheduler.unfit`; null when it has nothing to show. */
-export function readDecision(event: TraceEvent, service = 'its service'): DecisionText | null {
+export function readDecision(event: TraceEvent, service = t`its service`): DecisionText | null {
   const data = event.data ?? {};
   const isUnfit = event.kind === 'scheduler.unfit';
   if (!isUnfit && (event.kind !== 'scheduler.decision' || !Array.isArray(data.ranking))) return null;
@@ -65,14 +66,14 @@ export function readDecision(event: TraceEvent, service = 'its service'): Decisi
   const [first, second] = rows;
   const decidedBy = first && second ? decidingColumn(comparedOf(first), comparedOf(second)) : undefined;
   const error = typeof data.explanation === 'string' ? data.explanation : '';
-  const fit = `${candidates === 0 ? 'none' : candidates} ${candidates === 1 ? 'fits' : candidates === 0 ? 'fits' : 'fit'}`;
+  const fit = `${candidates === 0 ? t`none` : candidates} ${candidates === 1 ? t`fits` : candidates === 0 ? t`fits` : t`fit`}`;
   return {
-    summary: refusedCount > 0 ? `${fit} · ${refusedCount} refused` : fit,
+    summary: refusedCount > 0 ? t`${fit} · ${refusedCount} refused` : fit,
     refusals,
-    columns: ['node', 'failures', `${service} here`, 'all tasks'],
+    columns: [t`node`, t`failures`, t`${service} here`, t`all tasks`],
     rows,
     decidedBy: decidedBy ?? null,
-    note: data.tie === true ? 'A tie goes to chance.' : '',
+    note: data.tie === true ? t`A tie goes to chance.` : '',
     chosen: isUnfit ? null : String(data.node ?? first?.[0] ?? ''),
     tie: data.tie === true,
     demands: texts(data.demands),

@@ -1,4 +1,5 @@
 /** The rule that an event follows, where to read it, and what is simplified of it here. */
+import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../protocol/events.ts';
 import { useWatched } from '../state/watched.ts';
 import { ruleOf } from './rules.ts';
@@ -10,10 +11,10 @@ export function RuleLine({ event }: { event: Pick<TraceEvent, 'kind'> }) {
   return (
     <div className="mt-4 border-t border-line pt-[9px] text-caption text-t2">
       <p>
-        <b>Real rule.</b> {rule.rule}
+        <b>{t`Real rule.`}</b> {rule.rule}
       </p>
       <p className="mt-1">
-        <b>Source:</b>{' '}
+        <b>{t`Source:`}</b>{' '}
         {rule.url ? (
           <a
             href={rule.url}
@@ -29,7 +30,7 @@ export function RuleLine({ event }: { event: Pick<TraceEvent, 'kind'> }) {
       </p>
       {!watched && (
         <p className="mt-1">
-          <b>Simplified:</b> {rule.simplified || 'nothing that could be seen.'}
+          <b>{t`Simplified:`}</b> {rule.simplified || t`nothing that could be seen.`}
         </p>
       )}
     </div>

@@ -1,4 +1,5 @@
 /** A sentence in two parts, and how texts of the engine become sentences. */
+import { t } from '@lingui/core/macro';
 import { reasonText } from './reason-text.ts';
 
 /** `lead` is what happened, to be set in bold; `rest` what follows from it or why. */
@@ -18,14 +19,14 @@ export function because(reason: string): string {
 }
 
 /** `, term 3`: in which term of Raft it happened, at the end of a sentence; nothing without a term. */
-export const termText = (term: unknown): string => (typeof term === 'number' ? `, term ${term}` : '');
+export const termText = (term: unknown): string => (typeof term === 'number' ? t`, term ${term}` : '');
 
 const roles: Readonly<Record<string, string>> = {
-  manager: 'manager',
-  worker: 'worker',
-  leader: 'leader',
-  candidate: 'candidate',
-  follower: 'follower',
+  manager: t`manager`,
+  worker: t`worker`,
+  leader: t`leader`,
+  candidate: t`candidate`,
+  follower: t`follower`,
 };
 
 /** What somebody is, in docker's words or Raft's. */
@@ -33,5 +34,5 @@ export const roleText = (role: string): string => roles[role] ?? role;
 
 /** `a, b and c`. */
 export function listed(words: readonly string[]): string {
-  return words.length > 1 ? `${words.slice(0, -1).join(', ')} and ${words.at(-1)}` : (words[0] ?? '');
+  return words.length > 1 ? t`${words.slice(0, -1).join(', ')} and ${String(words.at(-1))}` : (words[0] ?? '');
 }

@@ -3,6 +3,7 @@
  * same worker; it hands its store over, so that differences can be told and lens and theme go together.
  */
 
+import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -69,7 +70,7 @@ export const useComparison = create<ComparisonState>()((set) => ({
 export async function compare(wanted: Omit<Comparison, 'id'>): Promise<boolean> {
   const { set } = useComparison.getState();
   if (!canCompare()) {
-    set({ failure: 'This page looks at one served cluster: nothing can be put beside it.' });
+    set({ failure: t`This page looks at one served cluster: nothing can be put beside it.` });
     return false;
   }
   set({ isComing: true, failure: '' });
@@ -98,10 +99,10 @@ export async function compare(wanted: Omit<Comparison, 'id'>): Promise<boolean> 
 export function compareBranch(id: number): Promise<boolean> {
   const { branch } = useWorld.getState();
   return compare({
-    title: `Branch ${branch} and branch ${id}`,
-    about: 'Two courses of the same world, at the same moment.',
-    left: `branch ${branch}`,
-    right: `branch ${id}`,
+    title: t`Branch ${branch} and branch ${id}`,
+    about: t`Two courses of the same world, at the same moment.`,
+    left: t`branch ${branch}`,
+    right: t`branch ${id}`,
     with: { branch: id },
     moves: [],
   });

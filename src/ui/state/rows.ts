@@ -1,4 +1,5 @@
 /** Finding rows of a snapshot by their keys, over the index that each table hands on to the next. */
+import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../protocol/events.ts';
 import { rowWith } from '../../protocol/row-positions.ts';
 import type { ContainerView, MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
@@ -54,7 +55,9 @@ export function splitRef(ref: ObjectRef): { kind: string; id: string } {
 /** `web.3`, or `web` on a node for a global service's task. */
 export function taskName(task: Pick<TaskView, 'serviceName' | 'slot' | 'id' | 'machine'>): string {
   if (!task.serviceName) return task.id.slice(0, 12);
-  return task.slot > 0 ? `${task.serviceName}.${task.slot}` : `${task.serviceName} on ${task.machine ?? 'no node yet'}`;
+  return task.slot > 0
+    ? `${task.serviceName}.${task.slot}`
+    : t`${task.serviceName} on ${task.machine ?? t`no node yet`}`;
 }
 
 /** The name of a thing, as headings say it. */

@@ -2,6 +2,7 @@
  * The page's line to a cluster that `npm run serve` runs: the messages that otherwise go to the worker, over a WebSocket. The server
  * marks its page, and says by itself what the world is.
  */
+import { t } from '@lingui/core/macro';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { WorldLink } from './worker-client.ts';
 
@@ -40,6 +41,6 @@ export function connectServed(url: string, onBroken: (message: string) => void):
   };
   socket.onmessage = (event: MessageEvent<string>) =>
     link.onmessage?.({ data: JSON.parse(event.data) as WorkerMessage });
-  socket.onclose = () => onBroken('The server that runs this cluster no longer answers.');
+  socket.onclose = () => onBroken(t`The server that runs this cluster no longer answers.`);
   return link;
 }

@@ -2,6 +2,7 @@
  * Between a session and the store of kept worlds: says what there is to keep of a world, and when. What was put in is kept before anybody
  * is told that it was done; how far time has come, now and then.
  */
+import { t } from '@lingui/core/macro';
 import type { KeptView } from '../../protocol/kept.ts';
 import { Keeper } from './keeper.ts';
 import type { Keepable, KeepingDoor, KeptPace, Returned } from './keeping-door.ts';
@@ -121,7 +122,7 @@ class Keeping implements KeepingDoor {
     const { start, travel } = world;
     const { branch, shown, isPast } = travel;
     const { recording } = branch;
-    if (!recording.complete) return this.#giveUp('so much has been done in this world that it cannot be played again');
+    if (!recording.complete) return this.#giveUp(t`so much has been done in this world that it cannot be played again`);
     const { now: at, executed, eventHash: hash } = branch.world;
     const view = this.#view;
     const stamp = stampOf(world);

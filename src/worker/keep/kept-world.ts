@@ -3,6 +3,7 @@
  * one after the other), and a head that says how far the world had come and how the page looked at it. Played again it is the same world.
  * What is read back is trusted no more than a file from outside.
  */
+import { t } from '@lingui/core/macro';
 import type { MemoryFilesData } from '../../cli/shell/memory-files.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { KeptView } from '../../protocol/kept.ts';
@@ -63,8 +64,8 @@ export function joinBatches(batches: readonly KeptBatch[]): RecordedInput[] {
 /** The moment to be played again. Throws `BadSession` in words when it is not whole. */
 export function momentOf(head: KeptHead, batches: readonly KeptBatch[]): SharedMoment {
   const inputs = joinBatches(batches);
-  if (head.form !== 1) throw new BadSession('It was kept by a newer version of Swarmscope.');
-  if (inputs.length < head.inputs) throw new BadSession('Some of its inputs are missing.');
+  if (head.form !== 1) throw new BadSession(t`It was kept by a newer version of Swarmscope.`);
+  if (inputs.length < head.inputs) throw new BadSession(t`Some of its inputs are missing.`);
   const { at, executed, hash, view } = head;
   return readMoment(
     JSON.stringify({

@@ -1,4 +1,5 @@
 /** The worlds that are kept in this browser, as the pages ask for them. The store is opened when the first of them does. */
+import { t } from '@lingui/core/macro';
 import type { KeptView } from '../../protocol/kept.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { BadSession, type SharedMoment } from '../session-link.ts';
@@ -52,7 +53,7 @@ export class KeptWorlds {
   /** A copy of what another tab may have open; throws `BadSession` when it is gone. */
   async copyOf(id: string): Promise<SharedMoment> {
     const returned = await (await this.open())?.copy(id);
-    if (!returned) throw new BadSession('That world is no longer kept here.');
+    if (!returned) throw new BadSession(t`That world is no longer kept here.`);
     return returned.moment;
   }
 

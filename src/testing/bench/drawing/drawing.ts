@@ -57,6 +57,7 @@ async function withPage(
   await build({
     root,
     configFile: false,
+    resolve: { alias: { '@lingui/core/macro': join(root, 'src/languages/english.ts') } },
     logLevel: 'error',
     build: {
       outDir: workerDir,

@@ -1,4 +1,5 @@
 /** What the palette offers: things to go to, what can be done to them, commands, moments, conditions to stop at, lenses, worlds. */
+import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { starts } from '../../../scenarios/starts.ts';
@@ -24,7 +25,7 @@ import { loadStart } from '../../state/worker-client.ts';
 import { type Lens, useWorld } from '../../state/world.ts';
 
 export interface Entry {
-  group: 'Go to' | 'Do' | 'Type' | 'Moment' | 'Stop at' | 'Show' | 'Begin' | 'Compare';
+  group: string;
   text: string;
   run(): void;
 }
@@ -56,7 +57,7 @@ export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): En
     ...comparing(),
     ...bookmarks(),
     ...starts.map(
-      (start): Entry => ({ group: 'Begin', text: `World: ${start.title}`, run: () => void loadStart(start) }),
+      (start): Entry => ({ group: t`Begin`, text: t`World: ${start.title}`, run: () => void loadStart(start) }),
     ),
   ];
 }
@@ -71,7 +72,7 @@ export function entriesOfQuery(query: string): Entry[] {
     const hours = second === undefined ? 0 : Number(first ?? 0);
     const minutes = Number(second ?? first ?? 0);
     const at = Math.round((hours * 3600 + minutes * 60 + Number(seconds)) * 1e6);
-    return [{ group: 'Moment', text: `Go to ${timeText(at, 1)}`, run: () => void lookAt({ at }) }];
+    return [{ group: t`Moment`, text: t`Go to ${timeText(at, 1)}`, run: () => void lookAt({ at }) }];
   }
   const stop = /^stop (?:at |when )?(.+)$/i.exec(text);
   return stop ? [stopping(stop[1]!)] : [];
@@ -79,31 +80,31 @@ export function entriesOfQuery(query: string): Entry[] {
 
 function showing(): Entry[] {
   const lens = (id: Lens, name: string): Entry => ({
-    group: 'Show',
-    text: `Lens: ${name}`,
+    group: t`Show`,
+    text: t`Lens: ${name}`,
     run: () => useWorld.getState().setLens(id),
   });
-  const time = (text: string, run: () => void): Entry => ({ group: 'Show', text, run });
+  const time = (text: string, run: () => void): Entry => ({ group: t`Show`, text, run });
   return [
-    lens('cluster', 'Cluster'),
-    lens('raft', 'Raft'),
-    lens('network', 'Network'),
-    lens('orchestration', 'Orchestration'),
-    time('Pause or play', togglePlaying),
-    time('Back to before the last command or fault', () => void lookAt('command')),
-    time('Back to before the last event', () => void lookAt('back')),
-    time('To the newest moment', () => void lookNow()),
-    ...[0.001, 0.1, 1, 10, 100, 1000].map((speed) => time(`Speed ×${speed}`, () => setSpeed(speed))),
-    time('Theme: dark', () => chooseTheme('dark')),
-    time('Theme: light', () => chooseTheme('light')),
-    time('Theme: projector (large, for a room), or back to the desk', () =>
+    lens('cluster', t`Cluster`),
+    lens('raft', t`Raft`),
+    lens('network', t`Network`),
+    lens('orchestration', t`Orchestration`),
+    time(t`Pause or play`, togglePlaying),
+    time(t`Back to before the last command or fault`, () => void lookAt('command')),
+    time(t`Back to before the last event`, () => void lookAt('back')),
+    time(t`To the newest moment`, () => void lookNow()),
+    ...[0.001, 0.1, 1, 10, 100, 1000].map((speed) => time(t`Speed ×${speed}`, () => setSpeed(speed))),
+    time(t`Theme: dark`, () => chooseTheme('dark')),
+    time(t`Theme: light`, () => chooseTheme('light')),
+    time(t`Theme: projector (large, for a room), or back to the desk`, () =>
       usePanels.getState().set({ projector: !usePanels.getState().projector }),
     ),
-    time('Learn: all lessons', () => usePanels.getState().set({ dialog: 'lessons' })),
-    time('Share this moment', () => usePanels.getState().set({ dialog: 'share', sessionFailure: '' })),
-    time('Present: notes, clicker keys, rehearsed scenes', () => void present()),
-    time('Show me around', beginTour),
-    time('Help and keys', () => usePanels.getState().set({ dialog: 'help' })),
+    time(t`Learn: all lessons`, () => usePanels.getState().set({ dialog: 'lessons' })),
+    time(t`Share this moment`, () => usePanels.getState().set({ dialog: 'share', sessionFailure: '' })),
+    time(t`Present: notes, clicker keys, rehearsed scenes`, () => void present()),
+    time(t`Show me around`, beginTour),
+    time(t`Help and keys`, () => usePanels.getState().set({ dialog: 'help' })),
   ];
 }
 
@@ -114,18 +115,18 @@ async function present(): Promise<void> {
 
 function things({ machines, services, tasks }: Snapshot): Entry[] {
   const go = (text: string, ref: `${string}:${string}`): Entry => ({
-    group: 'Go to',
+    group: t`Go to`,
     text,
     run: () => useWorld.getState().select(ref),
   });
   return [
     ...machines.map(({ name, role }) => go(`${name}${role ? `, ${role}` : ''}`, `machine:${name}`)),
-    ...services.map(({ id, name }) => go(`${name}, service`, `service:${id}`)),
-    ...tasks.map((task) => go(`${taskName(task)}, task ${task.state}`, `task:${task.id}`)),
+    ...services.map(({ id, name }) => go(t`${name}, service`, `service:${id}`)),
+    ...tasks.map((task) => go(t`${taskName(task)}, task ${task.state}`, `task:${task.id}`)),
     ...machines.flatMap(({ name: machine, containers }) =>
       containers
         .filter(({ taskId }) => taskId === null)
-        .map(({ id, name }) => go(`${name}, container on ${machine}`, `container:${id}`)),
+        .map(({ id, name }) => go(t`${name}, container on ${machine}`, `container:${id}`)),
     ),
   ];
 }
@@ -146,7 +147,7 @@ function doing(snapshot: Snapshot): Entry[] {
       .filter((action) => action.disabled(subject) === null)
       .map(
         (action): Entry => ({
-          group: 'Do',
+          group: t`Do`,
           text: `${action.label(subject)}: ${name}`,
           run: () => performAction(action, ref),
         }),
@@ -156,7 +157,7 @@ function doing(snapshot: Snapshot): Entry[] {
 
 /** What hands do on the stage with links, by words. */
 function cutting(snapshot: Snapshot): Entry[] {
-  const act = (text: string, run: () => void): Entry => ({ group: 'Do', text, run });
+  const act = (text: string, run: () => void): Entry => ({ group: t`Do`, text, run });
   const picked = useWorld
     .getState()
     .picked.map(splitRef)
@@ -166,24 +167,24 @@ function cutting(snapshot: Snapshot): Entry[] {
   const pairs = managers.flatMap((a, index) => managers.slice(index + 1).map((b) => [a, b] as const));
   const links = snapshot.links ?? [];
   return [
-    act('Scissors: draw a line that parts the machines', () => toggleTool('scissors')),
-    act('Lasso: select several', () => toggleTool('lasso')),
-    ...(links.length > 0 ? [act('Mend all links', () => carryOut(mendActs(snapshot)))] : []),
+    act(t`Scissors: draw a line that parts the machines`, () => toggleTool('scissors')),
+    act(t`Lasso: select several`, () => toggleTool('lasso')),
+    ...(links.length > 0 ? [act(t`Mend all links`, () => carryOut(mendActs(snapshot)))] : []),
     ...(names.length > 1
-      ? [act(`Cut off from the rest: ${names.join(', ')}`, () => carryOut(partitionActs(snapshot, names)))]
+      ? [act(t`Cut off from the rest: ${names.join(', ')}`, () => carryOut(partitionActs(snapshot, names)))]
       : []),
     ...pairs
       .slice(0, MOST_PAIRS)
       .flatMap(([a, b]) => [
-        act(`Cut the link: ${a} – ${b}`, () => carryOut(linkActs(links, [a, b], true))),
-        act(`Link: ${a} – ${b}: delay, jitter, loss`, () => useTools.getState().set({ link: { from: a, to: b } })),
+        act(t`Cut the link: ${a} – ${b}`, () => carryOut(linkActs(links, [a, b], true))),
+        act(t`Link: ${a} – ${b}: delay, jitter, loss`, () => useTools.getState().set({ link: { from: a, to: b } })),
       ]),
   ];
 }
 
 function typing(command: string): Entry {
   return {
-    group: 'Type',
+    group: t`Type`,
     text: command,
     run: () => {
       const { snapshot } = useWorld.getState();
@@ -198,25 +199,25 @@ function typing(command: string): Entry {
 
 function comparing(): Entry[] {
   const { branches, branch } = useWorld.getState();
-  const entry = (text: string, run: () => void): Entry => ({ group: 'Compare', text, run });
-  if (useComparison.getState().active) return [entry('End the comparison', () => void endComparison())];
+  const entry = (text: string, run: () => void): Entry => ({ group: t`Compare`, text, run });
+  if (useComparison.getState().active) return [entry(t`End the comparison`, () => void endComparison())];
   return [
-    ...comparisons.map((one) => entry(`Side by side: ${one.title}`, () => void compare(one))),
+    ...comparisons.map((one) => entry(t`Side by side: ${one.title}`, () => void compare(one))),
     ...branches
       .filter(({ id }) => id !== branch)
-      .map(({ id }) => entry(`Side by side: this branch and branch ${id}`, () => void compareBranch(id))),
-    entry('Side by side: another seed or setting ...', () => usePanels.getState().set({ dialog: 'compare' })),
+      .map(({ id }) => entry(t`Side by side: this branch and branch ${id}`, () => void compareBranch(id))),
+    entry(t`Side by side: another seed or setting ...`, () => usePanels.getState().set({ dialog: 'compare' })),
   ];
 }
 
 function bookmarks(): Entry[] {
   const list = bookmarksOf(useBookmarks.getState(), useWorld.getState().worldNumber);
   return [
-    { group: 'Moment', text: 'Bookmark this moment', run: () => void addBookmark() },
+    { group: t`Moment`, text: t`Bookmark this moment`, run: () => void addBookmark() },
     ...list.map(
       (mark): Entry => ({
-        group: 'Moment',
-        text: `Bookmark: ${mark.name} at ${timeText(mark.at, 1)}`,
+        group: t`Moment`,
+        text: t`Bookmark: ${mark.name} at ${timeText(mark.at, 1)}`,
         run: () => void goToBookmark(mark),
       }),
     ),
@@ -233,8 +234,8 @@ function stops({ machines, services }: Snapshot): Entry[] {
 
 function stopping(condition: string): Entry {
   return {
-    group: 'Stop at',
-    text: `Stop when ${condition}`,
+    group: t`Stop at`,
+    text: t`Stop when ${condition}`,
     run: () => void stopAt([...new Set([...useWorld.getState().stops, condition])]),
   };
 }
@@ -246,7 +247,7 @@ function moments(snapshot: Snapshot, events: readonly TraceEvent[]): Entry[] {
     .slice(-MOMENTS)
     .reverse()
     .map((event) => ({
-      group: 'Moment',
+      group: t`Moment`,
       text: `${timeText(event.at, 1)} ${sentenceText(event, names)}`,
       run: () => {
         void lookAt({ event: event.id });

@@ -1,4 +1,5 @@
 /** Ctrl-K: one line to find everything by, and the keyboard's way to all of it. */
+import { t } from '@lingui/core/macro';
 import { type KeyboardEvent, useId, useMemo, useState } from 'react';
 import { Dialog } from '../../components/dialog.tsx';
 import { usePanels } from '../../state/panels.ts';
@@ -41,7 +42,7 @@ export default function PaletteDialog() {
     }
   };
   return (
-    <Dialog title="Find and do" onClose={close} width="w-[620px]">
+    <Dialog title={t`Find and do`} onClose={close} width="w-[620px]">
       <input
         data-begin-here
         type="text"
@@ -49,8 +50,8 @@ export default function PaletteDialog() {
         aria-expanded="true"
         aria-controls={list}
         aria-activedescendant={found.length > 0 ? `${list}-${active}` : undefined}
-        aria-label="What to find or do"
-        placeholder="node3, power off, docker service ls, 0:17, stop when task web.* failed"
+        aria-label={t`What to find or do`}
+        placeholder={t`node3, power off, docker service ls, 0:17, stop when task web.* failed`}
         value={query}
         onChange={(event) => {
           setQuery(event.target.value);
@@ -59,7 +60,7 @@ export default function PaletteDialog() {
         onKeyDown={onKeyDown}
         className="h-10 w-full border border-line2 bg-stage px-3 text-body text-t1 placeholder:text-t3"
       />
-      <div id={list} role="listbox" aria-label="Found" className="mt-2 h-[min(420px,50dvh)] overflow-y-auto">
+      <div id={list} role="listbox" aria-label={t`Found`} className="mt-2 h-[min(420px,50dvh)] overflow-y-auto">
         {found.map((entry, index) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the keys are the input's.
           <div
@@ -73,10 +74,10 @@ export default function PaletteDialog() {
             className="flex min-h-9 cursor-default items-baseline gap-3 px-3 py-[7px] aria-selected:bg-raise aria-selected:shadow-[inset_3px_0_0_var(--t1)]"
           >
             <span className="w-16 flex-none text-caption text-t3">{entry.group}</span>
-            <span className={entry.group === 'Type' ? 'font-mono text-small' : ''}>{entry.text}</span>
+            <span className={entry.group === t`Type` ? 'font-mono text-small' : ''}>{entry.text}</span>
           </div>
         ))}
-        {found.length === 0 && <p className="px-3 py-2 text-t2">Nothing fits.</p>}
+        {found.length === 0 && <p className="px-3 py-2 text-t2">{t`Nothing fits.`}</p>}
       </div>
     </Dialog>
   );

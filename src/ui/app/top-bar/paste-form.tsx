@@ -1,4 +1,5 @@
 /** A swarm of one's own: what docker prints of it is pasted, and the same cluster stands on the stage. Nothing leaves the browser. */
+import { t } from '@lingui/core/macro';
 import { type FormEvent, useId, useState } from 'react';
 import type { Start } from '../../../protocol/start.ts';
 import { MAX_PASTED, readDockerOutput } from '../../../scenarios/read-docker-output.ts';
@@ -38,11 +39,11 @@ export default function PasteForm({ onBegin }: { onBegin: (start: Start) => void
   };
   return (
     <details className="mt-4 border-t border-line pt-3">
-      <summary className="cursor-pointer font-[650]">Bring your own swarm</summary>
+      <summary className="cursor-pointer font-[650]">{t`Bring your own swarm`}</summary>
       <form onSubmit={submit} className="mt-2 flex flex-col gap-2">
         <label htmlFor={id} className="text-small text-t2">
-          Paste what these print, one after the other, or the table of <code>docker node ls</code>, or a compose file.
-          It stays in your browser.
+          {t`Paste what these print, one after the other, or the table of`} <code>docker node ls</code>
+          {t`, or a compose file. It stays in your browser.`}
         </label>
         <pre className="overflow-x-auto rounded-control border border-line bg-stage p-2 font-mono text-caption select-all">
           {COMMANDS.join('\n')}
@@ -73,12 +74,12 @@ export default function PasteForm({ onBegin }: { onBegin: (start: Start) => void
               ))}
             </ul>
             <button type="button" onClick={() => onBegin(made.start)} className={button}>
-              Begin all the same
+              {t`Begin all the same`}
             </button>
           </div>
         ) : (
           <button type="submit" disabled={pasted.trim() === ''} className={button}>
-            Stand it up
+            {t`Stand it up`}
           </button>
         )}
       </form>

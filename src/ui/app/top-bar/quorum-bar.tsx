@@ -1,4 +1,5 @@
 /** Seats of the managers, filled when reachable, with the notch where the majority is reached; beside it what that means, in words. */
+import { t } from '@lingui/core/macro';
 import type { QuorumView } from '../../../protocol/snapshot.ts';
 import { quorumVerdict } from '../../narration/headline.ts';
 import { timeText } from '../../narration/time-text.ts';
@@ -14,14 +15,14 @@ export function QuorumBar({ short = false }: { short?: boolean }) {
   if (stale)
     return (
       <span title={stale.reason} className="text-body font-semibold whitespace-nowrap">
-        {short ? 'not heard of' : `not heard of since ${timeText(stale.since)}`}
+        {short ? t`not heard of` : t`not heard of since ${timeText(stale.since)}`}
       </span>
     );
   const verdict = quorumVerdict(quorum);
   return (
     <button
       type="button"
-      title="Why? Who leads, and whether anything can change"
+      title={t`Why? Who leads, and whether anything can change`}
       onClick={() => useWorld.getState().select('swarm:quorum')}
       className="flex h-8 items-center gap-[9px] rounded-control px-1 text-body font-semibold whitespace-nowrap hover:bg-raise max-[720px]:h-11"
     >

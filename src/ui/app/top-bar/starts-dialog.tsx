@@ -1,4 +1,5 @@
 /** The chooser of worlds: those with a name, and any from 1 to 50 machines by number. */
+import { t } from '@lingui/core/macro';
 import { type FormEvent, useId, useState } from 'react';
 import type { Start } from '../../../protocol/start.ts';
 import { managersFor, maxMachines, startOfSize, starts } from '../../../scenarios/starts.ts';
@@ -10,11 +11,11 @@ import { useWorld } from '../../state/world.ts';
 import PasteForm from './paste-form.tsx';
 
 const contents: Readonly<Record<string, string>> = {
-  'first-swarm': '3 managers, 2 workers, web with 6 tasks behind port 80',
-  blank: '5 hosts in no swarm: begin with docker swarm init',
-  '1+2': 'One manager: nothing can change while it is gone',
-  '3+2': 'Bears the loss of one manager',
-  '5+5': 'Bears the loss of two managers',
+  'first-swarm': t`3 managers, 2 workers, web with 6 tasks behind port 80`,
+  blank: t`5 hosts in no swarm: begin with docker swarm init`,
+  '1+2': t`One manager: nothing can change while it is gone`,
+  '3+2': t`Bears the loss of one manager`,
+  '5+5': t`Bears the loss of two managers`,
 };
 
 export default function StartsDialog() {
@@ -25,13 +26,13 @@ export default function StartsDialog() {
     loadStart(start).then(close, (error: Error) => setFailure(error.message));
   };
   return (
-    <Dialog title="Begin another world" onClose={close} width="w-[520px]">
+    <Dialog title={t`Begin another world`} onClose={close} width="w-[520px]">
       {failure && (
         <p role="alert" className="mb-3 border-l-2 border-t1 pl-3 font-semibold">
           {failure}
         </p>
       )}
-      <p className="mb-3 text-t2">The present one ends. The same seed and the same inputs make the same world again.</p>
+      <p className="mb-3 text-t2">{t`The present one ends. The same seed and the same inputs make the same world again.`}</p>
       <ul className="border-t border-line">
         {starts.map((start) => (
           <li key={start.name} className="border-b border-line">
@@ -65,20 +66,20 @@ function SizeForm({ onBegin }: { onBegin: (start: Start) => void }) {
   };
   return (
     <form onSubmit={submit} className="mt-4 flex flex-wrap items-end gap-3">
-      <NumberField label="Machines" value={machines} min={1} max={maxMachines} onChange={setMachines} />
+      <NumberField label={t`Machines`} value={machines} min={1} max={maxMachines} onChange={setMachines} />
       <NumberField
-        label="of them managers"
+        label={t`of them managers`}
         value={managers}
         min={1}
         max={Math.min(machines, 9)}
         onChange={setManagers}
       />
-      <NumberField label="Tasks" value={tasks} min={0} max={2000} onChange={setTasks} />
+      <NumberField label={t`Tasks`} value={tasks} min={0} max={2000} onChange={setTasks} />
       <button
         type="submit"
         className="h-9 rounded-control bg-inverse px-4 font-semibold text-on-inverse focus-visible:outline-offset-2"
       >
-        Begin
+        {t`Begin`}
       </button>
     </form>
   );

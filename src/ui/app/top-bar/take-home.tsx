@@ -2,6 +2,7 @@
  * From a watched swarm into a simulated one: what the daemon tells at this moment becomes a start, which the same page then begins by itself, away from the
  * real swarm. There a failure can be tried before it happens.
  */
+import { t } from '@lingui/core/macro';
 import { useState } from 'react';
 import { startFromDocker } from '../../../scenarios/start-from-docker.ts';
 import { TAKEN_HOME } from '../../state/requested-start.ts';
@@ -21,11 +22,11 @@ export default function TakeHomeButton() {
   return (
     <button
       type="button"
-      title={failure || 'The same cluster as a simulation, where anything may be tried'}
+      title={failure || t`The same cluster as a simulation, where anything may be tried`}
       onClick={() => void takeHome().catch((error: Error) => setFailure(error.message))}
       className="mr-1 h-8 rounded-control border border-line2 px-3 font-semibold whitespace-nowrap text-t1 hover:bg-raise"
     >
-      {failure ? 'Cannot be taken home' : 'Continue in the simulator'}
+      {failure ? t`Cannot be taken home` : t`Continue in the simulator`}
     </button>
   );
 }

@@ -1,4 +1,5 @@
 /** The bar on top: which world, which lens, whether the swarm can change, and the page's own settings. */
+import { t } from '@lingui/core/macro';
 import { BookOpen, ChevronDown, CircleQuestionMark, Moon, Presentation, Share2, Sun } from 'lucide-react';
 import { Suspense } from 'react';
 import { Logo } from '../../components/glyphs.tsx';
@@ -17,10 +18,10 @@ const TakeHomeButton = part(() => import('./take-home.tsx'));
 
 /** The lenses that work, in the order of their keys. */
 const lenses: readonly { id: Lens; label: string }[] = [
-  { id: 'cluster', label: 'Cluster' },
+  { id: 'cluster', label: t`Cluster` },
   { id: 'raft', label: 'Raft' },
-  { id: 'network', label: 'Network' },
-  { id: 'orchestration', label: 'Orchestration' },
+  { id: 'network', label: t`Network` },
+  { id: 'orchestration', label: t`Orchestration` },
 ];
 
 export function TopBar() {
@@ -58,7 +59,7 @@ export function TopBar() {
 
 /** The world's name and seed; opens the chooser of starts. */
 export function WorldButton({ phone = false }: { phone?: boolean }) {
-  const title = useWorld((state) => state.start?.title ?? 'Loading');
+  const title = useWorld((state) => state.start?.title ?? t`Loading`);
   const seed = useWorld((state) => state.snapshot?.seed);
   const watched = useWatched();
   if (watched)
@@ -68,14 +69,14 @@ export function WorldButton({ phone = false }: { phone?: boolean }) {
         className={`flex min-w-0 items-baseline px-[14px] ${phone ? 'text-lens font-semibold' : 'border-l border-line text-body text-t2'}`}
       >
         <span className="truncate">{title}</span>
-        {!watched.allowWrite && !phone && <span className="ml-2 flex-none text-caption text-t3">read-only</span>}
+        {!watched.allowWrite && !phone && <span className="ml-2 flex-none text-caption text-t3">{t`read-only`}</span>}
       </span>
     );
   return (
     <button
       type="button"
       aria-haspopup="dialog"
-      title="Begin another world"
+      title={t`Begin another world`}
       onClick={() => usePanels.getState().set({ dialog: 'starts' })}
       className={`flex min-w-0 items-center gap-2 rounded-control px-[14px] hover:bg-raise ${phone ? 'h-11 font-semibold' : 'h-8 border-l border-line text-body text-t2'}`}
     >
@@ -85,7 +86,11 @@ export function WorldButton({ phone = false }: { phone?: boolean }) {
         // Where both have no room in one line, the seed is in the second, which is not seen.
         <span className="flex h-5 min-w-0 flex-wrap items-center gap-x-2 overflow-hidden leading-5">
           <span className="max-w-full truncate">{title}</span>
-          {seed !== undefined && <span className="font-mono text-caption leading-5 text-t3">seed {seed}</span>}
+          {seed !== undefined && (
+            <span className="font-mono text-caption leading-5 text-t3">
+              {t`seed`} {seed}
+            </span>
+          )}
         </span>
       )}
       <ChevronDown size={16} strokeWidth={1.75} aria-hidden="true" className="flex-none" />
@@ -97,7 +102,7 @@ export function LensTabs({ className, grow = false }: { className: string; grow?
   const lens = useWorld((state) => state.lens);
   return (
     <TabList
-      name="Lens"
+      name={t`Lens`}
       controls="stage"
       className={className}
       tabs={lenses.map(({ id, label }, index) => ({
@@ -133,7 +138,7 @@ function ProjectorButton() {
   return (
     <IconButton
       icon={Presentation}
-      name="Large, for a room"
+      name={t`Large, for a room`}
       shortcut="v"
       onClick={() => usePanels.getState().set({ projector: true })}
     />
@@ -146,7 +151,7 @@ export function ThemeButton({ className }: { className?: string }) {
   return (
     <IconButton
       icon={theme === 'dark' ? Sun : Moon}
-      name={theme === 'dark' ? 'Use the light theme' : 'Use the dark theme'}
+      name={theme === 'dark' ? t`Use the light theme` : t`Use the dark theme`}
       onClick={() => chooseTheme(other)}
       className={className}
     />
@@ -159,7 +164,7 @@ export function LearnButton({ phone = false }: { phone?: boolean }) {
   if (phone)
     return (
       <span data-tour="learn">
-        <IconButton icon={BookOpen} name="Learn" onClick={open} className="size-11" />
+        <IconButton icon={BookOpen} name={t`Learn`} onClick={open} className="size-11" />
       </span>
     );
   return (
@@ -171,7 +176,7 @@ export function LearnButton({ phone = false }: { phone?: boolean }) {
       className="mr-1 flex h-8 items-center gap-[7px] rounded-control px-[10px] font-semibold text-t1 hover:bg-raise"
     >
       <BookOpen size={18} strokeWidth={1.75} aria-hidden="true" />
-      <span className="max-[1100px]:sr-only">Learn</span>
+      <span className="max-[1100px]:sr-only">{t`Learn`}</span>
     </button>
   );
 }
@@ -180,7 +185,7 @@ export function ShareButton({ className }: { className?: string }) {
   return (
     <IconButton
       icon={Share2}
-      name="Share this moment"
+      name={t`Share this moment`}
       onClick={() => usePanels.getState().set({ dialog: 'share', sessionFailure: '' })}
       className={className}
     />
@@ -191,7 +196,7 @@ export function HelpButton({ className }: { className?: string }) {
   return (
     <IconButton
       icon={CircleQuestionMark}
-      name="Help and keys"
+      name={t`Help and keys`}
       shortcut="?"
       onClick={() => usePanels.getState().set({ dialog: 'help' })}
       className={className}

@@ -1,5 +1,6 @@
 /** What to put side by side: a ready comparison, another branch of this world, or this world's start with another seed or setting. */
 
+import { t } from '@lingui/core/macro';
 import { type FormEvent, useId, useState } from 'react';
 import type { TimingProfile } from '../../../protocol/start.ts';
 import { Dialog } from '../../components/dialog.tsx';
@@ -19,27 +20,27 @@ export default function CompareDialog() {
   const begin = (going: Promise<boolean>) => void going.then((isThere) => isThere && close());
   const others = branches.filter(({ id }) => id !== branch);
   return (
-    <Dialog title="Side by side" onClose={close} width="w-[560px]">
+    <Dialog title={t`Side by side`} onClose={close} width="w-[560px]">
       {failure && (
         <p role="alert" className="mb-3 border-l-2 border-t1 pl-3 font-semibold">
           {failure}
         </p>
       )}
-      <p className="mb-3 text-t2">Two worlds, one clock. What you do is done to both; what differs is marked.</p>
+      <p className="mb-3 text-t2">{t`Two worlds, one clock. What you do is done to both; what differs is marked.`}</p>
       {others.length > 0 && (
         <Choices
-          title="Branches of this world"
+          title={t`Branches of this world`}
           choices={others.map(({ id, from, end }) => ({
             key: String(id),
-            name: `Branch ${id}`,
-            about: `${from ? `began at ${timeText(from.at, 1)}` : 'the first one'}, is at ${timeText(end, 1)}`,
+            name: t`Branch ${id}`,
+            about: t`${from ? t`began at ${timeText(from.at, 1)}` : t`the first one`}, is at ${timeText(end, 1)}`,
             pick: () => begin(compareBranch(id)),
           }))}
           disabled={isComing}
         />
       )}
       <Choices
-        title="Ready-made; both begin anew"
+        title={t`Ready-made; both begin anew`}
         choices={comparisons.map((one: Comparison) => ({
           key: one.id,
           name: one.title,
@@ -50,7 +51,7 @@ export default function CompareDialog() {
       />
       <SettingForm disabled={isComing} onBegin={begin} />
       <p role="status" className="mt-2 min-h-5 text-small text-t2">
-        {isComing ? 'Both worlds are being prepared.' : ''}
+        {isComing ? t`Both worlds are being prepared.` : ''}
       </p>
     </Dialog>
   );
@@ -101,8 +102,8 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
     event.preventDefault();
     onBegin(
       compare({
-        title: `${start.title}: ${left} against ${settingWords(other, start)}`,
-        about: 'One start, and what comes of a change to it.',
+        title: t`${start.title}: ${left} against ${settingWords(other, start)}`,
+        about: t`One start, and what comes of a change to it.`,
         left,
         right: settingWords(other, start),
         with: { left: { start }, right: { start: other }, settleSeconds: 0 },
@@ -111,14 +112,16 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
     );
   };
   return (
-    <form onSubmit={submit} aria-label="Another seed or setting">
+    <form onSubmit={submit} aria-label={t`Another seed or setting`}>
       <h3 className="mt-4 text-body font-[650]">
-        {start.title}, seed {start.seed}, against
+        {start.title}
+        {t`, seed`} {start.seed}
+        {t`, against`}
       </h3>
       <div className="mt-2 flex flex-wrap items-end gap-3">
         <p>
           <label htmlFor={ids.seed} className="block text-caption text-t2">
-            Seed
+            {t`Seed`}
           </label>
           <input
             id={ids.seed}
@@ -133,7 +136,7 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
         {start.managers > 0 && (
           <p>
             <label htmlFor={ids.managers} className="block text-caption text-t2">
-              Managers
+              {t`Managers`}
             </label>
             <input
               id={ids.managers}
@@ -149,7 +152,7 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
         )}
         <p>
           <label htmlFor={ids.profile} className="block text-caption text-t2">
-            Timing
+            {t`Timing`}
           </label>
           <select
             id={ids.profile}
@@ -157,8 +160,8 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
             onChange={(event) => setProfile(event.target.value === 'paper' ? 'paper' : 'docker')}
             className={field}
           >
-            <option value="docker">Swarm's (10 to 19 s)</option>
-            <option value="paper">the Raft paper's (150 to 300 ms)</option>
+            <option value="docker">{t`Swarm's (10 to 19 s)`}</option>
+            <option value="paper">{t`the Raft paper's (150 to 300 ms)`}</option>
           </select>
         </p>
         <label className="flex h-9 items-center gap-2 text-small text-t2 max-[720px]:h-11">
@@ -168,14 +171,14 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
             onChange={(event) => setPreVote(event.target.checked)}
             className="size-4 accent-(--t1)"
           />
-          pre-vote
+          {t`pre-vote`}
         </label>
         <button
           type="submit"
           disabled={disabled || left === settingWords(start, start)}
           className="h-9 rounded-control bg-inverse px-4 font-semibold text-on-inverse focus-visible:outline-offset-2 disabled:opacity-50 max-[720px]:h-11"
         >
-          Compare
+          {t`Compare`}
         </button>
       </div>
     </form>

@@ -1,4 +1,5 @@
 /** What two worlds side by side have to say: what is compared, moves to make on both, and how the two differ now, in words. */
+import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { IconButton } from '../../components/icon-button.tsx';
@@ -16,7 +17,7 @@ export default function ComparePanel() {
   if (!active) return null;
   return (
     <section
-      aria-label="Comparison"
+      aria-label={t`Comparison`}
       className="flex max-h-[68%] min-h-0 flex-none flex-col border-b border-line max-[720px]:max-h-none max-[720px]:flex-1 max-[720px]:border-b-0"
     >
       <header className="flex items-start gap-3 px-5 pt-3 max-[720px]:px-[14px] max-[720px]:pt-0">
@@ -26,12 +27,12 @@ export default function ComparePanel() {
         </div>
         <IconButton
           icon={X}
-          name="End the comparison"
+          name={t`End the comparison`}
           onClick={() => void endComparison()}
           className="-mr-2 size-8 max-[720px]:size-11"
         />
       </header>
-      <ScrollRegion name="What differs" className="min-h-0 flex-1 overflow-y-auto px-5 pb-3 max-[720px]:px-[14px]">
+      <ScrollRegion name={t`What differs`} className="min-h-0 flex-1 overflow-y-auto px-5 pb-3 max-[720px]:px-[14px]">
         <label className="mt-2 flex items-center gap-2 text-small text-t2 max-[720px]:min-h-11">
           <input
             type="checkbox"
@@ -39,7 +40,7 @@ export default function ComparePanel() {
             onChange={(event) => void setBoth(event.target.checked)}
             className="size-4 accent-(--t1)"
           />
-          what I do is done to both
+          {t`what I do is done to both`}
         </label>
         <Moves />
         <Repeated />
@@ -54,7 +55,7 @@ function Moves() {
   const [busy, setBusy] = useState('');
   if (moves.length === 0) return null;
   return (
-    <fieldset aria-label="Moves on both sides" className="mt-2 flex flex-wrap gap-2">
+    <fieldset aria-label={t`Moves on both sides`} className="mt-2 flex flex-wrap gap-2">
       {moves.map((move) => (
         <button
           key={move.label}
@@ -80,7 +81,9 @@ function Repeated() {
   if (!repeated || repeated.exit === 0) return null;
   return (
     <p role="status" className="mt-2 border-l-2 border-t1 pl-3 text-small">
-      <b className="font-[650]">On {right}:</b>{' '}
+      <b className="font-[650]">
+        {t`On`} {right}:
+      </b>{' '}
       <code className="font-mono break-words">{repeated.screen.trim() || `exit ${repeated.exit}`}</code>
     </p>
   );
@@ -96,15 +99,15 @@ function DifferenceList({ left, right }: { left: string; right: string }) {
     <>
       <h3 className="mt-3 text-body font-[650]" aria-live="polite">
         {found.length === 0
-          ? 'No difference now.'
-          : `${found.length} ${found.length === 1 ? 'difference' : 'differences'}`}
+          ? t`No difference now.`
+          : `${found.length} ${found.length === 1 ? t`difference` : t`differences`}`}
       </h3>
       {found.length > 0 && (
         <table className="mt-1 w-full table-fixed border-collapse text-small">
           <thead>
             <tr className="text-left text-caption text-t3">
               <th scope="col" className="w-[27%] font-normal">
-                what
+                {t`what`}
               </th>
               <th scope="col" className="font-normal">
                 {left}
@@ -121,7 +124,11 @@ function DifferenceList({ left, right }: { left: string; right: string }) {
           </tbody>
         </table>
       )}
-      {found.length > SHOWN && <p className="text-caption text-t3">and {found.length - SHOWN} more</p>}
+      {found.length > SHOWN && (
+        <p className="text-caption text-t3">
+          {t`and`} {found.length - SHOWN} {t`more`}
+        </p>
+      )}
     </>
   );
 }

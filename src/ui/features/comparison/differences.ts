@@ -2,6 +2,7 @@
  * What differs between two worlds at one moment, in words for a list and as things to be marked on the stages. Facts are those of the two
  * pictures; things are the same when they are called the same (`web.2`, `node3`), whatever their ids.
  */
+import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { LoadView } from '../../../protocol/network-view.ts';
 import type { MachineView, RaftView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
@@ -56,12 +57,12 @@ function ofSwarm(left: Snapshot, right: Snapshot): Difference[] {
     refs: nothing,
   });
   return [
-    row('managers', ({ quorum }) => quorumVerdict(quorum).long),
+    row(t`managers`, ({ quorum }) => quorumVerdict(quorum).long),
     {
-      ...row('leader', ({ quorum }) => quorum?.leader ?? 'none'),
+      ...row(t`leader`, ({ quorum }) => quorum?.leader ?? t`none`),
       refs: { left: machineRef(left.quorum?.leader), right: machineRef(right.quorum?.leader) },
     },
-    row('term', ({ quorum }) => String(quorum?.term ?? '')),
+    row(t`term`, ({ quorum }) => String(quorum?.term ?? '')),
   ];
 }
 
@@ -79,7 +80,7 @@ function ofLogs(left: Snapshot, right: Snapshot): Difference[] {
   const from = parted?.index ?? Math.min(a.commitIndex, b.commitIndex) + 1;
   const words = (raft: RaftView) => {
     const entry = committed(raft).find(({ index }) => index === from);
-    return entry ? `${from}: ${entry.note}` : `up to ${raft.commitIndex}`;
+    return entry ? `${from}: ${entry.note}` : t`up to ${raft.commitIndex}`;
   };
   const parts: Marked[] = [`log:${from}`];
   return [{ what: 'log', left: words(a), right: words(b), refs: nothing, parts: { left: parts, right: parts } }];
@@ -99,8 +100,8 @@ function ofRequests(left: Snapshot, right: Snapshot): Difference[] {
   const sums = (side: Snapshot) => sumOf(side.network?.loads ?? []);
   const [a, b] = [sums(left), sums(right)];
   return [
-    { what: 'requests lost', left: lostWords(a), right: lostWords(b), refs: nothing },
-    { what: 'answered by', left: `${a.answering} tasks`, right: `${b.answering} tasks`, refs: nothing },
+    { what: t`requests lost`, left: lostWords(a), right: lostWords(b), refs: nothing },
+    { what: t`answered by`, left: t`${a.answering} tasks`, right: t`${b.answering} tasks`, refs: nothing },
   ];
 }
 
@@ -127,8 +128,8 @@ function sumOf(loads: readonly LoadView[]): Sum {
 }
 
 function lostWords({ sent, failed, why }: Sum): string {
-  if (sent === 0) return 'none sent';
-  return failed === 0 ? `0 of ${sent}` : `${failed} of ${sent}${why ? `: ${why}` : ''}`;
+  if (sent === 0) return t`none sent`;
+  return failed === 0 ? t`0 of ${sent}` : t`${failed} of ${sent}${why ? `: ${why}` : ''}`;
 }
 
 function ofServices(left: Snapshot, right: Snapshot): Difference[] {
@@ -136,19 +137,19 @@ function ofServices(left: Snapshot, right: Snapshot): Difference[] {
     const refs = { left: serviceRef(a), right: serviceRef(b) };
     const row = (what: string, words: (service: ServiceView) => string): Difference => ({
       what: `${name}${what}`,
-      left: a ? words(a) : 'is not there',
-      right: b ? words(b) : 'is not there',
+      left: a ? words(a) : t`is not there`,
+      right: b ? words(b) : t`is not there`,
       refs,
     });
     return [
-      row('', ({ running, desired }) => `${running} of ${desired} running`),
+      row('', ({ running, desired }) => t`${running} of ${desired} running`),
       ...(a && b
         ? [
-            row(' update', ({ updateStatus }) => updateStatus?.state.replaceAll('_', ' ') ?? 'none'),
+            row(t` update`, ({ updateStatus }) => updateStatus?.state.replaceAll('_', ' ') ?? t`none`),
             ...(a.updateStatus || b.updateStatus
-              ? [row(' on the new image', (service) => newTasks(service, service === a ? left : right))]
+              ? [row(t` on the new image`, (service) => newTasks(service, service === a ? left : right))]
               : []),
-            row(' image', ({ image }) => image),
+            row(t` image`, ({ image }) => image),
           ]
         : []),
     ];
@@ -166,18 +167,18 @@ function newTasks(service: ServiceView, { tasks }: Snapshot): string {
       task.state === 'running' &&
       task.desiredState === 'running',
   );
-  return `${done.length} of ${service.desired}`;
+  return t`${done.length} of ${service.desired}`;
 }
 
 function ofMachines(left: Snapshot, right: Snapshot): Difference[] {
   return paired(left.machines, right.machines, ({ name }) => name).flatMap(([name, a, b]) => {
     const refs = { left: machineRef(a?.name), right: machineRef(b?.name) };
-    const roles = a?.raft && b?.raft ? [{ what: `${name} in Raft`, left: a.raft.role, right: b.raft.role, refs }] : [];
+    const roles = a?.raft && b?.raft ? [{ what: t`${name} in Raft`, left: a.raft.role, right: b.raft.role, refs }] : [];
     return [
       {
         what: name,
-        left: a ? machineWords(left, a) : 'is not there',
-        right: b ? machineWords(right, b) : 'is not there',
+        left: a ? machineWords(left, a) : t`is not there`,
+        right: b ? machineWords(right, b) : t`is not there`,
         refs,
       },
       ...roles,
@@ -187,10 +188,10 @@ function ofMachines(left: Snapshot, right: Snapshot): Difference[] {
 
 function machineWords(side: Snapshot, machine: MachineView): string {
   const node = nodeOfMachine(side, machine.name);
-  const words = [node ? node.role : 'in no swarm'];
-  if (!machine.power) words.push('no power');
-  else if (machine.daemon !== 'running') words.push(`daemon ${machine.daemon}`);
-  if (!machine.cable) words.push('cable cut');
+  const words = [node ? node.role : t`in no swarm`];
+  if (!machine.power) words.push(t`no power`);
+  else if (machine.daemon !== 'running') words.push(t`daemon ${machine.daemon}`);
+  if (!machine.cable) words.push(t`cable cut`);
   if (node && node.state !== 'ready') words.push(node.state);
   if (node && node.availability !== 'active') words.push(node.availability);
   return words.join(', ');
@@ -202,15 +203,15 @@ function ofTasks(left: Snapshot, right: Snapshot): Difference[] {
   const here = (side: Snapshot) => slotsOf(side).filter(({ serviceName }) => common.has(serviceName));
   return paired(here(left), here(right), slotName).map(([name, a, b]) => ({
     what: name,
-    left: a ? taskWords(a) : 'is not there',
-    right: b ? taskWords(b) : 'is not there',
+    left: a ? taskWords(a) : t`is not there`,
+    right: b ? taskWords(b) : t`is not there`,
     refs: { left: a ? `task:${a.id}` : null, right: b ? `task:${b.id}` : null },
   }));
 }
 
 /** A global service's slots are the machines. */
 const slotName = ({ serviceName, slot, machine }: TaskView) =>
-  slot > 0 ? `${serviceName}.${slot}` : `${serviceName} on ${machine}`;
+  slot > 0 ? `${serviceName}.${slot}` : t`${serviceName} on ${{ machine: String(machine) }}`;
 
 function slotsOf({ tasks }: Snapshot): TaskView[] {
   const newest = new Map<string, TaskView>();
@@ -225,5 +226,5 @@ function slotsOf({ tasks }: Snapshot): TaskView[] {
 }
 
 function taskWords({ state, machine, slot }: TaskView): string {
-  return machine && slot > 0 ? `${state} on ${machine}` : state;
+  return machine && slot > 0 ? t`${state} on ${machine}` : state;
 }

@@ -1,4 +1,5 @@
 /** What differs between two worlds in their networks: ports and where they are open, overlays, and whom the load balancers choose from. */
+import { t } from '@lingui/core/macro';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Difference, Marked } from './differences.ts';
 import { paired } from './paired.ts';
@@ -39,7 +40,7 @@ function ofPorts(left: Snapshot, right: Snapshot): Difference[] {
         .filter(([machine, mode]) => other?.modes.get(machine) !== mode)
         .map(([machine]): Marked => `door:${machine}/${name}`);
     return {
-      what: `port ${name.replace('/tcp', '')}`,
+      what: t`port ${name.replace('/tcp', '')}`,
       left: portWords(a, left),
       right: portWords(b, right),
       refs: nothing,
@@ -52,12 +53,12 @@ function ofPorts(left: Snapshot, right: Snapshot): Difference[] {
 const MOST_NAMES = 4;
 
 function portWords(port: Port | undefined, { machines }: Snapshot): string {
-  if (!port) return 'is closed';
+  if (!port) return t`is closed`;
   const open = machines.filter(({ name }) => port.modes.has(name)).map(({ name }) => name);
   const isHost = [...port.modes.values()].includes('host');
-  if (open.length === machines.length && !isHost) return 'every machine answers';
+  if (open.length === machines.length && !isHost) return t`every machine answers`;
   const words = open.length > MOST_NAMES ? `${open.length} machines` : open.join(', ');
-  return isHost ? `${words}, host mode` : words;
+  return isHost ? t`${words}, host mode` : words;
 }
 
 function ofNetworks(left: Snapshot, right: Snapshot): Difference[] {
@@ -67,11 +68,11 @@ function ofNetworks(left: Snapshot, right: Snapshot): Difference[] {
   return paired(overlays(left), overlays(right), ({ name }) => name).map(([name, a, b]) => {
     const words = (overlay: typeof a) =>
       overlay
-        ? [overlay.encrypted ? 'encrypted' : 'plain', overlay.internal ? 'internal' : ''].join(' ').trim()
-        : 'is not there';
+        ? [overlay.encrypted ? t`encrypted` : t`plain`, overlay.internal ? t`internal` : ''].join(' ').trim()
+        : t`is not there`;
     const parts: Marked[] = [`rail:${name}`];
     return {
-      what: `network ${name}`,
+      what: t`network ${name}`,
       left: words(a),
       right: words(b),
       refs: nothing,
@@ -105,14 +106,14 @@ function ofBalancers(left: Snapshot, right: Snapshot): Difference[] {
         .filter(([place, { tasks }]) => other?.each.get(place)?.tasks !== tasks)
         .map(([, { key }]): Marked => `wheel:${key}`);
     const words = (own: Own) => {
-      if (!own) return 'none';
+      if (!own) return t`none`;
       const counts = [...own.each.values()].map(({ tasks }) => tasks);
       const [least, most] = [Math.min(...counts), Math.max(...counts)];
-      if (least !== most) return `${least} to ${most} tasks`;
-      return most === 1 ? '1 task each' : `${most} tasks each`;
+      if (least !== most) return t`${least} to ${most} tasks`;
+      return most === 1 ? t`1 task each` : t`${most} tasks each`;
     };
     return {
-      what: `${name}'s load balancers`,
+      what: t`${name}'s load balancers`,
       left: words(a),
       right: words(b),
       refs: nothing,

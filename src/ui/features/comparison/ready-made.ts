@@ -3,6 +3,7 @@
  * each of them.
  */
 
+import { t } from '@lingui/core/macro';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Start, StartService } from '../../../protocol/start.ts';
 import { hostsNamed } from '../../../scenarios/starts.ts';
@@ -27,7 +28,7 @@ function swarm(title: string, managers: number, services: StartService[] = []): 
 }
 
 const power = (kind: 'power-off' | 'power-on', machine: string): Move => ({
-  label: `Power ${kind === 'power-off' ? 'off' : 'on'} ${machine}`,
+  label: t`Power ${kind === 'power-off' ? t`off` : t`on`} ${machine}`,
   faults: [{ kind, machine }],
 });
 
@@ -43,7 +44,7 @@ function links(kind: 'link-cut' | 'link-mend', some: readonly string[], others: 
 
 const everyDoor = ['node1', 'node2', 'node3', 'node4', 'node5'].map((host) => ({ host, port: 80 }));
 const traffic = (perSecond: number): Move => ({
-  label: `${perSecond} requests per second, to every machine in turn`,
+  label: t`${perSecond} requests per second, to every machine in turn`,
   load: { targets: everyDoor, path: '/', perSecond, timeoutMs: 2000 },
 });
 
@@ -54,13 +55,13 @@ const [pair, rest] = [
 
 const managers: Comparison = {
   id: 'managers',
-  title: '3 against 4 managers',
-  about: 'A fourth manager makes the majority larger, not the swarm safer: both bear the loss of one.',
-  left: '3 managers',
-  right: '4 managers',
+  title: t`3 against 4 managers`,
+  about: t`A fourth manager makes the majority larger, not the swarm safer: both bear the loss of one.`,
+  left: t`3 managers`,
+  right: t`4 managers`,
   with: {
-    left: { start: swarm('3 managers', 3, [web]) },
-    right: { start: swarm('4 managers', 4, [web]) },
+    left: { start: swarm(t`3 managers`, 3, [web]) },
+    right: { start: swarm(t`4 managers`, 4, [web]) },
     settleSeconds: SETTLE_SECONDS,
   },
   moves: [
@@ -68,9 +69,9 @@ const managers: Comparison = {
     power('power-off', 'node2'),
     power('power-on', 'node1'),
     power('power-on', 'node2'),
-    { label: 'Cut node1 and node2 off from the rest', faults: links('link-cut', pair!, rest!) },
-    { label: 'Mend the cut', faults: links('link-mend', pair!, rest!) },
-    { label: 'Scale web to 8', command: { host: 'node3', command: 'docker service scale -d web=8' } },
+    { label: t`Cut node1 and node2 off from the rest`, faults: links('link-cut', pair!, rest!) },
+    { label: t`Mend the cut`, faults: links('link-mend', pair!, rest!) },
+    { label: t`Scale web to 8`, command: { host: 'node3', command: 'docker service scale -d web=8' } },
   ],
 };
 
@@ -86,18 +87,18 @@ const orderOf = (order: string) => ({
 
 const order: Comparison = {
   id: 'update-order',
-  title: 'stop-first against start-first',
-  about: 'With stop-first the old tasks go before the new ones are there; with start-first the new ones come first.',
+  title: t`stop-first against start-first`,
+  about: t`With stop-first the old tasks go before the new ones are there; with start-first the new ones come first.`,
   left: 'stop-first',
   right: 'start-first',
   with: { left: orderOf('stop-first'), right: orderOf('start-first'), settleSeconds: SETTLE_SECONDS },
   moves: [
     traffic(10),
     {
-      label: 'Update web to nginx:1.27',
+      label: t`Update web to nginx:1.27`,
       command: { host: 'node1', command: 'docker service update -d --image nginx:1.27 web' },
     },
-    { label: 'Roll back', command: { host: 'node1', command: 'docker service rollback -d web' } },
+    { label: t`Roll back`, command: { host: 'node1', command: 'docker service rollback -d web' } },
   ],
 };
 
@@ -113,8 +114,8 @@ const publishedAs = (title: string, publish: string) => ({
 
 const publish: Comparison = {
   id: 'publish',
-  title: 'ingress against host mode',
-  about: 'With ingress every machine answers on the port; in host mode only those that have a task do, one each.',
+  title: t`ingress against host mode`,
+  about: t`With ingress every machine answers on the port; in host mode only those that have a task do, one each.`,
   left: 'ingress',
   right: 'mode=host',
   with: {
@@ -124,8 +125,8 @@ const publish: Comparison = {
   },
   moves: [
     traffic(10),
-    { label: 'Scale web to 5', command: { host: 'node1', command: 'docker service scale -d web=5' } },
-    { label: 'Scale web to 6', command: { host: 'node1', command: 'docker service scale -d web=6' } },
+    { label: t`Scale web to 5`, command: { host: 'node1', command: 'docker service scale -d web=5' } },
+    { label: t`Scale web to 6`, command: { host: 'node1', command: 'docker service scale -d web=6' } },
     power('power-off', 'node5'),
   ],
 };
@@ -158,10 +159,11 @@ export function withSetting(start: Start, { seed, managers: wanted, profile, pre
 /** How two starts differ, in words for either side. */
 export function settingWords(start: Start, other: Start): string {
   const words: string[] = [];
-  if (start.seed !== other.seed) words.push(`seed ${start.seed}`);
+  if (start.seed !== other.seed) words.push(t`seed ${start.seed}`);
   if (start.managers !== other.managers)
-    words.push(`${start.managers} ${start.managers === 1 ? 'manager' : 'managers'}`);
-  if (start.profile !== other.profile) words.push(start.profile === 'paper' ? "the paper's timing" : "Swarm's timing");
-  if ((start.preVote ?? false) !== (other.preVote ?? false)) words.push(start.preVote ? 'pre-vote' : 'no pre-vote');
-  return words.join(', ') || 'the same';
+    words.push(`${start.managers} ${start.managers === 1 ? t`manager` : 'managers'}`);
+  if (start.profile !== other.profile)
+    words.push(start.profile === 'paper' ? t`the paper's timing` : t`Swarm's timing`);
+  if ((start.preVote ?? false) !== (other.preVote ?? false)) words.push(start.preVote ? t`pre-vote` : t`no pre-vote`);
+  return words.join(', ') || t`the same`;
 }

@@ -2,6 +2,7 @@
  * The stages of both worlds beside one another. The right one is a page in a frame: it has all that a stage has, and its own selection. On a
  * narrow screen one is shown at a time; both keep their places and their pictures.
  */
+import { t } from '@lingui/core/macro';
 import { type ReactNode, useMemo } from 'react';
 import { useComparison } from '../../state/comparison.ts';
 import { useMedia } from '../../state/hooks.ts';
@@ -23,7 +24,7 @@ export default function SideBySide({ children }: { children: ReactNode }) {
   return (
     <div className="flex min-h-0 min-w-0 flex-1 flex-col">
       {isNarrow && (
-        <div role="tablist" aria-label="Side" className="flex h-11 flex-none border-b border-line bg-chrome">
+        <div role="tablist" aria-label={t`Side`} className="flex h-11 flex-none border-b border-line bg-chrome">
           {sides.map(({ side, name }) => (
             <button
               key={side}
@@ -40,7 +41,7 @@ export default function SideBySide({ children }: { children: ReactNode }) {
       )}
       <div className="relative flex min-h-0 min-w-0 flex-1">
         <section
-          aria-label={`Left: ${active.left}`}
+          aria-label={t`Left: ${active.left}`}
           className={`relative flex min-h-0 min-w-0 flex-1 flex-col ${isNarrow && shownSide === 'right' ? 'invisible' : ''}`}
         >
           {!isNarrow && <SideName name={active.left} />}
@@ -48,7 +49,7 @@ export default function SideBySide({ children }: { children: ReactNode }) {
           <DifferenceMarks refs={leftMarks} />
         </section>
         <section
-          aria-label={`Right: ${active.right}`}
+          aria-label={t`Right: ${active.right}`}
           className={
             isNarrow
               ? `absolute inset-0 flex flex-col bg-stage ${shownSide === 'left' ? 'invisible' : ''}`
@@ -59,11 +60,11 @@ export default function SideBySide({ children }: { children: ReactNode }) {
           {/* One frame per comparison: its page keeps the line it was given. */}
           <iframe
             key={active.title}
-            title={`The other side: ${active.right}`}
+            title={t`The other side: ${active.right}`}
             src={`${location.pathname}?beside`}
             className="min-h-0 w-full flex-1"
           />
-          {!right && <p className="absolute inset-x-0 top-16 text-center text-t2">It is being set up.</p>}
+          {!right && <p className="absolute inset-x-0 top-16 text-center text-t2">{t`It is being set up.`}</p>}
         </section>
       </div>
     </div>

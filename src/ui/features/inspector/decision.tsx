@@ -1,4 +1,5 @@
 /** The scheduler's receipt for one decision: docker's own words with the nodes they count, who was refused and why, and how the rest compare. */
+import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { type DecisionText, readDecision } from '../../narration/read-decision.ts';
@@ -12,9 +13,9 @@ export function Decision({ event }: { event: TraceEvent }) {
   const task = event.objects.find((ref) => ref.startsWith('task:'))?.slice('task:'.length);
   if (!decision) return null;
   return (
-    <section aria-label="The scheduler's decision" className="mt-4 border-t border-line pt-3">
+    <section aria-label={t`The scheduler's decision`} className="mt-4 border-t border-line pt-3">
       <div className="flex items-baseline justify-between">
-        <h4 className="text-lens font-[650]">Decision</h4>
+        <h4 className="text-lens font-[650]">{t`Decision`}</h4>
         <span className="text-caption text-t3">{decision.summary}</span>
       </div>
       {decision.error && <DockersError decision={decision} />}
@@ -22,7 +23,7 @@ export function Decision({ event }: { event: TraceEvent }) {
       {decision.refused.length > 0 && <Refused decision={decision} />}
       {decision.refused.length === 0 && decision.refusals.length > 0 && (
         <p className="mt-1 text-small text-t2">
-          Refused by: {decision.refusals.map(([filter, count]) => `${filter} ${count}`).join(', ')}.
+          {t`Refused by:`} {decision.refusals.map(([filter, count]) => `${filter} ${count}`).join(', ')}.
         </p>
       )}
       {decision.note && <p className="mt-[6px] text-small text-t2">{decision.note}</p>}
@@ -46,7 +47,7 @@ function DockersError({ decision }: { decision: DecisionText }) {
       <ul className="mt-1 text-small text-t2">
         {decision.clauses.map(({ text, nodes }) => (
           <li key={text}>
-            {text}: {nodes.length === 0 ? 'not traced' : nodes.map((node) => <NodeLink key={node} node={node} />)}
+            {text}: {nodes.length === 0 ? t`not traced` : nodes.map((node) => <NodeLink key={node} node={node} />)}
           </li>
         ))}
       </ul>
@@ -73,11 +74,11 @@ function NodeLink({ node }: { node: string }) {
 
 function Refused({ decision: { refused } }: { decision: DecisionText }) {
   return (
-    <ScrollRegion name="Nodes refused" className="mt-2 overflow-x-auto">
+    <ScrollRegion name={t`Nodes refused`} className="mt-2 overflow-x-auto">
       <table className="w-full border-collapse text-small">
         <thead>
           <tr className="text-left text-caption text-t3">
-            {['refused', 'first by', 'because'].map((column) => (
+            {[t`refused`, t`first by`, t`because`].map((column) => (
               <th key={column} scope="col" className="px-[6px] font-normal">
                 {column}
               </th>
@@ -93,7 +94,12 @@ function Refused({ decision: { refused } }: { decision: DecisionText }) {
               <td className="px-[6px] whitespace-nowrap">{filter}</td>
               <td className="px-[6px]">
                 {words}
-                {also.length > 0 && <span className="text-t3">; would fail {also.join(', ')}, too</span>}
+                {also.length > 0 && (
+                  <span className="text-t3">
+                    {t`; would fail`} {also.join(', ')}
+                    {t`, too`}
+                  </span>
+                )}
               </td>
             </tr>
           ))}
@@ -105,7 +111,7 @@ function Refused({ decision: { refused } }: { decision: DecisionText }) {
 
 function Ranking({ decision: { columns, rows, decidedBy } }: { decision: DecisionText }) {
   return (
-    <ScrollRegion name="Nodes compared" className="mt-[6px] overflow-x-auto">
+    <ScrollRegion name={t`Nodes compared`} className="mt-[6px] overflow-x-auto">
       <table className="w-full border-collapse text-small">
         <thead>
           <tr className="text-caption text-t3">

@@ -1,4 +1,5 @@
 /** The receipt of an election: of every manager, how it voted in a term, why not, and when. */
+import { t } from '@lingui/core/macro';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { reasonText } from '../../narration/reason-text.ts';
@@ -38,7 +39,7 @@ export function electionOf(event: TraceEvent, events: readonly TraceEvent[], { q
   const members = quorum?.members.map(({ machine }) => machine) ?? [];
   const ballots = candidates.flatMap((candidate) =>
     members.map((voter): Ballot => {
-      if (voter === candidate) return { voter, candidate, answer: 'yes', reason: 'its own', at: null };
+      if (voter === candidate) return { voter, candidate, answer: 'yes', reason: t`its own`, at: null };
       const vote = ofTerm.findLast(
         ({ kind, data }) => kind === 'raft.vote' && data?.voter === voter && data.candidate === candidate,
       );
@@ -72,5 +73,5 @@ function whyLost(
       /^raft\.(pre-?)?vote/.test(String(data?.message)) &&
       ((machine === candidate && data?.to === voter) || (machine === voter && data?.to === candidate)),
   );
-  return lost ? reasonText(String(lost.data?.reason ?? 'lost on the way')) : 'none has come';
+  return lost ? reasonText(String(lost.data?.reason ?? t`lost on the way`)) : t`none has come`;
 }

@@ -1,4 +1,5 @@
 /** The live list of events, newest on top, with a filter of words and one of lanes. Scrolled away from the top it stands still. */
+import { t } from '@lingui/core/macro';
 import { type KeyboardEvent, memo, useCallback, useEffect, useRef, useState } from 'react';
 import type { EventLane, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
@@ -21,21 +22,21 @@ export function LiveEvents() {
   const set = usePanels((state) => state.set);
   return (
     <div className="flex min-h-0 flex-1 flex-col max-[720px]:min-h-fit max-[720px]:flex-none">
-      <h2 className="px-5 pt-4 max-[720px]:pt-0 text-heading font-[650]">Events</h2>
-      <p className="px-5 text-small text-t2">Select a machine or a task to see why it is as it is.</p>
+      <h2 className="px-5 pt-4 max-[720px]:pt-0 text-heading font-[650]">{t`Events`}</h2>
+      <p className="px-5 text-small text-t2">{t`Select a machine or a task to see why it is as it is.`}</p>
       <div className="flex gap-2 px-5 pt-3 pb-2">
         <input
           type="search"
           value={text}
           onChange={(event) => set({ eventText: event.target.value })}
-          placeholder="Filter: node3, running, vote"
-          aria-label="Filter events by words"
+          placeholder={t`Filter: node3, running, vote`}
+          aria-label={t`Filter events by words`}
           className="h-8 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 text-small placeholder:text-t3"
         />
         <select
           value={lane}
           onChange={(event) => set({ eventLane: event.target.value as EventLane | 'all' })}
-          aria-label="Filter events by lane"
+          aria-label={t`Filter events by lane`}
           className="h-8 rounded-control border border-line2 bg-stage px-2 text-small"
         >
           {lanesToChoose.map((choice) => (
@@ -87,7 +88,7 @@ export function EventList(props: { text?: string; lane?: EventLane | 'all'; obje
     <ScrollRegion
       ref={list}
       className="min-h-0 flex-1 overflow-y-auto contain-strict max-[720px]:overflow-visible max-[720px]:contain-none"
-      name="List of events, newest first"
+      name={t`List of events, newest first`}
     >
       {/* One stop of the Tab key, however many rows: arrows go from row to row. */}
       <ol data-own-arrows onKeyDown={moveInList}>
@@ -95,11 +96,11 @@ export function EventList(props: { text?: string; lane?: EventLane | 'all'; obje
           <Row key={event.id} event={event} times={times} isStop={index === 0} />
         ))}
       </ol>
-      {events.length === 0 && <p className="px-5 py-3 text-t2">No event fits.</p>}
+      {events.length === 0 && <p className="px-5 py-3 text-t2">{t`No event fits.`}</p>}
       {events.length >= shownEvents && (
         <p className="px-5 py-3 text-caption text-t3">
-          The {shownEvents} newest that fit. The page keeps {EVENT_CAP.toLocaleString('en')} events
-          {dropped > 0 ? `; ${dropped.toLocaleString('en')} older ones have gone` : ''}.
+          {t`The`} {shownEvents} {t`newest that fit. The page keeps`} {EVENT_CAP.toLocaleString(t`en`)} {t`events`}
+          {dropped > 0 ? t`; ${dropped.toLocaleString(t`en`)} older ones have gone` : ''}.
         </p>
       )}
     </ScrollRegion>

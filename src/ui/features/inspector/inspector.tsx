@@ -1,4 +1,5 @@
 /** The panel at the side: the selected thing, or the live list of events when nothing is selected. */
+import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { ActionButtons } from '../../actions/action-buttons.tsx';
@@ -85,10 +86,10 @@ function rowPair(row: object, other: object): object {
 }
 
 const tabs: readonly { id: InspectorTab; label: string }[] = [
-  { id: 'why', label: 'Why' },
-  { id: 'facts', label: 'Facts' },
-  { id: 'events', label: 'Events' },
-  { id: 'json', label: 'JSON' },
+  { id: 'why', label: t`Why` },
+  { id: 'facts', label: t`Facts` },
+  { id: 'events', label: t`Events` },
+  { id: 'json', label: t`JSON` },
 ];
 
 function Tabs({ inspected }: { inspected: Inspected }) {
@@ -98,7 +99,7 @@ function Tabs({ inspected }: { inspected: Inspected }) {
   return (
     <>
       <TabList
-        name="About it"
+        name={t`About it`}
         controls="inspector-tab"
         className="mt-3 flex gap-[18px] border-b border-line px-5"
         tabs={offered}
@@ -143,7 +144,7 @@ function Heading({ inspected }: { inspected: Inspected }) {
       </div>
       <IconButton
         icon={X}
-        name="Select nothing"
+        name={t`Select nothing`}
         shortcut="Escape"
         onClick={() => useWorld.getState().select(null)}
         className="-mt-1 -mr-2 size-8 max-[720px]:size-11 max-[720px]:-mt-2"
@@ -180,7 +181,7 @@ function headingOf(
         glyph: (
           <TaskGlyph {...hue} text={`${letters(task.serviceId)}${task.slot > 0 ? task.slot : ''}`} hollow={hollow} />
         ),
-        title: task.slot > 0 ? `${taskName(task)}${task.machine ? ` on ${task.machine}` : ''}` : taskName(task),
+        title: task.slot > 0 ? `${taskName(task)}${task.machine ? t` on ${task.machine}` : ''}` : taskName(task),
         id: task.id.slice(0, 12),
         state: taskStateText(task),
       };
@@ -199,16 +200,16 @@ function headingOf(
       return {
         title: inspected.container.name,
         id: inspected.container.id.slice(0, 12),
-        state: `${inspected.container.state} on ${inspected.machine.name}`,
+        state: t`${inspected.container.state} on ${inspected.machine.name}`,
       };
     case 'swarm':
-      return { title: 'The swarm', state: quorumVerdict(inspected.quorum).long };
+      return { title: t`The swarm`, state: quorumVerdict(inspected.quorum).long };
     case 'event':
       return {
         title: sentenceText(inspected.event, namesOf(useWorld.getState().snapshot)),
-        state: `${inspected.event.kind} at ${timeText(inspected.event.at, 4)}`,
+        state: t`${inspected.event.kind} at ${timeText(inspected.event.at, 4)}`,
       };
     default:
-      return { title: inspected.what, state: 'It is gone. The events still tell of it.' };
+      return { title: inspected.what, state: t`It is gone. The events still tell of it.` };
   }
 }

@@ -1,4 +1,5 @@
 /** The Engine API's JSON of the selected thing, asked of a daemon like anybody's; with the request it stands for. */
+import { t } from '@lingui/core/macro';
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { copyText } from '../../components/copy-text.ts';
@@ -42,7 +43,7 @@ export function JsonView({ inspected }: { inspected: Inspected }) {
   return (
     <>
       <div className="flex items-center gap-2 pb-2">
-        <code className="min-w-0 flex-1 truncate text-caption text-t2" title={`GET ${path} on ${host}`}>
+        <code className="min-w-0 flex-1 truncate text-caption text-t2" title={t`GET ${path} on ${host}`}>
           GET {path}
         </code>
         <button
@@ -50,22 +51,22 @@ export function JsonView({ inspected }: { inspected: Inspected }) {
           onClick={() => setAgain(again + 1)}
           className="h-8 px-2 text-small text-t2 underline underline-offset-2 hover:text-t1"
         >
-          Ask again
+          {t`Ask again`}
         </button>
         <IconButton
           icon={copied === 'Copied' ? Check : Copy}
-          name={copied || 'Copy the JSON'}
+          name={copied || t`Copy the JSON`}
           onClick={() => void copyText(answer?.text ?? '').then(setCopied)}
         />
       </div>
       {answer && answer.status !== 200 && (
-        <p className="pb-2">{answer.status > 0 ? `Status ${answer.status}` : 'No answer'}</p>
+        <p className="pb-2">{answer.status > 0 ? t`Status ${answer.status}` : t`No answer`}</p>
       )}
       <ScrollRegion
-        name={`JSON of ${path}, asked of ${host}`}
+        name={t`JSON of ${path}, asked of ${host}`}
         className="overflow-auto border border-line bg-stage p-3 text-caption select-text"
       >
-        <pre>{answer?.text ?? 'Asking …'}</pre>
+        <pre>{answer?.text ?? t`Asking …`}</pre>
       </ScrollRegion>
     </>
   );

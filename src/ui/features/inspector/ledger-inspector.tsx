@@ -1,4 +1,5 @@
 /** The inspector for a watched flow: the hop that is shown, in words; whom the balancer could choose; the commands that show the same on a real host. */
+import { t } from '@lingui/core/macro';
 import { Copy, X } from 'lucide-react';
 import { type JSX, type ReactNode, useMemo, useState } from 'react';
 import type { FlowView, Hop } from '../../../protocol/network-view.ts';
@@ -55,16 +56,16 @@ export function LedgerInspector({ otherwise }: { otherwise: JSX.Element }): JSX.
       <div className="flex items-start gap-3 px-5 pt-4 max-[720px]:px-[14px] max-[720px]:pt-0">
         <div className="min-w-0 flex-1">
           <h2 className="text-heading font-[650]">
-            Hop {step + 1}: {hopTitle(hop)}
+            {t`Hop`} {step + 1}: {hopTitle(hop)}
           </h2>
           <p className="text-body text-t2">
-            {machineText(hop)}, {roomName(hop.room)}, {sinceText(flow, hop)} ms after it was sent
+            {machineText(hop)}, {roomName(hop.room)}, {sinceText(flow, hop)} {t`ms after it was sent`}
           </p>
         </div>
         {selection !== null && (
           <IconButton
             icon={X}
-            name="Select nothing"
+            name={t`Select nothing`}
             shortcut="Escape"
             onClick={() => useWorld.getState().select(null)}
             className="-mt-1 -mr-2 size-8 max-[720px]:size-11 max-[720px]:-mt-2"
@@ -98,15 +99,15 @@ export function LedgerInspector({ otherwise }: { otherwise: JSX.Element }): JSX.
 type Part = 'hop' | 'try';
 
 const parts: readonly { id: Part; label: string }[] = [
-  { id: 'hop', label: 'This hop' },
-  { id: 'try', label: 'Try and compare' },
+  { id: 'hop', label: t`This hop` },
+  { id: 'try', label: t`Try and compare` },
 ];
 
 /** What the inspector shows beside the Network lens: the hop, or what else there is to see. */
 function Parts({ part, onChange }: { part: Part; onChange(part: Part): void }): JSX.Element {
   return (
     <TabList
-      name="Beside the network"
+      name={t`Beside the network`}
       controls="ledger-part"
       className="mt-2 flex flex-none gap-[18px] border-b border-line px-5"
       tabs={parts}
@@ -126,7 +127,7 @@ function BeforeAnyFlow({ otherwise }: { otherwise: JSX.Element }): JSX.Element {
   return (
     <>
       <div className="max-h-[55%] min-h-0 overflow-y-auto border-b border-line px-5 py-3 max-[720px]:hidden">
-        <h2 className="pb-1 text-heading font-[650]">Try and compare</h2>
+        <h2 className="pb-1 text-heading font-[650]">{t`Try and compare`}</h2>
         <ExampleList />
       </div>
       {otherwise}
@@ -166,28 +167,30 @@ function HopWords({ flow, hop, step }: { flow: FlowView; hop: Hop; step: number 
       <p className="text-lens">{ruleText(flow, hop)}</p>
       {hop.result === 'dropped' && (
         <p className="pt-2 text-lens">
-          <b className="font-[650]">It goes no further: {reasonText(hop.reason ?? '')}.</b>{' '}
+          <b className="font-[650]">
+            {t`It goes no further:`} {reasonText(hop.reason ?? '')}.
+          </b>{' '}
           {dropText(snapshot, flow, hop)}
         </p>
       )}
       <dl className="grid grid-cols-[84px_1fr] gap-x-3 gap-y-1 pt-3 text-small">
-        <Pair name="Request">
-          {goalText(flow)} from {originText(snapshot, flow)}
+        <Pair name={t`Request`}>
+          {goalText(flow)} {t`from`} {originText(snapshot, flow)}
         </Pair>
-        <Pair name="Outcome">
+        <Pair name={t`Outcome`}>
           {endingText(snapshot, flow)}, {spanText(flow)}
         </Pair>
-        <Pair name="Packet">
+        <Pair name={t`Packet`}>
           <span className="font-mono">
             {capsule.from} → {capsule.to}
           </span>{' '}
           {capsule.protocol}
         </Pair>
-        <Pair name="Effect">
+        <Pair name={t`Effect`}>
           {effect} <span className="font-mono">{change}</span>
         </Pair>
         {capsule.outer && (
-          <Pair name="Capsule">
+          <Pair name={t`Capsule`}>
             <span className="font-mono">{capsule.outer.left}</span> {capsule.outer.right}
           </Pair>
         )}
@@ -196,15 +199,16 @@ function HopWords({ flow, hop, step }: { flow: FlowView; hop: Hop; step: number 
       {flow.state === 'failed' && <RequestWhy flow={flow} />}
       {replaced >= 0 && step >= replaced && hop.way === 'out' && (
         <>
-          <h3 className="pt-4 text-lens font-[650]">Where did the client’s address go?</h3>
+          <h3 className="pt-4 text-lens font-[650]">{t`Where did the client’s address go?`}</h3>
           <p className="pt-1 text-body">
-            Hop {replaced + 1} replaced it: the task sees{' '}
-            <b className="font-mono text-small">{flow.hops[replaced]!.after.src.replace(/:\d+$/, '')}</b>, the load
-            balancer of {machineText(flow.hops[replaced]!)}, so that the answer comes back through it.
+            {t`Hop`} {replaced + 1} {t`replaced it: the task sees`}{' '}
+            <b className="font-mono text-small">{flow.hops[replaced]!.after.src.replace(/:\d+$/, '')}</b>
+            {t`, the load balancer of`} {machineText(flow.hops[replaced]!)}
+            {t`, so that the answer comes back through it.`}
           </p>
         </>
       )}
-      <h3 className="pt-4 text-lens font-[650]">See it on a real host</h3>
+      <h3 className="pt-4 text-lens font-[650]">{t`See it on a real host`}</h3>
       {seeForReal(flow, hop, snapshot.network ?? { overlays: [] }).map((command) => (
         <RealCommand key={command} command={command} />
       ))}
@@ -214,7 +218,7 @@ function HopWords({ flow, hop, step }: { flow: FlowView; hop: Hop; step: number 
           className="text-small underline decoration-line2 underline-offset-2 hover:decoration-t1"
           onClick={() => useWorld.getState().select(`event:${hop.event}`)}
         >
-          Why: the chain of causes of this hop
+          {t`Why: the chain of causes of this hop`}
         </button>
       </p>
     </>
@@ -232,7 +236,7 @@ function RealCommand({ command }: { command: string }): JSX.Element {
       </span>
       <IconButton
         icon={Copy}
-        name={`Copy ${command}`}
+        name={t`Copy ${command}`}
         onClick={() => void copyText(command).then(setSaid)}
         className="size-7 max-[720px]:size-11"
       />
@@ -244,7 +248,7 @@ function RealCommand({ command }: { command: string }): JSX.Element {
 function Candidates({ hop }: { hop: Hop }): JSX.Element {
   return (
     <>
-      <h3 className="pt-4 text-lens font-[650]">Whom could it choose?</h3>
+      <h3 className="pt-4 text-lens font-[650]">{t`Whom could it choose?`}</h3>
       <ul className="pt-1 text-small">
         {hop.candidates!.map((one) => (
           <li key={one.endpoint} className="flex gap-2 py-px">
@@ -256,15 +260,15 @@ function Candidates({ hop }: { hop: Hop }): JSX.Element {
               title={one.name}
             >
               {withoutIds(one.name)}
-              {one.endpoint === hop.choice && <span className="sr-only">, chosen</span>}
+              {one.endpoint === hop.choice && <span className="sr-only">{t`, chosen`}</span>}
             </span>
             <span className="font-mono text-caption text-t2">
-              {one.address} weight {one.weight}
+              {one.address} {t`weight`} {one.weight}
             </span>
           </li>
         ))}
       </ul>
-      <p className="pt-1 text-body text-t2">Round robin, one turn per connection. Each machine keeps its own turn.</p>
+      <p className="pt-1 text-body text-t2">{t`Round robin, one turn per connection. Each machine keeps its own turn.`}</p>
     </>
   );
 }

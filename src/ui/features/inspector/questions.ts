@@ -2,6 +2,7 @@
  * The questions one can ask about a thing, the most pressing first, each with what answers it: the event that the walk along causes begins at,
  * events behind how things stood, and numbers that the picture has and no event.
  */
+import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { FlowView } from '../../../protocol/network-view.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -65,7 +66,7 @@ export function questionsOf(inspected: Inspected, known: Known): Question[] {
 /** Why a request failed. */
 export function requestQuestion({ id }: Pick<FlowView, 'id'>, known: Omit<Known, 'own'>): Question | null {
   const event = known.events.findLast(({ kind, data }) => kind === 'packet.failed' && data?.flow === id);
-  return event ? asked({ ...known, own: [] }, 'Why did this request fail?', event) : null;
+  return event ? asked({ ...known, own: [] }, t`Why did this request fail?`, event) : null;
 }
 
 function asked(known: Known, question: string, event: TraceEvent, facts: readonly string[] = []): Question {
@@ -76,16 +77,16 @@ function eventQuestion({ kind, data }: TraceEvent): string {
   switch (kind) {
     case 'raft.vote':
       return data?.granted === false
-        ? `Why did ${String(data.voter)} refuse its vote to ${String(data.candidate)}?`
-        : 'Why did this happen?';
+        ? t`Why did ${String(data.voter)} refuse its vote to ${String(data.candidate)}?`
+        : t`Why did this happen?`;
     case 'packet.failed':
-      return 'Why did this request fail?';
+      return t`Why did this request fail?`;
     case 'scheduler.unfit':
-      return 'Why does no node fit?';
+      return t`Why does no node fit?`;
     case 'net.dropped':
-      return 'Why was this message lost?';
+      return t`Why was this message lost?`;
     default:
-      return 'Why did this happen?';
+      return t`Why did this happen?`;
   }
 }
 
@@ -103,8 +104,8 @@ function restart(id: string, known: Known): Question[] {
     ({ serviceId, slot, createdAt }) =>
       serviceId === task.serviceId && slot === task.slot && createdAt < task.createdAt,
   ).length;
-  const facts = before > 0 ? [`It is number ${before + 1} in its slot, as far as swarm still keeps them.`] : [];
-  return [asked(known, `Why was ${taskName(task)} started anew?`, created, facts)];
+  const facts = before > 0 ? [t`It is number ${before + 1} in its slot, as far as swarm still keeps them.`] : [];
+  return [asked(known, t`Why was ${taskName(task)} started anew?`, created, facts)];
 }
 
 // --- the swarm and its managers ---------------------------------------------------------------------------------------------
@@ -132,14 +133,14 @@ function noLeader(known: Known, of?: MachineView): Question[] {
   const since = quorum.leaderlessSince;
   return [
     {
-      question: 'Why is there no leader?',
+      question: t`Why is there no leader?`,
       event,
       also: ends.filter((end) => end !== event),
       facts: [
         up < quorum.needed
-          ? `${up} of ${quorum.members.length} managers can be reached, ${quorum.needed} are needed: nobody can win.`
-          : `${up} of ${quorum.members.length} managers can be reached, ${quorum.needed} are needed: an election will decide.`,
-        ...(since === null ? [] : [`Nobody has led since ${timeText(since, 1)}. Containers keep running.`]),
+          ? t`${up} of ${quorum.members.length} managers can be reached, ${quorum.needed} are needed: nobody can win.`
+          : t`${up} of ${quorum.members.length} managers can be reached, ${quorum.needed} are needed: an election will decide.`,
+        ...(since === null ? [] : [t`Nobody has led since ${timeText(since, 1)}. Containers keep running.`]),
       ],
     },
   ];
@@ -150,7 +151,7 @@ function leads(known: Known): Question[] {
   const started = known.events.findLast(
     ({ kind, machine }) => kind === 'manager.leader.started' && machine === quorum?.leader,
   );
-  return started ? [asked(known, `Why does ${quorum?.leader} lead?`, started)] : [];
+  return started ? [asked(known, t`Why does ${String(quorum?.leader)} lead?`, started)] : [];
 }
 
 /** A manager whose log is not as long as the leader's. */
@@ -170,12 +171,12 @@ function behind(machine: MachineView, known: Known): Question[] {
   const missing = leader.raft.commitIndex - raft.commitIndex;
   return [
     {
-      question: `Why is ${name} behind?`,
+      question: t`Why is ${name} behind?`,
       event,
       also: [...conditionsOf(event, events), ...(fault && fault !== event ? [fault] : [])],
       facts: [
-        `${name} knows entries up to ${raft.commitIndex} as committed, ${leader.name} up to ${leader.raft.commitIndex}: ${missing} ${missing === 1 ? 'is' : 'are'} missing.`,
-        `What is committed is on ${snapshot.quorum?.needed ?? 'a majority'} of ${snapshot.quorum?.members.length ?? 'the'} managers; ${name} gets it when it is heard of again.`,
+        t`${name} knows entries up to ${raft.commitIndex} as committed, ${leader.name} up to ${leader.raft.commitIndex}: ${missing} ${missing === 1 ? t`is` : t`are`} missing.`,
+        t`What is committed is on ${snapshot.quorum?.needed ?? t`a majority`} of ${snapshot.quorum?.members.length ?? t`the`} managers; ${name} gets it when it is heard of again.`,
       ],
     },
   ];
@@ -199,8 +200,8 @@ function addresses({ name }: MachineView, nodeId: string | undefined, known: Kno
   const address = Array.isArray(list) ? String(list[0] ?? '').replace(/\/\d+$/, '') : '';
   if (!attached || address === '') return [];
   return [
-    asked(known, `Why does ${name} have the address ${address}?`, attached, [
-      `${address} is its own endpoint in the network ingress: requests from a published port go on from there.`,
+    asked(known, t`Why does ${name} have the address ${address}?`, attached, [
+      t`${address} is its own endpoint in the network ingress: requests from a published port go on from there.`,
     ]),
   ];
 }
@@ -215,8 +216,8 @@ function pausedUpdate(service: ServiceView, known: Known): Question[] {
   );
   if (!paused) return [];
   const question = state.startsWith('rollback')
-    ? `Why is the rollback of ${service.name} paused?`
-    : `Why is the update of ${service.name} paused?`;
+    ? t`Why is the rollback of ${service.name} paused?`
+    : t`Why is the update of ${service.name} paused?`;
   return [
     asked(known, question, paused, [
       `${service.updateStatus?.message.replace(/^./, (letter) => letter.toUpperCase()) ?? ''}.`,
@@ -227,7 +228,7 @@ function pausedUpdate(service: ServiceView, known: Known): Question[] {
 /** A task of it has ended for good. */
 function notRestarted({ name, left }: ServiceView, known: Known): Question[] {
   const event = left ? known.own.findLast(({ kind }) => kind === 'task.left') : undefined;
-  return event ? [asked(known, `Why is ${name} not started again?`, event)] : [];
+  return event ? [asked(known, t`Why is ${name} not started again?`, event)] : [];
 }
 
 /** Tasks of it are on no node, because none fits. */
@@ -244,7 +245,7 @@ function unplaced({ id, name }: ServiceView, known: Known): Question[] {
   return [
     asked(
       known,
-      waiting.length === 1 ? `Why does a task of ${name} wait?` : `Why do ${waiting.length} tasks of ${name} wait?`,
+      waiting.length === 1 ? t`Why does a task of ${name} wait?` : t`Why do ${waiting.length} tasks of ${name} wait?`,
       event,
     ),
   ];
@@ -259,8 +260,8 @@ function noBackends(service: ServiceView, known: Known): Question[] {
   const event = lastLossOfBackend(known.events, Number.POSITIVE_INFINITY, service.id);
   if (!event) return [];
   return [
-    asked(known, `Why does the VIP of ${service.name} have no backends?`, event, [
-      `${address} has no backend on any machine: ${service.running} of ${service.desired} tasks run. Requests to it are refused.`,
+    asked(known, t`Why does the VIP of ${service.name} have no backends?`, event, [
+      t`${address} has no backend on any machine: ${service.running} of ${service.desired} tasks run. Requests to it are refused.`,
     ]),
   ];
 }
@@ -275,5 +276,5 @@ function vipOf(known: Known): string {
 function virtualAddress(service: ServiceView, known: Known): Question[] {
   const event = vipEvent(known);
   const address = vipOf(known);
-  return event && address ? [asked(known, `Why does ${service.name} have the address ${address}?`, event)] : [];
+  return event && address ? [asked(known, t`Why does ${service.name} have the address ${address}?`, event)] : [];
 }

@@ -2,6 +2,7 @@
  * Which of a thing's events answers the question one has when looking at it: why it is Down, why it leads, why it is on this node, why it
  * waits. The walk along causes (`why-chain.ts`) begins there.
  */
+import { t } from '@lingui/core/macro';
 import type { EventLane, TraceEvent } from '../../../protocol/events.ts';
 import type { MachineView, NodeView, TaskView } from '../../../protocol/snapshot.ts';
 import { laneOf } from '../../narration/lanes.ts';
@@ -19,15 +20,15 @@ export interface Reason {
 export function reasonOf(inspected: Inspected, own: readonly TraceEvent[]): Reason | null {
   switch (inspected.kind) {
     case 'event':
-      return { question: 'Why did this happen?', event: inspected.event };
+      return { question: t`Why did this happen?`, event: inspected.event };
     case 'task':
       return found(taskQuestion(inspected.task), taskAnswer(inspected.task, own));
     case 'machine':
       return machineReason(inspected.machine, inspected.node, own);
     case 'service':
-      return found(`What happened last to ${inspected.service.name}?`, newest(own, isServiceEvent) ?? newest(own));
+      return found(t`What happened last to ${inspected.service.name}?`, newest(own, isServiceEvent) ?? newest(own));
     case 'container':
-      return found(`What happened last to ${inspected.container.name}?`, newest(own));
+      return found(t`What happened last to ${inspected.container.name}?`, newest(own));
     default:
       return null;
   }
@@ -43,9 +44,9 @@ function newest(own: readonly TraceEvent[], fits: (event: TraceEvent) => boolean
 }
 
 function taskQuestion(task: TaskView): string {
-  if (!task.machine) return `Why is ${taskName(task)} on no node yet?`;
+  if (!task.machine) return t`Why is ${taskName(task)} on no node yet?`;
   const isWanted = task.desiredState === 'running' || task.desiredState === 'ready';
-  return isWanted ? `Why is ${taskName(task)} on ${task.machine}?` : `Why does ${taskName(task)} not run?`;
+  return isWanted ? t`Why is ${taskName(task)} on ${task.machine}?` : t`Why does ${taskName(task)} not run?`;
 }
 
 function taskAnswer(task: TaskView, own: readonly TraceEvent[]): TraceEvent | undefined {
@@ -68,26 +69,26 @@ function machineReason(machine: MachineView, node: NodeView | undefined, own: re
   return (
     (node?.state === 'down'
       ? found(
-          `Why is ${name} Down?`,
+          t`Why is ${name} Down?`,
           ofNode(({ kind, data }) => kind === 'node.state' && data?.state === 'down'),
         )
       : null) ??
-    (machine.power ? null : found(`Why is ${name} without power?`, ofKind('machine.power-off'))) ??
-    (machine.cable ? null : found(`Why is ${name} cut off?`, ofNode(isCableCut))) ??
-    (machine.swarm === 'locked' ? found(`Why is ${name} locked?`, ofKind('swarm.locked')) : null) ??
-    (machine.swarm === 'error' ? found(`Why can ${name} not come back?`, ofKind('swarm.expired')) : null) ??
-    (machine.isLeader ? found(`Why does ${name} lead?`, ofKind('manager.leader.started', 'raft.leader')) : null) ??
+    (machine.power ? null : found(t`Why is ${name} without power?`, ofKind('machine.power-off'))) ??
+    (machine.cable ? null : found(t`Why is ${name} cut off?`, ofNode(isCableCut))) ??
+    (machine.swarm === 'locked' ? found(t`Why is ${name} locked?`, ofKind('swarm.locked')) : null) ??
+    (machine.swarm === 'error' ? found(t`Why can ${name} not come back?`, ofKind('swarm.expired')) : null) ??
+    (machine.isLeader ? found(t`Why does ${name} lead?`, ofKind('manager.leader.started', 'raft.leader')) : null) ??
     (machine.raft?.role === 'candidate'
-      ? found(`Why does ${name} want to lead?`, ofKind('raft.election.started'))
+      ? found(t`Why does ${name} want to lead?`, ofKind('raft.election.started'))
       : null) ??
     (node && node.availability !== 'active'
       ? found(
-          `Why is ${name} set to ${stateWord(node.availability)}?`,
+          t`Why is ${name} set to ${stateWord(node.availability)}?`,
           ofNode(({ kind }) => kind === 'node.availability'),
         )
       : null) ??
     found(
-      `What happened last to ${name}?`,
+      t`What happened last to ${name}?`,
       last(({ kind }) => machineLanes.includes(laneOf(kind))),
     )
   );

@@ -1,4 +1,5 @@
 /** Receipts beside a chain of causes: of an election who voted for whom and why not, of an update what was done slot by slot. */
+import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
@@ -17,18 +18,20 @@ export function ElectionReceipt({ event }: { event: TraceEvent }) {
   if (!election) return null;
   const { term, winner, needed, ballots, candidates } = election;
   return (
-    <section aria-label="The election" className="mt-4 border-t border-line pt-3">
+    <section aria-label={t`The election`} className="mt-4 border-t border-line pt-3">
       <div className="flex items-baseline justify-between">
-        <h4 className="text-lens font-[650]">Election of term {term}</h4>
+        <h4 className="text-lens font-[650]">
+          {t`Election of term`} {term}
+        </h4>
         <span className="text-caption text-t3">
-          {winner ? `${winner} won` : 'nobody won'} · {needed} votes needed
+          {winner ? t`${winner} won` : t`nobody won`} · {needed} {t`votes needed`}
         </span>
       </div>
-      <ScrollRegion name="Votes" className="mt-1 overflow-x-auto">
+      <ScrollRegion name={t`Votes`} className="mt-1 overflow-x-auto">
         <table className="w-full border-collapse text-small">
           <thead>
             <tr className="text-caption text-t3">
-              {['voter', ...(candidates.length > 1 ? ['for'] : []), 'answer', 'because', 'at'].map((column) => (
+              {[t`voter`, ...(candidates.length > 1 ? [t`for`] : []), t`answer`, t`because`, t`at`].map((column) => (
                 <th key={column} scope="col" className={`${cell} font-normal`}>
                   {column}
                 </th>
@@ -58,16 +61,16 @@ export function UpdateReceipt({ service, own }: { service: ServiceView; own: rea
   const slots = updateOf(service, own);
   if (slots.length === 0) return null;
   return (
-    <section aria-label="The update" className="mt-4 border-t border-line pt-3">
+    <section aria-label={t`The update`} className="mt-4 border-t border-line pt-3">
       <div className="flex items-baseline justify-between">
-        <h4 className="text-lens font-[650]">Last update</h4>
+        <h4 className="text-lens font-[650]">{t`Last update`}</h4>
         <span className="text-caption text-t3">{service.updateStatus?.state.replaceAll('_', ' ')}</span>
       </div>
-      <ScrollRegion name="Slots updated" className="mt-1 overflow-x-auto">
+      <ScrollRegion name={t`Slots updated`} className="mt-1 overflow-x-auto">
         <table className="w-full border-collapse text-small">
           <thead>
             <tr className="text-caption text-t3">
-              {['slot', 'new task', 'on', 'runs after', 'is'].map((column) => (
+              {[t`slot`, t`new task`, t`on`, t`runs after`, t`is`].map((column) => (
                 <th key={column} scope="col" className={`${cell} font-normal`}>
                   {column}
                 </th>
@@ -82,7 +85,7 @@ export function UpdateReceipt({ service, own }: { service: ServiceView; own: rea
                 </td>
                 <td className={`${cell} font-mono`}>{timeText(slot.created, 2)}</td>
                 <td className={cell}>{slot.machine}</td>
-                <td className={cell}>{slot.running === null ? 'never yet' : spanText(slot.running - slot.created)}</td>
+                <td className={cell}>{slot.running === null ? t`never yet` : spanText(slot.running - slot.created)}</td>
                 <td className={cell}>{slot.state}</td>
               </tr>
             ))}

@@ -1,4 +1,5 @@
 /** What the inspector says of the selected thing before any tab: its name, its state in words, the place of its JSON. */
+import { t } from '@lingui/core/macro';
 import type { Micros, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type {
   ClusterView,
@@ -67,7 +68,7 @@ export function inspect(snapshot: Snapshot, events: readonly TraceEvent[], ref: 
       return snapshot.quorum ? { kind, quorum: snapshot.quorum, cluster: snapshot.cluster ?? null } : gone;
     case 'event': {
       const event = eventWithId(events, Number(id));
-      return event ? { kind, event } : { kind: 'gone', what: `event ${id}` };
+      return event ? { kind, event } : { kind: 'gone', what: t`event ${id}` };
     }
     default:
       return gone;
@@ -81,18 +82,18 @@ export const stateWord = (state: string) => (state === '' ? '' : `${state[0]?.to
 export function taskStateText(task: TaskView): string {
   const actual = stateWord(task.state);
   if (task.desiredState === task.state) return actual;
-  return `${actual} → wants ${stateWord(task.desiredState)}`;
+  return t`${actual} → wants ${stateWord(task.desiredState)}`;
 }
 
 /** The state of a machine in words, the most important first. */
 export function machineStateText(machine: MachineView, node: NodeView | undefined): string {
   const words: string[] = [];
-  if (!machine.power) words.push('no power');
-  else if (machine.daemon !== 'running') words.push(`daemon ${machine.daemon}`);
-  if (!machine.cable) words.push('cable cut');
-  if (machine.swarm === 'locked') words.push('locked');
-  if (machine.swarm === 'error') words.push('swarm error');
-  if (!node) words.push('in no swarm');
+  if (!machine.power) words.push(t`no power`);
+  else if (machine.daemon !== 'running') words.push(t`daemon ${machine.daemon}`);
+  if (!machine.cable) words.push(t`cable cut`);
+  if (machine.swarm === 'locked') words.push(t`locked`);
+  if (machine.swarm === 'error') words.push(t`swarm error`);
+  if (!node) words.push(t`in no swarm`);
   else {
     words.push(machine.isLeader ? 'Leader' : node.role, stateWord(node.state));
     if (node.availability !== 'active') words.push(stateWord(node.availability));
@@ -107,13 +108,13 @@ export function jsonRequest(
 ): { host: string; path: string } | { none: string } {
   const manager = commandHost(snapshot, snapshot.quorum?.leader ?? null);
   const fromManager = (path: string) =>
-    manager ? { host: manager, path } : { none: 'No manager runs: nobody can answer.' };
+    manager ? { host: manager, path } : { none: t`No manager runs: nobody can answer.` };
   switch (inspected.kind) {
     case 'machine':
       if (inspected.node) return fromManager(`/nodes/${inspected.node.id}`);
       return inspected.machine.power
         ? { host: inspected.machine.name, path: '/info' }
-        : { none: `${inspected.machine.name} has no power.` };
+        : { none: t`${inspected.machine.name} has no power.` };
     case 'task':
       return fromManager(`/tasks/${inspected.task.id}`);
     case 'service':
@@ -123,7 +124,7 @@ export function jsonRequest(
     case 'swarm':
       return fromManager('/swarm');
     default:
-      return { none: 'This has no JSON of its own.' };
+      return { none: t`This has no JSON of its own.` };
   }
 }
 
@@ -177,14 +178,14 @@ export function factsOf(snapshot: Snapshot, inspected: Inspected): Fact[] {
 
 function quorumFacts({ members, needed, leader, term, leaderlessSince }: QuorumView): Fact[] {
   return [
-    leader ? { name: 'Leader', value: leader, ref: `machine:${leader}` as const } : fact('Leader', 'none'),
-    ...(leaderlessSince === null ? [] : [fact('Without one since', timeText(leaderlessSince))]),
-    fact('Term', String(term)),
-    fact('Needed', `${needed} of ${members.length} managers`),
+    leader ? { name: 'Leader', value: leader, ref: `machine:${leader}` as const } : fact('Leader', t`none`),
+    ...(leaderlessSince === null ? [] : [fact(t`Without one since`, timeText(leaderlessSince))]),
+    fact(t`Term`, String(term)),
+    fact(t`Needed`, t`${needed} of ${members.length} managers`),
     ...members.map(
       ({ machine, reachable }): Fact => ({
         name: machine,
-        value: reachable ? 'can be reached' : 'cannot be reached',
+        value: reachable ? t`can be reached` : t`cannot be reached`,
         ref: `machine:${machine}`,
       }),
     ),
@@ -197,16 +198,16 @@ function clusterFacts(cluster: ClusterView | null): Fact[] {
   const { settings, rootDigest, rootRotation, addressPools, subnetSize } = cluster;
   return [
     ...settingWords(settings),
-    mono('Root certificate', rootDigest),
+    mono(t`Root certificate`, rootDigest),
     ...(rootRotation
       ? [
           fact(
-            'New root certificate',
-            `${rootRotation.nodes - rootRotation.left} of ${rootRotation.nodes} nodes have one by it`,
+            t`New root certificate`,
+            t`${rootRotation.nodes - rootRotation.left} of ${rootRotation.nodes} nodes have one by it`,
           ),
         ]
       : []),
-    mono('Address pools', `${addressPools.join(', ')} in /${subnetSize}`),
+    mono(t`Address pools`, t`${addressPools.join(', ')} in /${subnetSize}`),
   ];
 }
 
@@ -216,64 +217,64 @@ const fact = (name: string, value: string): Fact => ({ name, value });
 function machineFacts({ now }: Snapshot, machine: MachineView, node: NodeView | undefined): Fact[] {
   const { raft } = machine;
   const facts = [
-    mono('Address', machine.address),
+    mono(t`Address`, machine.address),
     ...(machine.known === 'node' ? [] : hostFacts(machine)),
-    fact('Size', `${machine.cpus} CPUs, ${Math.round(machine.memoryBytes / 2 ** 20)} MiB`),
+    fact(t`Size`, `${machine.cpus} CPUs, ${Math.round(machine.memoryBytes / 2 ** 20)} MiB`),
   ];
   if (node) {
     facts.push(
-      mono('Node', node.id),
-      fact('State', stateWord(node.state) + (node.message ? `: ${node.message}` : '')),
-      fact('Availability', stateWord(node.availability)),
-      fact('Role', node.becomes ? `${node.role}, is to be a ${node.becomes}` : node.role),
+      mono(t`Node`, node.id),
+      fact(t`State`, stateWord(node.state) + (node.message ? `: ${node.message}` : '')),
+      fact(t`Availability`, stateWord(node.availability)),
+      fact(t`Role`, node.becomes ? t`${node.role}, is to be a ${node.becomes}` : node.role),
     );
-    if (node.certificate) facts.push(fact('Certificate', certificateWords(node.certificate, now)));
+    if (node.certificate) facts.push(fact(t`Certificate`, certificateWords(node.certificate, now)));
     if (node.manager)
-      facts.push(fact('Manager status', node.manager.leader ? 'Leader' : stateWord(node.manager.reachability)));
+      facts.push(fact(t`Manager status`, node.manager.leader ? 'Leader' : stateWord(node.manager.reachability)));
     const { labels, engineLabels = {}, genericResources = [] } = node;
     const pairs = (named: Readonly<Record<string, string>>) =>
       Object.entries(named).map(([key, value]) => `${key}=${value}`);
     for (const [name, words] of [
-      ['Labels', pairs(labels)],
-      ['Engine labels', pairs(engineLabels)],
-      ['Generic resources', genericResources.map(({ kind, value }) => `${kind}=${value}`)],
+      [t`Labels`, pairs(labels)],
+      [t`Engine labels`, pairs(engineLabels)],
+      [t`Generic resources`, genericResources.map(({ kind, value }) => `${kind}=${value}`)],
     ] as const)
       if (words.length > 0) facts.push(mono(name, words.join(', ')));
   }
   if (machine.sessionWith)
-    facts.push({ name: 'Agent reports to', value: machine.sessionWith, ref: `machine:${machine.sessionWith}` });
+    facts.push({ name: t`Agent reports to`, value: machine.sessionWith, ref: `machine:${machine.sessionWith}` });
   if (raft) {
     facts.push(
-      fact('Raft role', raft.role),
-      fact('Term', String(raft.term)),
-      fact('Committed, applied', `${raft.commitIndex}, ${raft.lastApplied}`),
-      fact('Log', `${raft.firstIndex} to ${raft.lastIndex}`),
-      fact('Members', raft.members.join(', ')),
+      fact(t`Raft role`, raft.role),
+      fact(t`Term`, String(raft.term)),
+      fact(t`Committed, applied`, `${raft.commitIndex}, ${raft.lastApplied}`),
+      fact(t`Log`, t`${raft.firstIndex} to ${raft.lastIndex}`),
+      fact(t`Members`, raft.members.join(', ')),
     );
   }
-  if (machine.known !== 'node') facts.push(fact('Containers', String(machine.containers.length)));
+  if (machine.known !== 'node') facts.push(fact(t`Containers`, String(machine.containers.length)));
   for (const volume of machine.volumes ?? []) {
-    if (!volume.anonymous) facts.push(fact(`Volume ${volume.name}`, volumeWords(machine, volume)));
+    if (!volume.anonymous) facts.push(fact(t`Volume ${volume.name}`, volumeWords(machine, volume)));
   }
-  if (machine.secrets?.length) facts.push(fact('Secrets here', machine.secrets.join(', ')));
-  if (machine.configs?.length) facts.push(fact('Configs here', machine.configs.join(', ')));
+  if (machine.secrets?.length) facts.push(fact(t`Secrets here`, machine.secrets.join(', ')));
+  if (machine.configs?.length) facts.push(fact(t`Configs here`, machine.configs.join(', ')));
   return facts;
 }
 
 /** `good for another 89 days 23 h`. */
 function certificateWords({ expiresAt, renewing }: NonNullable<NodeView['certificate']>, now: Micros): string {
   const left = expiresAt - now;
-  const words = left > 0 ? `good for another ${spanText(left)}` : `ran out ${spanText(-left)} ago`;
-  return renewing ? `${words}; a new one is asked for` : words;
+  const words = left > 0 ? t`good for another ${spanText(left)}` : t`ran out ${spanText(-left)} ago`;
+  return renewing ? t`${words}; a new one is asked for` : words;
 }
 
 /** What nobody can ask a manager for. */
 function hostFacts(machine: MachineView): Fact[] {
   return [
-    fact('Power', machine.power ? 'on' : `off since ${timeText(machine.downSince ?? 0)}`),
-    fact('Daemon', machine.daemon),
-    fact('Cable', machine.cable ? 'plugged in' : 'cut'),
-    fact('Swarm', `${machine.swarm}, says the daemon`),
+    fact(t`Power`, machine.power ? t`on` : t`off since ${timeText(machine.downSince ?? 0)}`),
+    fact(t`Daemon`, machine.daemon),
+    fact(t`Cable`, machine.cable ? t`plugged in` : t`cut`),
+    fact(t`Swarm`, t`${machine.swarm}, says the daemon`),
   ];
 }
 
@@ -281,8 +282,8 @@ function hostFacts(machine: MachineView): Fact[] {
 function volumeWords(machine: MachineView, volume: VolumeView): string {
   const users = machine.containers.filter(({ id, state }) => state === 'running' && volume.containers.includes(id));
   const use =
-    users.length > 0 ? `used by ${users.map(({ name }) => shortContainerName(name)).join(', ')}` : 'not in use';
-  return `${volume.empty ? 'empty' : 'holds data'}, ${use}; stays on this machine`;
+    users.length > 0 ? t`used by ${users.map(({ name }) => shortContainerName(name)).join(', ')}` : t`not in use`;
+  return t`${volume.empty ? t`empty` : t`holds data`}, ${use}; stays on this machine`;
 }
 
 /** `web.1` for a task's container `web.1.<id>`; another name stays. */
@@ -291,32 +292,32 @@ const shortContainerName = (name: string): string => name.replace(/^(.+\.[^.]+)\
 function taskFacts(snapshot: Snapshot, task: TaskView): Fact[] {
   const container = containerOfTask(snapshot, task);
   const facts = [
-    mono('Task', task.id),
-    fact('State', stateWord(task.state)),
-    fact('Wanted', stateWord(task.desiredState)),
-    fact('Since', timeText(task.since)),
-    fact('Message', task.message),
-    fact('Error', task.err),
+    mono(t`Task`, task.id),
+    fact(t`State`, stateWord(task.state)),
+    fact(t`Wanted`, stateWord(task.desiredState)),
+    fact(t`Since`, timeText(task.since)),
+    fact(t`Message`, task.message),
+    fact(t`Error`, task.err),
     {
-      name: 'Service',
+      name: t`Service`,
       value: task.serviceName,
       ref: task.serviceId ? (`service:${task.serviceId}` as const) : undefined,
     },
-    fact('Slot', task.slot > 0 ? String(task.slot) : 'none, one per node'),
-    { name: 'Node', value: task.machine ?? '', ref: task.machine ? (`machine:${task.machine}` as const) : undefined },
-    mono('Image', task.image),
-    mono('Container', (task.containerId ?? '').slice(0, 12)),
-    fact('Container is', container ? container.state : ''),
-    fact('Health check', container?.health ?? ''),
-    fact('Exit code', task.exitCode === null || container?.state === 'running' ? '' : String(task.exitCode)),
-    fact('Created', timeText(task.createdAt)),
+    fact(t`Slot`, task.slot > 0 ? String(task.slot) : t`none, one per node`),
+    { name: t`Node`, value: task.machine ?? '', ref: task.machine ? (`machine:${task.machine}` as const) : undefined },
+    mono(t`Image`, task.image),
+    mono(t`Container`, (task.containerId ?? '').slice(0, 12)),
+    fact(t`Container is`, container ? container.state : ''),
+    fact(t`Health check`, container?.health ?? ''),
+    fact(t`Exit code`, task.exitCode === null || container?.state === 'running' ? '' : String(task.exitCode)),
+    fact(t`Created`, timeText(task.createdAt)),
   ];
   if (task.successor) {
     const successor = taskWithId(snapshot, task.successor);
     facts.push({
-      name: 'In its place',
+      name: t`In its place`,
       value: successor
-        ? `${taskName(successor)} on ${successor.machine ?? 'no node yet'}`
+        ? t`${taskName(successor)} on ${successor.machine ?? t`no node yet`}`
         : task.successor.slice(0, 12),
       ref: `task:${task.successor}`,
     });
@@ -326,46 +327,46 @@ function taskFacts(snapshot: Snapshot, task: TaskView): Fact[] {
 
 function serviceFacts(service: ServiceView): Fact[] {
   const facts = [
-    mono('Service', service.id),
-    fact('Mode', service.mode),
-    fact('Tasks', countWords(service)),
-    fact('Not restarted', service.left ? `${service.left}, the restart policy allows no more` : ''),
-    mono('Image', service.image),
+    mono(t`Service`, service.id),
+    fact(t`Mode`, service.mode),
+    fact(t`Tasks`, countWords(service)),
+    fact(t`Not restarted`, service.left ? t`${service.left}, the restart policy allows no more` : ''),
+    mono(t`Image`, service.image),
     mono(
-      'Ports',
+      t`Ports`,
       service.ports.map((port) => `*:${port.published}->${port.target}/${port.protocol} (${port.mode})`).join(', '),
     ),
   ];
   if (service.updateStatus) {
-    facts.push(fact('Update', `${service.updateStatus.state}: ${service.updateStatus.message}`));
+    facts.push(fact(t`Update`, `${service.updateStatus.state}: ${service.updateStatus.message}`));
   }
   return facts.filter((row) => row.value !== '');
 }
 
 function containerFacts(machine: MachineView, container: MachineView['containers'][number]): Fact[] {
   const facts: Fact[] = [
-    mono('Container', container.id),
-    mono('Image', container.image),
-    fact('State', container.state),
-    { name: 'Machine', value: machine.name, ref: `machine:${machine.name}` },
-    fact('Started', container.startedAt === null ? '' : timeText(container.startedAt)),
-    fact('Ended', container.finishedAt === null ? '' : timeText(container.finishedAt)),
-    fact('Exit code', container.state === 'exited' ? String(container.exitCode) : ''),
+    mono(t`Container`, container.id),
+    mono(t`Image`, container.image),
+    fact(t`State`, container.state),
+    { name: t`Machine`, value: machine.name, ref: `machine:${machine.name}` },
+    fact(t`Started`, container.startedAt === null ? '' : timeText(container.startedAt)),
+    fact(t`Ended`, container.finishedAt === null ? '' : timeText(container.finishedAt)),
+    fact(t`Exit code`, container.state === 'exited' ? String(container.exitCode) : ''),
   ];
   if (container.taskId)
-    facts.push({ name: 'Task', value: container.taskId, mono: true, ref: `task:${container.taskId}` });
+    facts.push({ name: t`Task`, value: container.taskId, mono: true, ref: `task:${container.taskId}` });
   return facts.filter((row) => row.value !== '');
 }
 
 function eventFacts(event: TraceEvent): Fact[] {
   const facts: Fact[] = [
-    mono('Event', String(event.id)),
-    mono('Kind', event.kind),
-    mono('Time', timeText(event.at, 6)),
+    mono(t`Event`, String(event.id)),
+    mono(t`Kind`, event.kind),
+    mono(t`Time`, timeText(event.at, 6)),
   ];
-  if (event.cause > 0) facts.push({ name: 'Cause', value: `event ${event.cause}`, ref: `event:${event.cause}` });
-  if (event.machine) facts.push({ name: 'Machine', value: event.machine, ref: `machine:${event.machine}` });
-  for (const ref of event.objects) facts.push({ name: 'About', value: ref, mono: true, ref });
+  if (event.cause > 0) facts.push({ name: t`Cause`, value: t`event ${event.cause}`, ref: `event:${event.cause}` });
+  if (event.machine) facts.push({ name: t`Machine`, value: event.machine, ref: `machine:${event.machine}` });
+  for (const ref of event.objects) facts.push({ name: t`About`, value: ref, mono: true, ref });
   for (const [key, value] of Object.entries(event.data ?? {})) {
     facts.push(mono(key, typeof value === 'string' ? value : JSON.stringify(value)));
   }

@@ -1,4 +1,5 @@
 /** `Why not on this machine?`: the scheduler's reason, and the smallest change that would bring the task there, tried on a copy of the world. */
+import { t } from '@lingui/core/macro';
 import { useId, useState } from 'react';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Fit, TriedChange } from '../../../protocol/fit.ts';
@@ -26,7 +27,7 @@ export function WhyNot({ task, preferred }: { task: string; preferred?: string |
   return (
     <div className="mt-3 border-t border-line pt-3">
       <div className="flex flex-wrap items-center gap-2 text-small">
-        <label htmlFor={id}>Why not on</label>
+        <label htmlFor={id}>{t`Why not on`}</label>
         <select
           id={id}
           value={machine}
@@ -46,11 +47,11 @@ export function WhyNot({ task, preferred }: { task: string; preferred?: string |
           onClick={() => void find()}
           className="h-8 rounded-control border border-line2 px-3 hover:bg-raise max-[720px]:h-11"
         >
-          What would change that?
+          {t`What would change that?`}
         </button>
       </div>
       <div role="status" className="mt-2 text-body">
-        {fit === 'trying' ? 'It is tried on a copy of the world.' : fit && <FitWords fit={fit} />}
+        {fit === 'trying' ? t`It is tried on a copy of the world.` : fit && <FitWords fit={fit} />}
       </div>
     </div>
   );
@@ -58,23 +59,36 @@ export function WhyNot({ task, preferred }: { task: string; preferred?: string |
 
 function FitWords({ fit }: { fit: Fit }) {
   const { refusal, changes, machine, task, isHere } = fit;
-  if (isHere) return <p>{task} is there.</p>;
+  if (isHere)
+    return (
+      <p>
+        {task} {t`is there.`}
+      </p>
+    );
   return (
     <>
       <p>
         {refusal ? (
           <>
-            <b className="font-[650]">{machine} may not have it:</b> {reasonText(refusal.words)}
-            {refusal.also.map(([, words]) => `, and ${reasonText(words)}`)}.
+            <b className="font-[650]">
+              {machine} {t`may not have it:`}
+            </b>{' '}
+            {reasonText(refusal.words)}
+            {refusal.also.map(([, words]) => t`, and ${reasonText(words)}`)}.
           </>
         ) : (
           <>
-            <b className="font-[650]">It fits on {machine};</b> swarm preferred another, and does not move healthy
-            tasks.
+            <b className="font-[650]">
+              {t`It fits on`} {machine}
+              {';'}
+            </b>{' '}
+            {t`swarm preferred another, and does not move healthy tasks.`}
           </>
         )}
       </p>
-      {changes.length === 0 && <p className="mt-1 text-t2">No single change of labels, sizes, ports or power helps.</p>}
+      {changes.length === 0 && (
+        <p className="mt-1 text-t2">{t`No single change of labels, sizes, ports or power helps.`}</p>
+      )}
       {changes.map((change) => (
         <Change key={change.words} change={change} fit={fit} />
       ))}
@@ -83,9 +97,10 @@ function FitWords({ fit }: { fit: Fit }) {
 }
 
 const resultWords = ({ result, machine, seconds }: TriedChange, { task, machine: wanted }: Fit): string => {
-  if (result === 'here') return `Tried on a copy: ${task} goes to ${wanted}, after ${seconds.toFixed(1)} s.`;
-  if (result === 'fits') return `Tried on a copy: it fits on ${wanted} then, and swarm prefers ${machine}.`;
-  return `Tried on a copy: ${machine ? `it goes to ${machine}` : 'it stays where it is'}.`;
+  if (result === 'here') return t`Tried on a copy: ${task} goes to ${wanted}, after ${seconds.toFixed(1)} s.`;
+  if (result === 'fits')
+    return t`Tried on a copy: it fits on ${wanted} then, and swarm prefers ${{ machine: String(machine) }}.`;
+  return t`Tried on a copy: ${machine ? t`it goes to ${machine}` : t`it stays where it is`}.`;
 };
 
 function Change({ change, fit }: { change: TriedChange; fit: Fit }) {
@@ -105,7 +120,7 @@ function Change({ change, fit }: { change: TriedChange; fit: Fit }) {
           onClick={() => void carryOut(change.steps)}
           className="mt-1 h-8 rounded-control border border-line2 px-3 text-small hover:bg-raise max-[720px]:h-11"
         >
-          Do it
+          {t`Do it`}
         </button>
       )}
     </div>

@@ -1,4 +1,5 @@
 /** The tab Why: the chain of causes of the selected thing's last event, and the scheduler's own explanation where it decided. */
+import { t } from '@lingui/core/macro';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import { lookAt } from '../../actions/time-control.ts';
@@ -30,8 +31,8 @@ export function Why({ inspected }: { inspected: Inspected }) {
     return (
       <p className="text-t2">
         {watched
-          ? 'Nothing has happened to it since the connection.'
-          : 'Nothing has happened to it since the world began.'}
+          ? t`Nothing has happened to it since the connection.`
+          : t`Nothing has happened to it since the world began.`}
       </p>
     );
   return (
@@ -39,7 +40,7 @@ export function Why({ inspected }: { inspected: Inspected }) {
       <Answer question={question} own={inspected.kind === 'task' ? own : noEvents} />
       {inspected.kind === 'service' && <UpdateReceipt service={inspected.service} own={own} />}
       {others.length > 0 && (
-        <section aria-label="Other questions" className="mt-4 border-t border-line pt-3">
+        <section aria-label={t`Other questions`} className="mt-4 border-t border-line pt-3">
           {others.map((one) => (
             <button
               key={one.question}
@@ -177,7 +178,7 @@ function Chain({ chain, ends }: { chain: TraceEvent[]; ends: ReadonlySet<EventId
             <time className="absolute top-0 left-0 w-[70px] text-right text-caption leading-[19px] text-t3">
               {timeText(0)}
             </time>
-            The world begins
+            {t`The world begins`}
           </li>
         )}
         {steps.map((event, index) => (
@@ -185,7 +186,7 @@ function Chain({ chain, ends }: { chain: TraceEvent[]; ends: ReadonlySet<EventId
         ))}
       </ol>
       {watched && first?.cause === 0 && (
-        <p className="mt-3 text-small text-t3">What a real swarm does not tell ends the chain here.</p>
+        <p className="mt-3 text-small text-t3">{t`What a real swarm does not tell ends the chain here.`}</p>
       )}
       {hidden > 0 && (
         <button
@@ -194,7 +195,7 @@ function Chain({ chain, ends }: { chain: TraceEvent[]; ends: ReadonlySet<EventId
           onClick={() => setShowsAll(!showsAll)}
           className="ml-24 block text-left text-small text-t3 underline decoration-dotted underline-offset-2 hover:text-t1"
         >
-          {showsAll ? 'Hide the small steps' : `Show ${hidden} small ${hidden === 1 ? 'step' : 'steps'} between`}
+          {showsAll ? t`Hide the small steps` : t`Show ${hidden} small ${hidden === 1 ? t`step` : t`steps`} between`}
         </button>
       )}
     </>
@@ -209,8 +210,8 @@ function Step({ event, isEnd }: { event: TraceEvent; isEnd: boolean }) {
     <li data-root={isInput(event) ? '' : undefined} data-end={isEnd ? '' : undefined}>
       <button
         type="button"
-        aria-label={`Show the moment ${timeText(event.at)}`}
-        title="Show this moment"
+        aria-label={t`Show the moment ${timeText(event.at)}`}
+        title={t`Show this moment`}
         onClick={() => void lookAt({ event: event.id })}
         className="absolute top-0 left-0 w-[70px] text-right font-mono text-caption leading-[19px] text-t3 underline decoration-transparent underline-offset-2 hover:text-t1 hover:decoration-t1"
       >

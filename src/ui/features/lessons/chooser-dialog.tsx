@@ -1,4 +1,5 @@
 /** The course: chapters, their lessons, and which of them have been done. */
+import { t } from '@lingui/core/macro';
 import { Check } from 'lucide-react';
 import { chapters } from '../../../scenarios/lessons/course.ts';
 import { incidentOfDay } from '../../../scenarios/lessons/incidents.ts';
@@ -15,11 +16,10 @@ export default function ChooserDialog() {
   const next = all.find(({ id }) => !done.includes(id));
   const count = all.filter(({ id }) => done.includes(id)).length;
   return (
-    <Dialog title="Learn" onClose={() => usePanels.getState().set({ dialog: null })} width="w-[760px]">
+    <Dialog title={t`Learn`} onClose={() => usePanels.getState().set({ dialog: null })} width="w-[760px]">
       <p className="mb-4 text-t2">
-        Each lesson has its own swarm, and ends the present world. You do things; the lesson looks at what comes of
-        them.
-        {count > 0 && ` Done: ${count} of ${all.length}.`}
+        {t`Each lesson has its own swarm, and ends the present world. You do things; the lesson looks at what comes of them.`}
+        {count > 0 && t` Done: ${count} of ${all.length}.`}
       </p>
       <p className="mb-4 flex flex-wrap gap-2">
         <button
@@ -27,14 +27,14 @@ export default function ChooserDialog() {
           onClick={() => document.getElementById('own-lessons')?.focus()}
           className="h-9 rounded-control border border-line2 px-3 hover:bg-raise max-[720px]:h-11"
         >
-          Your own lessons
+          {t`Your own lessons`}
         </button>
         <button
           type="button"
           onClick={startPresenting}
           className="h-9 rounded-control border border-line2 px-3 hover:bg-raise max-[720px]:h-11"
         >
-          Present to a class
+          {t`Present to a class`}
         </button>
       </p>
       {chapters.map((chapter, chapterIndex) => (
@@ -65,10 +65,10 @@ export default function ChooserDialog() {
                   <span className="min-w-0">
                     <span className="block font-semibold">
                       {lesson.title}
-                      {done.includes(lesson.id) && <span className="sr-only"> (done)</span>}
+                      {done.includes(lesson.id) && <span className="sr-only"> {t`(done)`}</span>}
                       {!done.includes(lesson.id) && (steps[lesson.id] ?? 0) > 0 && (
                         <span className="ml-2 text-caption font-normal text-t3">
-                          came to step {(steps[lesson.id] ?? 0) + 1} of {lesson.steps.length}
+                          {t`came to step`} {(steps[lesson.id] ?? 0) + 1} {t`of`} {lesson.steps.length}
                         </span>
                       )}
                     </span>
@@ -86,7 +86,7 @@ export default function ChooserDialog() {
   );
 }
 
-const levels = ['easy', 'harder', 'hard'];
+const levels = [t`easy`, t`harder`, t`hard`];
 
 /** Exercises without an end: something is broken, and nobody says what. */
 function Incidents({ mended, points }: { mended: number; points: number }) {
@@ -94,16 +94,15 @@ function Incidents({ mended, points }: { mended: number; points: number }) {
   return (
     <section aria-labelledby="incidents">
       <h3 id="incidents" className="mb-1 flex items-baseline gap-2 font-[650]">
-        Incidents
+        {t`Incidents`}
         {mended > 0 && (
           <span className="font-mono text-caption font-normal text-t3">
-            {mended} mended, {points} points
+            {mended} {t`mended,`} {points} {t`points`}
           </span>
         )}
       </h3>
       <p className="mb-2 text-t2">
-        Something is broken, and nobody says what. Find it and mend it. Harder ones bring more points; after a minute of
-        virtual time they begin to melt.
+        {t`Something is broken, and nobody says what. Find it and mend it. Harder ones bring more points; after a minute of virtual time they begin to melt.`}
       </p>
       <div className="flex flex-wrap gap-2">
         <button
@@ -111,11 +110,11 @@ function Incidents({ mended, points }: { mended: number; points: number }) {
           className={button}
           onClick={() => void beginIncident(undefined, incidentOfDay(Date.now()))}
         >
-          The one of today
+          {t`The one of today`}
         </button>
         {levels.map((level, index) => (
           <button key={level} type="button" className={button} onClick={() => void beginIncident(index + 1)}>
-            Any, {level}
+            {t`Any,`} {level}
           </button>
         ))}
       </div>

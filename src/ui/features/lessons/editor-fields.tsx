@@ -1,4 +1,5 @@
 /** Fields of the lesson editor. */
+import { t } from '@lingui/core/macro';
 import { type ReactNode, useId, useState } from 'react';
 import type { Check } from '../../../scenarios/lessons/check.ts';
 import { BadLesson, readCheckText } from '../../../scenarios/lessons/lesson-file.ts';
@@ -32,9 +33,9 @@ export function CheckField({ check, onChange }: { check: Check; onChange: (check
   };
   return (
     <details className="mt-1 text-small">
-      <summary className="cursor-pointer max-[720px]:min-h-11">What is looked at</summary>
+      <summary className="cursor-pointer max-[720px]:min-h-11">{t`What is looked at`}</summary>
       <textarea
-        aria-label="What is looked at"
+        aria-label={t`What is looked at`}
         rows={2}
         value={text}
         onChange={(event) => setText(event.target.value)}

@@ -1,4 +1,5 @@
 /** In the lesson editor: what is said to those who make a certain mistake, and a question that is asked before the step. */
+import { t } from '@lingui/core/macro';
 import { Trash2 } from 'lucide-react';
 import type { Hint, Prediction } from '../../../scenarios/lessons/lesson.ts';
 import { IconButton } from '../../components/icon-button.tsx';
@@ -18,7 +19,7 @@ export function Hints() {
     changeStep({ hints: hints.map((hint, index) => (index === at ? { ...hint, ...one } : hint)) });
   return (
     <details open={hints.length > 0 || undefined}>
-      <summary className="cursor-pointer text-caption text-t2 max-[720px]:min-h-11">Hints for mistakes</summary>
+      <summary className="cursor-pointer text-caption text-t2 max-[720px]:min-h-11">{t`Hints for mistakes`}</summary>
       {hints.map((hint, index) => {
         // Two hints may be for the same; none changes its place.
         const key = index;
@@ -26,10 +27,10 @@ export function Hints() {
           <div key={key} className="mt-1 flex items-start gap-1">
             <div className="min-w-0 flex-1">
               <textarea
-                aria-label="What the hint says"
+                aria-label={t`What the hint says`}
                 rows={2}
                 maxLength={4000}
-                placeholder="What to say while it is so"
+                placeholder={t`What to say while it is so`}
                 value={hint.say}
                 onChange={(event) => change(index, { say: event.target.value })}
                 className={`${field} block`}
@@ -38,7 +39,7 @@ export function Hints() {
             </div>
             <IconButton
               icon={Trash2}
-              name="Remove this hint"
+              name={t`Remove this hint`}
               onClick={() => changeStep({ hints: hints.filter((_, at) => at !== index) })}
               className={remover}
             />
@@ -46,16 +47,16 @@ export function Hints() {
         );
       })}
       {proposed.length === 0 ? (
-        <p className="mt-1 text-small text-t3">Make the mistake yourself, then choose it here.</p>
+        <p className="mt-1 text-small text-t3">{t`Make the mistake yourself, then choose it here.`}</p>
       ) : (
         <select
-          aria-label="Add a hint for those of whom this is true"
+          aria-label={t`Add a hint for those of whom this is true`}
           value=""
           onChange={({ target }) => addHint(proposed[Number(target.value)]!)}
           className="mt-1 h-9 w-full rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
         >
           <option value="" disabled>
-            Add a hint for when ...
+            {t`Add a hint for when ...`}
           </option>
           {proposed.map(({ say }, index) => (
             <option key={say} value={index}>
@@ -76,25 +77,25 @@ export function Question() {
   if (!predict)
     return (
       <button type="button" onClick={() => changeStep({ predict: blank })} className={quiet}>
-        Ask what will happen
+        {t`Ask what will happen`}
       </button>
     );
   const change = (one: Partial<Prediction>) => changeStep({ predict: { ...predict, ...one } });
   return (
     <fieldset className="border border-line p-3">
-      <legend className="px-1 text-caption text-t2">What will happen? The right answer is marked</legend>
+      <legend className="px-1 text-caption text-t2">{t`What will happen? The right answer is marked`}</legend>
       <div className="mb-2 flex items-start gap-1">
         <input
-          aria-label="Question"
+          aria-label={t`Question`}
           maxLength={4000}
-          placeholder="Question"
+          placeholder={t`Question`}
           value={predict.question}
           onChange={(event) => change({ question: event.target.value })}
           className={field}
         />
         <IconButton
           icon={Trash2}
-          name="Remove the question"
+          name={t`Remove the question`}
           onClick={() => changeStep({ predict: undefined })}
           className={remover}
         />
@@ -107,13 +108,13 @@ export function Question() {
             <input
               type="radio"
               name="right-answer"
-              aria-label={`Answer ${index + 1} is right`}
+              aria-label={t`Answer ${index + 1} is right`}
               checked={predict.right === index}
               onChange={() => change({ right: index })}
               className="size-4 flex-none accent-(--t1)"
             />
             <input
-              aria-label={`Answer ${index + 1}`}
+              aria-label={t`Answer ${index + 1}`}
               maxLength={200}
               value={answer}
               onChange={({ target }) => change({ answers: predict.answers.with(index, target.value) })}
@@ -124,11 +125,11 @@ export function Question() {
       })}
       {predict.answers.length < MOST_ANSWERS && (
         <button type="button" onClick={() => change({ answers: [...predict.answers, ''] })} className={quiet}>
-          Another answer
+          {t`Another answer`}
         </button>
       )}
       <div className="mt-2">
-        <Labelled name="Why it is so; said when the step is done">
+        <Labelled name={t`Why it is so; said when the step is done`}>
           {(id) => (
             <textarea
               id={id}

@@ -1,5 +1,6 @@
 /** On a phone, above a terminal or whatever else has the lesson's place: the way back to the step, and on when it is done. */
 
+import { t } from '@lingui/core/macro';
 import { usePanels } from '../../state/panels.ts';
 import { goOn, useLesson } from './lesson-state.ts';
 
@@ -18,7 +19,7 @@ export default function LessonBar() {
       </button>
       {isDone && (
         <button type="button" onClick={goOn} className="flex-none bg-inverse px-5 font-semibold text-on-inverse">
-          Next
+          {t`Next`}
         </button>
       )}
     </div>

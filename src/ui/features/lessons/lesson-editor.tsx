@@ -1,4 +1,5 @@
 /** A lesson being made, in the place where it will be read: title, texts and goals, step by step. */
+import { t } from '@lingui/core/macro';
 import { Trash2, X } from 'lucide-react';
 import type { Goal } from '../../../scenarios/lessons/lesson.ts';
 import { IconButton } from '../../components/icon-button.tsx';
@@ -31,12 +32,12 @@ export function LessonEditor() {
   const lacks = whatLacks(lesson);
   return (
     <section
-      aria-label="Making a lesson"
+      aria-label={t`Making a lesson`}
       className="flex max-h-[calc(100%-150px)] min-h-0 flex-none flex-col border-b border-line max-[720px]:max-h-full max-[720px]:flex-1 max-[720px]:border-b-0"
     >
       <header className="flex items-center gap-3 px-5 pt-3 pb-2 max-[720px]:px-[14px] max-[720px]:pt-0">
         <p className="min-w-0 flex-1 text-caption text-t3">
-          Step {stepIndex + 1} of {lesson.steps.length}
+          {t`Step`} {stepIndex + 1} {t`of`} {lesson.steps.length}
         </p>
         <label className="flex items-center gap-2 text-small max-[720px]:min-h-11">
           <input
@@ -45,11 +46,11 @@ export function LessonEditor() {
             onChange={(event) => setRecording(event.target.checked)}
             className="size-4 accent-(--t1)"
           />
-          Record what I do
+          {t`Record what I do`}
         </label>
         <IconButton
           icon={X}
-          name="Close the editor; the lesson is kept"
+          name={t`Close the editor; the lesson is kept`}
           onClick={closeRecorder}
           className="-mr-2 size-8 max-[720px]:size-11"
         />
@@ -57,7 +58,7 @@ export function LessonEditor() {
       <div className="min-h-0 flex-1 space-y-2 overflow-y-auto px-5 pb-3 text-t2 max-[720px]:px-[14px]">
         {stepIndex === 0 && (
           <>
-            <Labelled name="Title of the lesson">
+            <Labelled name={t`Title of the lesson`}>
               {(id) => (
                 <input
                   id={id}
@@ -68,7 +69,7 @@ export function LessonEditor() {
                 />
               )}
             </Labelled>
-            <Labelled name="What it is about, in a line">
+            <Labelled name={t`What it is about, in a line`}>
               {(id) => (
                 <input
                   id={id}
@@ -81,7 +82,7 @@ export function LessonEditor() {
             </Labelled>
           </>
         )}
-        <Labelled name="Title of the step">
+        <Labelled name={t`Title of the step`}>
           {(id) => (
             <input
               id={id}
@@ -92,14 +93,14 @@ export function LessonEditor() {
             />
           )}
         </Labelled>
-        <Labelled name="Text; in brackets what buttons do">
+        <Labelled name={t`Text; in brackets what buttons do`}>
           {(id) => (
             <textarea
               id={id}
               rows={Math.min(12, Math.max(3, step.text.length + 1))}
               value={step.text.join('\n')}
               onChange={(event) => changeStep({ text: event.target.value.split('\n') })}
-              placeholder="Write what is to be done, and do it: each command or fault becomes a button here."
+              placeholder={t`Write what is to be done, and do it: each command or fault becomes a button here.`}
               className={`${field} block leading-[21px]`}
             />
           )}
@@ -108,7 +109,7 @@ export function LessonEditor() {
         <Hints />
         <Question />
         <p role="status" className={notice || isLost ? 'border-l-2 border-t1 pl-3 text-t1' : 'sr-only'}>
-          {notice || (isLost && 'This browser does not keep the lesson: save it as a file.')}
+          {notice || (isLost && t`This browser does not keep the lesson: save it as a file.`)}
         </p>
       </div>
       <footer className="flex flex-none flex-wrap items-center gap-2 border-t border-line px-5 py-[10px] max-[720px]:px-[14px]">
@@ -117,13 +118,13 @@ export function LessonEditor() {
           onClick={() => goToStep(stepIndex + 1)}
           className="h-9 rounded-control bg-inverse px-4 font-semibold text-on-inverse focus-visible:outline-offset-2 max-[720px]:h-11"
         >
-          Next step
+          {t`Next step`}
         </button>
         <button type="button" disabled={lacks !== null} onClick={() => void tryLesson()} className={quiet}>
-          Try it
+          {t`Try it`}
         </button>
         <button type="button" disabled={lacks !== null} onClick={() => saveAsFile(lesson)} className={quiet}>
-          Save as a file
+          {t`Save as a file`}
         </button>
         <span className="ml-auto flex">
           {stepIndex > 0 && (
@@ -132,12 +133,12 @@ export function LessonEditor() {
               onClick={() => goToStep(stepIndex - 1)}
               className="h-9 rounded-control px-2 text-t2 hover:bg-raise max-[720px]:h-11"
             >
-              Back
+              {t`Back`}
             </button>
           )}
           <IconButton
             icon={Trash2}
-            name="Remove this step"
+            name={t`Remove this step`}
             onClick={removeStep}
             className="size-9 max-[720px]:size-11"
           />
@@ -156,8 +157,10 @@ function Goals() {
   const all = [...goals, ...others].toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
   return (
     <fieldset>
-      <legend className="mb-1 text-caption text-t2">Goals: what has changed since the step began</legend>
-      {all.length === 0 && <p className="text-small text-t3">Do something. Without a goal the step is only read.</p>}
+      <legend className="mb-1 text-caption text-t2">{t`Goals: what has changed since the step began`}</legend>
+      {all.length === 0 && (
+        <p className="text-small text-t3">{t`Do something. Without a goal the step is only read.`}</p>
+      )}
       {all.map((goal) => (
         <GoalLine key={keyOf(goal)} goal={goal} isGoal={goals.includes(goal)} />
       ))}
@@ -172,7 +175,7 @@ function GoalLine({ goal, isGoal }: { goal: Goal; isGoal: boolean }) {
     <div className="flex items-start gap-2 py-[3px] max-[720px]:min-h-11">
       <input
         type="checkbox"
-        aria-label={`Goal: ${goal.say}`}
+        aria-label={t`Goal: ${goal.say}`}
         checked={isGoal}
         onChange={(event) => tickGoal(goal, event.target.checked)}
         className={`size-4 flex-none accent-(--t1) ${isGoal ? 'mt-[9px]' : 'mt-[2px]'}`}
@@ -180,7 +183,7 @@ function GoalLine({ goal, isGoal }: { goal: Goal; isGoal: boolean }) {
       {isGoal ? (
         <div className="min-w-0 flex-1">
           <input
-            aria-label="What the goal says"
+            aria-label={t`What the goal says`}
             maxLength={200}
             value={goal.say}
             onChange={(event) => changeGoal(goal, { say: event.target.value })}

@@ -1,5 +1,6 @@
 /** Lessons go out as files and come in as files. */
 
+import { t } from '@lingui/core/macro';
 import type { Lesson } from '../../../scenarios/lessons/lesson.ts';
 import { BadLesson, MAX_LESSON, readLesson, writeLesson } from '../../../scenarios/lessons/lesson-file.ts';
 import { downloadText } from '../../components/download.ts';
@@ -17,7 +18,7 @@ export function saveAsFile(lesson: Lesson): void {
 
 /** Takes a file among the lessons that are kept here. Returns why not, in words; null: it is there. */
 export async function openLessonFile(file: Blob): Promise<string | null> {
-  if (file.size > MAX_LESSON * 4) return 'This lesson is too long to be read.';
+  if (file.size > MAX_LESSON * 4) return t`This lesson is too long to be read.`;
   try {
     const lesson = readLesson(await file.text(), newId());
     const same = useOwnLessons.getState().lessons.find((other) => writeLesson(other) === writeLesson(lesson));

@@ -1,4 +1,5 @@
 /** The lesson being taken: its step in words, what is still missing, a hint for the mistake being made, and the way on. */
+import { t } from '@lingui/core/macro';
 import { ArrowLeft, Check, Circle, Pencil, RotateCcw, X } from 'lucide-react';
 import { type ComponentType, useEffect, useId, useRef } from 'react';
 import type { TraceEvent } from '../../../protocol/events.ts';
@@ -50,27 +51,27 @@ export default function LessonPanel({ Evidence }: EvidenceProps) {
   const step = lesson.steps[stepIndex];
   return (
     <section
-      aria-label="Lesson"
+      aria-label={t`Lesson`}
       className={`flex ${hasSelection ? 'max-h-[60%]' : 'max-h-[calc(100%-150px)]'} min-h-0 flex-none flex-col border-b border-line max-[720px]:max-h-full max-[720px]:flex-1 max-[720px]:border-b-0`}
     >
       <header className="flex items-start gap-3 px-5 pt-3 pb-2 max-[720px]:px-[14px] max-[720px]:pt-0">
         <div className="min-w-0 flex-1">
           <p className="text-caption text-t3">
-            {step ? `Step ${stepIndex + 1} of ${lesson.steps.length}` : 'Lesson finished'}
+            {step ? t`Step ${stepIndex + 1} of ${lesson.steps.length}` : t`Lesson finished`}
           </p>
           <h2 className="text-heading font-[650]">{lesson.title}</h2>
         </div>
         {isOwn(lesson) && (
           <IconButton
             icon={Pencil}
-            name="Change this lesson"
+            name={t`Change this lesson`}
             onClick={() => editOwn(lesson.id)}
             className="size-8 max-[720px]:size-11"
           />
         )}
         <IconButton
           icon={X}
-          name="Leave the lesson"
+          name={t`Leave the lesson`}
           onClick={leaveLesson}
           className="-mr-2 size-8 max-[720px]:size-11"
         />
@@ -119,7 +120,7 @@ function StepView({ step, isLast, Evidence }: { step: Step; isLast: boolean } & 
         <h3 ref={heading} tabIndex={-1} className="mb-2 font-[650] text-t1 outline-none">
           {step.title}
         </h3>
-        {busy === 'beginning' && <p role="status">The world of this lesson is being made.</p>}
+        {busy === 'beginning' && <p role="status">{t`The world of this lesson is being made.`}</p>}
         {step.predict && <Question predict={step.predict} />}
         {step.text.map((paragraph, index) => {
           // The same may be done twice in one step; the text never changes.
@@ -140,7 +141,7 @@ function Goals({ step }: { step: Step }) {
   const isDone = useLesson((state) => state.isDone);
   if (!step.goals) return null;
   return (
-    <ul aria-label="Goals" className="mb-3 space-y-[6px] border-t border-line pt-3">
+    <ul aria-label={t`Goals`} className="mb-3 space-y-[6px] border-t border-line pt-3">
       {step.goals.map(({ say }, index) => {
         const isMet = isDone || goals[index] === true;
         const isBroken = !isDone && broken[index] === true;
@@ -151,9 +152,11 @@ function Goals({ step }: { step: Step }) {
             <span>
               {say}
               <span className="sr-only">
-                {isBroken ? ': no longer possible' : isMet ? ': done' : ': still missing'}
+                {isBroken ? t`: no longer possible` : isMet ? t`: done` : t`: still missing`}
               </span>
-              {isBroken && <span className="block text-small">It was broken on the way. Begin the step again.</span>}
+              {isBroken && (
+                <span className="block text-small">{t`It was broken on the way. Begin the step again.`}</span>
+              )}
             </span>
           </li>
         );
@@ -178,7 +181,7 @@ function Question({ predict }: { predict: Prediction }) {
   const name = useId();
   return (
     <fieldset className="mb-3 border border-line p-3">
-      <legend className="px-1 font-semibold text-t1">What will happen?</legend>
+      <legend className="px-1 font-semibold text-t1">{t`What will happen?`}</legend>
       <p className="mb-2 text-t1">{predict.question}</p>
       {predict.answers.map((text, index) => (
         <label key={text} className="flex items-start gap-2 py-[3px] max-[720px]:min-h-11 max-[720px]:items-center">
@@ -195,7 +198,7 @@ function Question({ predict }: { predict: Prediction }) {
       ))}
       {isDone && (
         <p role="status" className="mt-2 text-t1">
-          {answer === null ? '' : answer === predict.right ? 'You saw it coming. ' : 'It went otherwise. '}
+          {answer === null ? '' : answer === predict.right ? t`You saw it coming. ` : t`It went otherwise. `}
           {predict.because}
         </p>
       )}
@@ -229,11 +232,11 @@ function Footer({ isDone, isLast, hasGoals }: { isDone: boolean; isLast: boolean
       className="flex flex-none flex-wrap items-center gap-2 border-t border-line px-5 py-[10px] max-[720px]:px-[14px]"
     >
       <button ref={next} type="button" className={isDone ? strong : quiet} disabled={!isDone} onClick={goOn}>
-        {isLast ? 'Finish' : 'Next'}
+        {isLast ? t`Finish` : t`Next`}
       </button>
       {hasGoals && !isDone && (
         <button type="button" className={quiet} disabled={busy !== null} onClick={() => void showSolution()}>
-          {busy === 'showing' ? 'Showing' : 'Show me'}
+          {busy === 'showing' ? t`Showing` : t`Show me`}
         </button>
       )}
       {hasGoals && !isDone && (
@@ -241,16 +244,16 @@ function Footer({ isDone, isLast, hasGoals }: { isDone: boolean; isLast: boolean
           type="button"
           className={quiet}
           onClick={() => void call<'advance'>({ call: 'advance', seconds: 10 })}
-          title="Virtual time jumps ahead"
+          title={t`Virtual time jumps ahead`}
         >
-          Skip 10 s
+          {t`Skip 10 s`}
         </button>
       )}
       <span className="ml-auto flex">
         {stepIndex > 0 && (
           <IconButton
             icon={ArrowLeft}
-            name="Back"
+            name={t`Back`}
             onClick={() => enterStep(stepIndex - 1)}
             className="size-9 max-[720px]:size-11"
           />
@@ -258,14 +261,14 @@ function Footer({ isDone, isLast, hasGoals }: { isDone: boolean; isLast: boolean
         {hasGoals && (
           <IconButton
             icon={RotateCcw}
-            name="Begin the step again"
+            name={t`Begin the step again`}
             onClick={() => void beginStepAgain()}
             className="size-9 max-[720px]:size-11"
           />
         )}
       </span>
       <p role="status" className="sr-only">
-        {isDone && hasGoals ? 'Step done.' : ''}
+        {isDone && hasGoals ? t`Step done.` : ''}
       </p>
     </div>
   );
@@ -279,32 +282,36 @@ function Finished({ lesson }: { lesson: Lesson }) {
   return (
     <div className="overflow-y-auto px-5 py-3 text-t2 max-[720px]:px-[14px]">
       <h3 ref={heading} tabIndex={-1} className="mb-2 font-[650] text-t1 outline-none">
-        Done
+        {t`Done`}
       </h3>
       {result && isIncident(lesson) && (
         <p className="mb-2 text-t1">
-          {result.points > 0 && <b className="font-[650]">{result.points} points. </b>}
-          Mended after {Math.round(result.seconds)} seconds of virtual time
-          {result.shown ? ', with the solution shown' : ''}.
+          {result.points > 0 && (
+            <b className="font-[650]">
+              {result.points} {t`points.`}{' '}
+            </b>
+          )}
+          {t`Mended after`} {Math.round(result.seconds)} {t`seconds of virtual time`}
+          {result.shown ? t`, with the solution shown` : ''}.
         </p>
       )}
-      <p className="mb-4">The world stays as you have made it: go on playing in it, or take another lesson.</p>
+      <p className="mb-4">{t`The world stays as you have made it: go on playing in it, or take another lesson.`}</p>
       <div className="flex flex-wrap gap-2">
         {next && (
           <button type="button" className={strong} onClick={() => void beginLesson(next)}>
-            Next: {next.title}
+            {t`Next:`} {next.title}
           </button>
         )}
         {isIncident(lesson) && (
           <button type="button" className={strong} onClick={() => void beginIncident()}>
-            Another incident
+            {t`Another incident`}
           </button>
         )}
         <button type="button" className={quiet} onClick={() => usePanels.getState().set({ dialog: 'lessons' })}>
-          All lessons
+          {t`All lessons`}
         </button>
         <button type="button" className={quiet} onClick={() => void beginLesson(lesson)}>
-          Once more
+          {t`Once more`}
         </button>
       </div>
     </div>

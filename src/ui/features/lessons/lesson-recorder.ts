@@ -3,6 +3,7 @@
  * goals. Whatever is written is kept at once.
  */
 
+import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -180,7 +181,7 @@ function record(text: string | null, what: string, waited: number): void {
   const step = lesson?.steps[stepIndex];
   if (!step) return;
   if (text === null || /[\]\n]/.test(text)) {
-    set({ notice: `A lesson has no button for this: ${what}` });
+    set({ notice: t`A lesson has no button for this: ${what}` });
     return;
   }
   const paragraphs = step.text.at(-1) === '' ? step.text.slice(0, -1) : step.text;

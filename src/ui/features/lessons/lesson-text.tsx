@@ -1,4 +1,5 @@
 /** A paragraph of a lesson: words, code, and buttons that do what stands on them. */
+import { t } from '@lingui/core/macro';
 import { Clock3, CornerDownLeft, Zap } from 'lucide-react';
 import { Fragment } from 'react';
 import { type Move, piecesOf } from '../../../scenarios/lessons/lesson.ts';
@@ -35,8 +36,8 @@ function MoveButton({ move }: { move: Move }) {
     <button
       type="button"
       onClick={() => void perform(move)}
-      aria-label={move.kind === 'command' ? `Type on ${move.host}: ${shown}` : label}
-      title={move.kind === 'command' ? `Type this on ${move.host}` : undefined}
+      aria-label={move.kind === 'command' ? t`Type on ${move.host}: ${shown}` : label}
+      title={move.kind === 'command' ? t`Type this on ${move.host}` : undefined}
       className="my-[3px] flex w-full items-start gap-2 rounded-control border border-line2 bg-stage px-[10px] py-[6px] text-left text-t1 hover:bg-raise max-[720px]:min-h-11 max-[720px]:items-center"
     >
       <Icon size={14} strokeWidth={2} aria-hidden="true" className="mt-[2px] flex-none text-t2 max-[720px]:mt-0" />
@@ -59,6 +60,6 @@ function MoveButton({ move }: { move: Move }) {
 }
 
 function wordsOf(move: Move): string {
-  if (move.kind === 'wait') return `Let ${move.seconds} seconds pass`;
+  if (move.kind === 'wait') return t`Let ${move.seconds} seconds pass`;
   return move.kind === 'fault' ? move.words : move.command;
 }

@@ -1,4 +1,5 @@
 /** Lessons that somebody has made or opened here: kept in the browser, each as its file would be. */
+import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { Lesson, Step } from '../../../scenarios/lessons/lesson.ts';
 import { BadLesson, readLesson, unreadableButton, writeLesson } from '../../../scenarios/lessons/lesson-file.ts';
@@ -71,8 +72,8 @@ export function tidied(lesson: Lesson): Lesson {
     .map((step) => ({ ...step, text: step.text.filter((paragraph) => paragraph.trim() !== '') }))
     .map(withoutEmptyExtras)
     .filter(({ title, text, goals }) => title.trim() !== '' || text.length > 0 || (goals?.length ?? 0) > 0)
-    .map((step, index): Step => ({ ...step, title: step.title.trim() || `Step ${index + 1}` }));
-  return { ...lesson, title: lesson.title.trim() || 'A lesson', steps };
+    .map((step, index): Step => ({ ...step, title: step.title.trim() || t`Step ${index + 1}` }));
+  return { ...lesson, title: lesson.title.trim() || t`A lesson`, steps };
 }
 
 /** A hint that says nothing is none, and neither is a question without a choice. */
@@ -90,7 +91,7 @@ function withoutEmptyExtras({ hints = [], predict, ...step }: Step): Step {
 
 /** Why it cannot be taken yet; null: it can. */
 export function whatLacks(lesson: Lesson): string | null {
-  if (tidied(lesson).steps.length === 0) return 'There is nothing in it yet.';
+  if (tidied(lesson).steps.length === 0) return t`There is nothing in it yet.`;
   const button = unreadableButton(lesson.steps.flatMap(({ text }) => text));
-  return button && `${button} is no button. Write [node1: docker node ls], [!power-off node1] or [wait 30].`;
+  return button && t`${button} is no button. Write [node1: docker node ls], [!power-off node1] or [wait 30].`;
 }

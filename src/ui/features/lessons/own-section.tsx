@@ -1,4 +1,5 @@
 /** In the course: lessons that were made or opened here, and the ways to get another. */
+import { t } from '@lingui/core/macro';
 import { Download, Pencil, Trash2 } from 'lucide-react';
 import { type ChangeEvent, type FormEvent, useId, useState } from 'react';
 import type { Lesson } from '../../../scenarios/lessons/lesson.ts';
@@ -18,7 +19,7 @@ export function OwnLessons() {
   return (
     <section aria-labelledby="own-lessons" className="mt-4">
       <h3 id="own-lessons" tabIndex={-1} className="mb-1 font-[650] outline-none">
-        Your lessons
+        {t`Your lessons`}
       </h3>
       {lessons.length > 0 && (
         <ul className="mb-3 border-t border-line">
@@ -29,7 +30,7 @@ export function OwnLessons() {
       )}
       {removed && (
         <p role="status" className="mb-3">
-          {tidied(removed).title} is removed.{' '}
+          {tidied(removed).title} {t`is removed.`}{' '}
           <button
             type="button"
             onClick={() => {
@@ -38,7 +39,7 @@ export function OwnLessons() {
             }}
             className={button}
           >
-            Bring it back
+            {t`Bring it back`}
           </button>
         </p>
       )}
@@ -70,14 +71,14 @@ function OwnLesson({ lesson, onRemoved }: { lesson: Lesson; onRemoved: (lesson: 
         <span className="block font-semibold">{title}</span>
         <span className="block text-small text-t2">{lesson.about}</span>
       </button>
-      <IconButton icon={Pencil} name={`Change ${title}`} onClick={() => editOwn(lesson.id)} className={icon} />
+      <IconButton icon={Pencil} name={t`Change ${title}`} onClick={() => editOwn(lesson.id)} className={icon} />
       <IconButton
         icon={Download}
-        name={`Save ${title} as a file`}
+        name={t`Save ${title} as a file`}
         onClick={() => saveAsFile(lesson)}
         className={icon}
       />
-      <IconButton icon={Trash2} name={`Remove ${title}`} onClick={remove} className={icon} />
+      <IconButton icon={Trash2} name={t`Remove ${title}`} onClick={remove} className={icon} />
     </li>
   );
 }
@@ -94,10 +95,10 @@ function RecordForm({ onFailure }: { onFailure: (words: string) => void }) {
   return (
     <form onSubmit={submit} className="flex flex-wrap items-end gap-2">
       <button type="submit" className={button}>
-        Make a lesson
+        {t`Make a lesson`}
       </button>
       <label htmlFor={id} className="flex h-9 items-center text-t2 max-[720px]:h-11">
-        that begins in
+        {t`that begins in`}
       </label>
       <select
         id={id}
@@ -105,7 +106,7 @@ function RecordForm({ onFailure }: { onFailure: (words: string) => void }) {
         onChange={(event) => setFrom(event.target.value)}
         className="h-9 min-w-0 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
       >
-        <option value={here}>the world as it stands</option>
+        <option value={here}>{t`the world as it stands`}</option>
         {starts.map(({ name, title }) => (
           <option key={name} value={name}>
             {title}
@@ -126,7 +127,7 @@ function OpenFile({ onFailure }: { onFailure: (words: string) => void }) {
   };
   return (
     <label className="mt-3 block">
-      <span className="mb-1 block text-t2">Open a lesson that came as a file</span>
+      <span className="mb-1 block text-t2">{t`Open a lesson that came as a file`}</span>
       <input
         type="file"
         accept="application/json,.json"

@@ -1,5 +1,6 @@
 /** Plays what a terminal has shown: one of this page's, or one that came as a file. */
 
+import { t } from '@lingui/core/macro';
 import { Terminal } from '@xterm/xterm';
 import { Pause, Play } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
@@ -29,7 +30,7 @@ export default function CastPlayer() {
   const cast = useCast((state) => state.cast);
   const close = () => usePanels.getState().set({ dialog: null });
   return (
-    <Dialog title={cast?.title ? `Terminal of ${cast.title}` : 'Terminal'} onClose={close} width="w-[1000px]">
+    <Dialog title={cast?.title ? t`Terminal of ${cast.title}` : t`Terminal`} onClose={close} width="w-[1000px]">
       {cast && <Player cast={cast} />}
     </Dialog>
   );
@@ -103,13 +104,13 @@ function Player({ cast }: { cast: Cast }) {
       <div className="mt-3 flex items-center gap-3">
         <IconButton
           icon={isPlaying ? Pause : Play}
-          name={isPlaying ? 'Pause' : 'Play'}
+          name={isPlaying ? t`Pause` : t`Play`}
           onClick={toggle}
           className="size-10"
         />
         <input
           type="range"
-          aria-label="Position"
+          aria-label={t`Position`}
           aria-valuetext={timeText(at * 1e6, 1)}
           min={0}
           max={end}
@@ -122,7 +123,7 @@ function Player({ cast }: { cast: Cast }) {
           {timeText(at * 1e6, 0)} / {timeText(end * 1e6, 0)}
         </span>
         <select
-          aria-label="Speed"
+          aria-label={t`Speed`}
           value={speed}
           onChange={(event) => setSpeed(Number(event.target.value))}
           className="h-9 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"

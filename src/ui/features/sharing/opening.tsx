@@ -1,12 +1,13 @@
 /** A session is being played again: how far it is. Nothing shows when it takes no time worth telling. */
+import { t } from '@lingui/core/macro';
 import type { OpeningWorld } from '../../../protocol/worker-messages.ts';
 import { usePanels } from '../../state/panels.ts';
 import { send } from '../../state/worker-client.ts';
 
 const titles: Readonly<Record<OpeningWorld['from'], string>> = {
-  start: 'The machines form a swarm',
-  session: 'Playing the session again',
-  kept: 'Your world comes back',
+  start: t`The machines form a swarm`,
+  session: t`Playing the session again`,
+  kept: t`Your world comes back`,
 };
 
 export function Opening() {
@@ -35,7 +36,7 @@ export function Opening() {
           onClick={() => send({ type: 'open-stop' })}
           className="mt-3 h-8 rounded-control border border-line2 px-3 hover:bg-raise max-[720px]:h-11"
         >
-          Begin another instead
+          {t`Begin another instead`}
         </button>
       )}
     </div>

@@ -1,4 +1,5 @@
 /** Hands the moment on that is shown: as a link, or as a file; and opens the file of somebody else. */
+import { t } from '@lingui/core/macro';
 import { Check, Copy, Download } from 'lucide-react';
 import { type ChangeEvent, useEffect, useState } from 'react';
 import { longestLink, openSession, type Shared, shareMoment } from '../../actions/shared-session.ts';
@@ -20,7 +21,11 @@ export default function ShareDialog() {
   // The link stands above the buttons: if it came later it would push them away under the pointer.
   if (!failure && shared === null) return null;
   return (
-    <Dialog title={failure ? 'The session could not be opened' : 'Share this moment'} onClose={close} width="w-[620px]">
+    <Dialog
+      title={failure ? t`The session could not be opened` : t`Share this moment`}
+      onClose={close}
+      width="w-[620px]"
+    >
       {failure && (
         <p role="alert" className="mb-4 border-l-2 border-t1 pl-3 font-semibold">
           {failure}
@@ -28,10 +33,14 @@ export default function ShareDialog() {
       )}
       {failure && (
         <p className="text-t2">
-          The world behind this is another one: close this and play in it, or open the session from a file.
+          {t`The world behind this is another one: close this and play in it, or open the session from a file.`}
         </p>
       )}
-      {!failure && typeof shared === 'string' && <p role="alert">This world cannot be handed on: {shared}.</p>}
+      {!failure && typeof shared === 'string' && (
+        <p role="alert">
+          {t`This world cannot be handed on:`} {shared}.
+        </p>
+      )}
       {!failure && shared !== null && typeof shared !== 'string' && <Moment shared={shared} />}
       {!failure && <TakeAlong />}
       <OpenFile onOpened={close} />
@@ -45,13 +54,13 @@ function Moment({ shared }: { shared: Shared }) {
   return (
     <>
       <p className="mb-3 text-t2">
-        Whoever opens it sees the world as it is at <b className="font-mono text-t1">{timeText(at, 1)}</b>, can look
-        back, and can go on from there. The session itself is in the link: nothing is stored anywhere.
+        {t`Whoever opens it sees the world as it is at`} <b className="font-mono text-t1">{timeText(at, 1)}</b>
+        {t`, can look back, and can go on from there. The session itself is in the link: nothing is stored anywhere.`}
       </p>
       {isLong ? (
         <p className="mb-3">
-          So much has been done here that the link would have {Math.round(address.length / 1000)} thousand characters,
-          more than chats and mail let through. Hand on the file.
+          {t`So much has been done here that the link would have`} {Math.round(address.length / 1000)}{' '}
+          {t`thousand characters, more than chats and mail let through. Hand on the file.`}
         </p>
       ) : (
         <LinkLine address={address} />
@@ -66,7 +75,7 @@ function Moment({ shared }: { shared: Shared }) {
         }`}
       >
         <Download size={18} strokeWidth={1.75} aria-hidden="true" />
-        Download as a file
+        {t`Download as a file`}
       </a>
     </>
   );
@@ -88,7 +97,7 @@ function LinkLine({ address }: { address: string }) {
         <input
           readOnly
           data-begin-here
-          aria-label="Link to this moment"
+          aria-label={t`Link to this moment`}
           value={address}
           onFocus={(event) => event.target.select()}
           className="h-9 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 font-mono text-small text-t1 max-[720px]:h-11"
@@ -103,13 +112,13 @@ function LinkLine({ address }: { address: string }) {
           ) : (
             <Copy size={18} strokeWidth={1.75} aria-hidden="true" />
           )}
-          Copy
+          {t`Copy`}
         </button>
       </div>
       <p role="status" className="mt-1 min-h-[18px] text-small text-t2">
-        {copied === 'yes' && 'The link is in the clipboard.'}
-        {copied === 'failed' && 'The browser does not let pages copy here: the link is selected, press Ctrl-C.'}
-        {copied === 'no' && `${address.length.toLocaleString('en')} characters`}
+        {copied === 'yes' && t`The link is in the clipboard.`}
+        {copied === 'failed' && t`The browser does not let pages copy here: the link is selected, press Ctrl-C.`}
+        {copied === 'no' && t`${address.length.toLocaleString(t`en`)} characters`}
       </p>
       <QrCode address={address} />
       <Frame address={address} />
@@ -126,17 +135,17 @@ function QrCode({ address }: { address: string }) {
   const code = shown ? qrCode(address) : null;
   return (
     <details className="mt-2" onToggle={(event) => setShown(event.currentTarget.open)}>
-      <summary className="cursor-pointer text-t2">QR code</summary>
+      <summary className="cursor-pointer text-t2">{t`QR code`}</summary>
       {code && (
         <img
-          alt="QR code of the link"
+          alt={t`QR code of the link`}
           src={`data:image/svg+xml,${encodeURIComponent(qrSvg(code))}`}
           className="mx-auto mt-2 w-[min(100%,440px)] bg-white"
         />
       )}
-      {shown && !code && <p className="mt-1">The link is too long for a QR code: hand on the link or the file.</p>}
+      {shown && !code && <p className="mt-1">{t`The link is too long for a QR code: hand on the link or the file.`}</p>}
       {code && address.length > longestScan && (
-        <p className="mt-1 text-small text-t2">So much is in it that a camera must come close.</p>
+        <p className="mt-1 text-small text-t2">{t`So much is in it that a camera must come close.`}</p>
       )}
     </details>
   );
@@ -145,20 +154,20 @@ function QrCode({ address }: { address: string }) {
 /** For slides and articles: the page within theirs. */
 function Frame({ address }: { address: string }) {
   const source = address.replace('#', '?embed=time#').replaceAll('&', '&amp;');
-  const code = `<iframe src="${source}" title="A Docker Swarm" width="960" height="600" style="border:0"></iframe>`;
+  const code = t`<iframe src="${source}" title="A Docker Swarm" width="960" height="600" style="border:0"></iframe>`;
   return (
     <details className="mt-2">
-      <summary className="cursor-pointer text-t2">For a slide or a page</summary>
+      <summary className="cursor-pointer text-t2">{t`For a slide or a page`}</summary>
       <textarea
         readOnly
-        aria-label="Code of a frame with this moment"
+        aria-label={t`Code of a frame with this moment`}
         value={code}
         rows={3}
         onFocus={(event) => event.target.select()}
         className="mt-2 w-full rounded-control border border-line2 bg-stage p-2 font-mono text-small break-all text-t1"
       />
       <p className="text-small text-t2">
-        <code>embed=</code> takes lenses, time, terminal, inspector, as many as you like, or stage alone.
+        <code>embed=</code> {t`takes lenses, time, terminal, inspector, as many as you like, or stage alone.`}
       </p>
     </details>
   );
@@ -179,7 +188,7 @@ function OpenFile({ onOpened }: { onOpened: () => void }) {
   return (
     <div className="mt-5 border-t border-line pt-4">
       <label className="block">
-        <span className="mb-1 block text-t2">Open a session or an asciicast that came as a file</span>
+        <span className="mb-1 block text-t2">{t`Open a session or an asciicast that came as a file`}</span>
         <input
           type="file"
           accept="application/json,.json,.cast"

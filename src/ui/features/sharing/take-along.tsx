@@ -1,4 +1,5 @@
 /** The moment, the terminals and the events in other forms: pictures, a video, a cast, JSON, commands for real machines, a handout. */
+import { t } from '@lingui/core/macro';
 import {
   Bookmark,
   Circle,
@@ -48,60 +49,60 @@ export function TakeAlong() {
       .then(act)
       .then(
         () => setSaid(what),
-        (error: Error) => setSaid(`That could not be made: ${error.message}.`),
+        (error: Error) => setSaid(t`That could not be made: ${error.message}.`),
       );
   };
   return (
     <section aria-labelledby="take-along" className="mt-5 border-t border-line pt-4">
       <h3 id="take-along" className="mb-2 font-[650]">
-        In other forms
+        {t`In other forms`}
       </h3>
       <div className="flex flex-wrap gap-2">
         <Act
           icon={<Image size={16} aria-hidden="true" />}
-          onClick={doing('The picture is saved.', async () => downloadBlob(`${name}.png`, await stagePng()))}
+          onClick={doing(t`The picture is saved.`, async () => downloadBlob(`${name}.png`, await stagePng()))}
         >
-          Stage as PNG
+          {t`Stage as PNG`}
         </Act>
         <Act
           icon={<Image size={16} aria-hidden="true" />}
-          onClick={doing('The picture is saved.', async () =>
+          onClick={doing(t`The picture is saved.`, async () =>
             downloadText(`${name}.svg`, await stageSvg(), 'image/svg+xml'),
           )}
         >
-          Stage as SVG
+          {t`Stage as SVG`}
         </Act>
         <Film name={name} onSaid={setSaid} />
         <Act
           icon={<FileJson size={16} aria-hidden="true" />}
-          onClick={doing('The events are saved.', async () =>
+          onClick={doing(t`The events are saved.`, async () =>
             downloadText(`${name}-events.json`, await eventLog(), 'application/json'),
           )}
         >
-          Events as JSON
+          {t`Events as JSON`}
         </Act>
         <Act
           icon={<FileCode size={16} aria-hidden="true" />}
-          onClick={doing('The commands are saved.', async () => downloadText(`${name}.sh`, await realSwarmScript()))}
+          onClick={doing(t`The commands are saved.`, async () => downloadText(`${name}.sh`, await realSwarmScript()))}
         >
-          docker commands for real machines
+          {t`docker commands for real machines`}
         </Act>
         {host !== '' && (
           <span className="inline-flex flex-wrap gap-2">
             <Act
               icon={<SquareTerminal size={16} aria-hidden="true" />}
-              onClick={doing('The cast is saved.', () => {
+              onClick={doing(t`The cast is saved.`, () => {
                 const { columns, rows } = terminalSize(host);
                 downloadText(`${name}-${host}.cast`, castOf(host, columns, rows), 'application/x-asciicast');
               })}
             >
-              Terminal as asciicast
+              {t`Terminal as asciicast`}
             </Act>
             <Act icon={<Play size={16} aria-hidden="true" />} onClick={doing('', () => playTerminal(host))}>
-              Play it
+              {t`Play it`}
             </Act>
             <select
-              aria-label="Which terminal"
+              aria-label={t`Which terminal`}
               value={host}
               onChange={(event) => setHost(event.target.value)}
               className="h-9 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
@@ -147,12 +148,12 @@ function Film({ name, onSaid }: { name: string; onSaid: (text: string) => void }
     film.current = null;
     setFilming(false);
     downloadBlob(`${name}.webm`, await running.stop());
-    onSaid('The film is saved.');
+    onSaid(t`The film is saved.`);
   };
   const begin = () => {
     film.current = filmStage();
     setFilming(true);
-    onSaid('The stage is being filmed behind this window.');
+    onSaid(t`The stage is being filmed behind this window.`);
     setTimeout(() => void end(), LONGEST_FILM_MS);
   };
   return (
@@ -160,7 +161,7 @@ function Film({ name, onSaid }: { name: string; onSaid: (text: string) => void }
       icon={isFilming ? <Square size={16} aria-hidden="true" /> : <Circle size={16} aria-hidden="true" />}
       onClick={() => (isFilming ? void end() : begin())}
     >
-      {isFilming ? 'End the film' : 'Film the stage (WebM)'}
+      {isFilming ? t`End the film` : t`Film the stage (WebM)`}
     </Act>
   );
 }
@@ -172,35 +173,35 @@ function Storyboard({ onSaid }: { onSaid: (text: string) => void }) {
   const [isMaking, setMaking] = useState(false);
   const make = async () => {
     setMaking(true);
-    onSaid('Each moment is shown once more for its picture.');
+    onSaid(t`Each moment is shown once more for its picture.`);
     try {
       downloadText('swarmscope-handout.html', await handout(), 'text/html');
-      onSaid('The handout is saved: open it and print it.');
+      onSaid(t`The handout is saved: open it and print it.`);
     } catch (error) {
-      onSaid(`That could not be made: ${(error as Error).message}.`);
+      onSaid(t`That could not be made: ${(error as Error).message}.`);
     }
     setMaking(false);
   };
   return (
     <section aria-labelledby="handout" className="mt-2 border-t border-line pt-4">
       <h3 id="handout" className="font-[650]">
-        Handout
+        {t`Handout`}
       </h3>
-      <p className="mb-2 text-t2">A page to print, with a picture of each bookmarked moment and what happens there.</p>
-      <ul aria-label="Bookmarked moments">
+      <p className="mb-2 text-t2">{t`A page to print, with a picture of each bookmarked moment and what happens there.`}</p>
+      <ul aria-label={t`Bookmarked moments`}>
         {marks.map((mark, index) => (
           <li key={mark.id} className="mb-2 flex items-center gap-2">
             <span className="w-14 flex-none text-right font-mono text-small text-t2">{timeText(mark.at, 1)}</span>
             <input
-              aria-label={`Caption of moment ${index + 1}`}
-              placeholder="What the narrator says"
+              aria-label={t`Caption of moment ${index + 1}`}
+              placeholder={t`What the narrator says`}
               value={mark.name === usualName(mark.at) ? '' : mark.name}
               onChange={(event) => renameBookmark(mark.id, event.target.value || usualName(mark.at))}
               className="h-9 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
             />
             <IconButton
               icon={Trash2}
-              name={`Let moment ${index + 1} go`}
+              name={t`Let moment ${index + 1} go`}
               onClick={() => removeBookmark(mark.id)}
               className="size-9 max-[720px]:size-11"
             />
@@ -209,11 +210,11 @@ function Storyboard({ onSaid }: { onSaid: (text: string) => void }) {
       </ul>
       <div className="flex flex-wrap gap-2">
         <Act icon={<Bookmark size={16} aria-hidden="true" />} onClick={() => addBookmark()}>
-          Bookmark this moment
+          {t`Bookmark this moment`}
         </Act>
         {marks.length > 0 && (
           <Act icon={<Printer size={16} aria-hidden="true" />} onClick={() => !isMaking && void make()}>
-            Handout of {marks.length} {marks.length === 1 ? 'moment' : 'moments'}
+            {t`Handout of`} {marks.length} {marks.length === 1 ? t`moment` : t`moments`}
           </Act>
         )}
       </div>

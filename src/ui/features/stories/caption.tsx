@@ -1,4 +1,5 @@
 /** The sentence above the stage; also what a screen reader hears of the running world. */
+import { t } from '@lingui/core/macro';
 import { useEffect, useState } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { retrying } from '../../../worker/retrying.ts';
@@ -19,12 +20,12 @@ import { usePanels } from '../../state/panels.ts';
 import { eventsShown, isPast, subscribeToEvents, useWorld } from '../../state/world.ts';
 import { NarratorMenu } from './narrator-menu.tsx';
 
-const nothingYet: Headline = { lead: 'The swarm starts.', rest: '', weight: 0, event: 0, at: 0 };
+const nothingYet: Headline = { lead: t`The swarm starts.`, rest: '', weight: 0, event: 0, at: 0 };
 /** The page's own invitation, unless a lesson or a lecturer says what to do. */
 function welcome(snapshot: Snapshot, isTouch: boolean, subject: Subject): Headline {
   const { lesson, presenting } = usePanels.getState();
   if (lesson === null && !presenting) return invitation(snapshot, isTouch, subject);
-  const lead = `${useWorld.getState().start?.title ?? 'A lesson'}.`;
+  const lead = `${useWorld.getState().start?.title ?? t`A lesson`}.`;
   return { ...nothingYet, lead, at: snapshot.now };
 }
 

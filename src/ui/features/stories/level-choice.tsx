@@ -1,5 +1,6 @@
 /** For whom the narrator speaks; also in the help. */
 
+import { t } from '@lingui/core/macro';
 import { useId } from 'react';
 import { narratorLevels } from '../../narration/levels.ts';
 import type { NarratorLevel } from '../../state/panels.ts';
@@ -12,7 +13,7 @@ export function LevelChoice() {
   const name = useId();
   return (
     <fieldset>
-      <legend className="mb-1 font-[650]">The narrator speaks to a</legend>
+      <legend className="mb-1 font-[650]">{t`The narrator speaks to a`}</legend>
       {narratorLevels.map((one) => (
         <label key={one.level} className="flex items-baseline gap-2 py-[3px] max-[720px]:min-h-11">
           <input

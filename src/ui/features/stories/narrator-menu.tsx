@@ -1,4 +1,5 @@
 /** About the sentence above the stage: for whom it is said, the rule that it follows with its source, and what is simplified. */
+import { t } from '@lingui/core/macro';
 import { MessageSquareText } from 'lucide-react';
 import { Suspense, useEffect, useId, useRef, useState } from 'react';
 import { part } from '../../components/part.tsx';
@@ -34,8 +35,8 @@ export function NarratorMenu({ event }: { event: number }) {
         type="button"
         aria-expanded={isOpen}
         aria-controls={panel}
-        aria-label="About this sentence"
-        title="For whom it is said, its rule, its source"
+        aria-label={t`About this sentence`}
+        title={t`For whom it is said, its rule, its source`}
         onClick={() => setOpen(!isOpen)}
         className="inline-flex size-8 items-center justify-center rounded-control text-t2 hover:bg-raise hover:text-t1 max-[720px]:size-11"
       >
@@ -59,14 +60,14 @@ export function NarratorMenu({ event }: { event: number }) {
                 }}
                 className="mt-3 h-8 rounded-control border border-line2 px-3 text-small hover:bg-raise max-[720px]:h-11"
               >
-                Why did this happen?
+                {t`Why did this happen?`}
               </button>
               <Suspense fallback={null}>
                 <RuleLine event={told} />
               </Suspense>
             </>
           ) : (
-            <p className="mt-3 text-small text-t2">Nothing has happened yet that follows a rule.</p>
+            <p className="mt-3 text-small text-t2">{t`Nothing has happened yet that follows a rule.`}</p>
           )}
         </div>
       )}

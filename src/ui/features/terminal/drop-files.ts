@@ -1,5 +1,6 @@
 /** Files dropped on a terminal: texts of a reasonable size go to its host, anything else is refused with a line that says why. */
 
+import { t } from '@lingui/core/macro';
 import { printNote } from '../../state/terminal-sessions.ts';
 import { send } from '../../state/worker-client.ts';
 
@@ -39,21 +40,21 @@ async function take(host: string, files: readonly File[]): Promise<void> {
   for (const file of files.slice(0, MOST_FILES)) {
     const read = await readText(file);
     if ('text' in read) texts.push({ name: file.name, text: read.text });
-    else printNote(host, `${file.name} was not written: ${read.refused}`);
+    else printNote(host, t`${file.name} was not written: ${read.refused}`);
   }
   if (files.length > MOST_FILES)
-    printNote(host, `only the first ${MOST_FILES} of ${files.length} files were looked at`);
+    printNote(host, t`only the first ${MOST_FILES} of ${files.length} files were looked at`);
   if (texts.length > 0) send({ type: 'terminal-drop', host, files: texts });
 }
 
 async function readText(file: File): Promise<{ text: string } | { refused: string }> {
   if (file.size > MOST_BYTES)
-    return { refused: `${(file.size / 1e6).toFixed(1)} MB is more than the 1 MB that fits here` };
+    return { refused: t`${(file.size / 1e6).toFixed(1)} MB is more than the 1 MB that fits here` };
   try {
     const text = new TextDecoder('utf-8', { fatal: true }).decode(await file.arrayBuffer());
-    return text.includes('\0') ? { refused: 'it is no text (UTF-8)' } : { text };
+    return text.includes('\0') ? { refused: t`it is no text (UTF-8)` } : { text };
   } catch (error) {
     // Bytes that are no UTF-8 are a TypeError; what cannot be read at all is a folder, or is gone.
-    return { refused: error instanceof TypeError ? 'it is no text (UTF-8)' : 'it cannot be read (a folder?)' };
+    return { refused: error instanceof TypeError ? t`it is no text (UTF-8)` : t`it cannot be read (a folder?)` };
   }
 }

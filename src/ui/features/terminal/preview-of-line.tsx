@@ -2,6 +2,7 @@
  * In the corner of a terminal: a hint while a line stands at the prompt that takes something away, and, once asked, what it would do, in
  * sentences. The ghosts on the stage show the tasks.
  */
+import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import type { Preview } from '../../../protocol/preview.ts';
 import { IconButton } from '../../components/icon-button.tsx';
@@ -35,7 +36,7 @@ function Hint({ onClick }: { onClick(): void }) {
       className="pointer-events-auto flex h-11 items-center gap-2 rounded-control border border-line2 bg-chrome px-3 text-small min-[721px]:h-7"
     >
       <span className="hidden font-mono text-t2 min-[721px]:inline">Alt-P</span>
-      what this would do
+      {t`what this would do`}
     </button>
   );
 }
@@ -43,17 +44,19 @@ function Hint({ onClick }: { onClick(): void }) {
 function Verdicts({ preview }: { preview: Preview }) {
   return (
     <section
-      aria-label="Preview"
+      aria-label={t`Preview`}
       className="pointer-events-auto flex max-h-full max-w-[480px] flex-col border border-line2 bg-chrome pl-4 shadow-[0_8px_24px_#0006]"
     >
       <div className="flex items-start gap-3 pt-2 pr-1">
         <div className="min-w-0 flex-1">
-          <p className="text-small text-t3">Not done yet. On {preview.host} this would happen:</p>
+          <p className="text-small text-t3">
+            {t`Not done yet. On`} {preview.host} {t`this would happen:`}
+          </p>
           <p className="truncate font-mono text-small font-[650]">{preview.command}</p>
         </div>
         <IconButton
           icon={X}
-          name="Remove the preview (Escape)"
+          name={t`Remove the preview (Escape)`}
           onClick={() => {
             clearPreview();
             focusTerminal();
@@ -73,15 +76,15 @@ function Verdicts({ preview }: { preview: Preview }) {
       </ul>
       <p className="py-1.5 pr-4 text-small text-t3">
         {tasksText(preview.goes.length, preview.comes.length)}
-        Tried for {preview.seconds} s on a copy.
-        <span className="hidden min-[721px]:inline"> Esc removes it, Enter does it.</span>
+        {t`Tried for`} {preview.seconds} {t`s on a copy.`}
+        <span className="hidden min-[721px]:inline"> {t`Esc removes it, Enter does it.`}</span>
       </p>
     </section>
   );
 }
 
 function tasksText(goes: number, comes: number): string {
-  const tasks = (count: number) => `${count} task${count === 1 ? '' : 's'}`;
-  if (goes === 0) return comes === 0 ? '' : `${tasks(comes)} would come. `;
-  return `${tasks(goes)} would go${comes === 0 ? '' : `, ${comes} would come`}. `;
+  const tasks = (count: number) => t`${count} task${count === 1 ? '' : 's'}`;
+  if (goes === 0) return comes === 0 ? '' : t`${tasks(comes)} would come. `;
+  return t`${tasks(goes)} would go${comes === 0 ? '' : t`, ${comes} would come`}. `;
 }

@@ -1,4 +1,5 @@
 /** The panel under the stage: a tab per host, its terminal, the browser window beside them, and the fold that leaves one line of it. */
+import { t } from '@lingui/core/macro';
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect } from 'react';
 import { IconButton } from '../../components/icon-button.tsx';
@@ -42,7 +43,11 @@ export function TerminalPanel({ children }: { children?: ReactNode }) {
   const isCrowded = useWorld((state) => (state.snapshot?.machines.length ?? 0) > 10);
   const set = usePanels((state) => state.set);
   return (
-    <section aria-label="Terminals" data-tour="terminal" className="flex h-full flex-col border-t border-line bg-stage">
+    <section
+      aria-label={t`Terminals`}
+      data-tour="terminal"
+      className="flex h-full flex-col border-t border-line bg-stage"
+    >
       {children}
       <div className="flex h-[29px] flex-none items-stretch border-b border-line bg-chrome pl-2" id="terminal-tabs">
         <HostTabs host={host} isCrowded={isCrowded} />
@@ -51,20 +56,20 @@ export function TerminalPanel({ children }: { children?: ReactNode }) {
             isCrowded ? '' : 'min-[1200px]:flex'
           } ${browserOpen ? 'invisible' : ''}`}
         >
-          hover a name to find it on the map, click to select it
+          {t`hover a name to find it on the map, click to select it`}
         </span>
         <button
           type="button"
           aria-pressed={readerMode}
-          title="Keeps the terminal's text where a screen reader finds it"
+          title={t`Keeps the terminal's text where a screen reader finds it`}
           onClick={() => set({ readerMode: !readerMode })}
           className="sr-only bg-inverse px-2 text-on-inverse focus-visible:not-sr-only"
         >
-          Screen reader mode
+          {t`Screen reader mode`}
         </button>
         <IconButton
           icon={folded ? ChevronUp : ChevronDown}
-          name={folded ? 'Unfold the terminal' : 'Fold the terminal'}
+          name={folded ? t`Unfold the terminal` : t`Fold the terminal`}
           onClick={() => set({ terminalFolded: !folded })}
           className="mr-1 h-7 w-8 self-center"
         />
@@ -72,7 +77,7 @@ export function TerminalPanel({ children }: { children?: ReactNode }) {
       <div
         id="terminal"
         role="tabpanel"
-        aria-label={browserOpen ? 'Browser window' : host ? `Terminal of ${host}` : 'Terminal'}
+        aria-label={browserOpen ? t`Browser window` : host ? t`Terminal of ${host}` : t`Terminal`}
         className={`relative min-h-0 flex-1 ${folded ? 'hidden' : ''}`}
       >
         {/* Out of sight, but of the same size: a terminal counts its columns. */}
@@ -111,7 +116,7 @@ function HostTabs({ host, isCrowded }: { host: string | null; isCrowded: boolean
   if (!host) return null;
   return (
     <TabList
-      name="Host"
+      name={t`Host`}
       controls="terminal"
       className={`flex min-w-0 flex-1 items-stretch overflow-x-auto [scrollbar-width:none] ${
         isCrowded ? '[mask-image:linear-gradient(to_right,black_calc(100%-48px),transparent)]' : ''
@@ -119,10 +124,10 @@ function HostTabs({ host, isCrowded }: { host: string | null; isCrowded: boolean
       tabs={[
         ...names.split(' ').map((name) => ({
           id: name,
-          name: dead.includes(name) ? `${name}, no power` : name,
+          name: dead.includes(name) ? t`${name}, no power` : name,
           label: dead.includes(name) ? <s>{name}</s> : name,
         })),
-        ...(watched ? [] : [{ id: browserTab, label: 'Browser' }]),
+        ...(watched ? [] : [{ id: browserTab, label: t`Browser` }]),
       ]}
       active={browserOpen ? browserTab : host}
       onChange={(id) =>

@@ -3,6 +3,7 @@
  * its 86 KB never stand in the way of it.
  */
 
+import { t } from '@lingui/core/macro';
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
 import { themeOf } from '../../look/terminal-theme.ts';
@@ -52,7 +53,7 @@ export async function createTerminalView(host: string, parent: HTMLElement, them
   const fit = new FitAddon();
   terminal.loadAddon(fit);
   terminal.open(element);
-  terminal.textarea?.setAttribute('aria-label', `Terminal of ${host}. Shift+Escape leaves it.`);
+  terminal.textarea?.setAttribute('aria-label', t`Terminal of ${host}. Shift+Escape leaves it.`);
   terminal.attachCustomKeyEventHandler((event) => keepForPreview(event, host) && keepForTerminal(event, terminal));
   terminal.onData((data) => sendInput(host, data));
   terminal.onResize(({ cols, rows }) => resizeTerminal(host, cols, rows));

@@ -1,4 +1,5 @@
 /** Bookmarks by name: keep the moment that is shown, go to one, give it another name, let it go. */
+import { t } from '@lingui/core/macro';
 import { Bookmark as BookmarkIcon, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import {
@@ -37,8 +38,8 @@ export function BookmarkMenu() {
       <button
         type="button"
         aria-expanded={isOpen}
-        aria-label={`Bookmarks: ${list.length}`}
-        title="Bookmarks (M keeps this moment)"
+        aria-label={t`Bookmarks: ${list.length}`}
+        title={t`Bookmarks (M keeps this moment)`}
         onClick={() => setOpen(!isOpen)}
         className="inline-flex h-[22px] items-center gap-1 rounded-[3px] px-[6px] text-caption text-t2 hover:bg-raise hover:text-t1"
       >
@@ -52,9 +53,9 @@ export function BookmarkMenu() {
             onClick={() => setFresh(addBookmark())}
             className="inline-flex h-8 items-center rounded-control border border-line2 px-3 text-small hover:bg-raise"
           >
-            Bookmark this moment
+            {t`Bookmark this moment`}
           </button>
-          <ul className="mt-2 max-h-[220px] overflow-y-auto" aria-label="Bookmarks">
+          <ul className="mt-2 max-h-[220px] overflow-y-auto" aria-label={t`Bookmarks`}>
             {list.map((mark) => (
               <li key={mark.id} className="flex items-center gap-2 py-[2px]">
                 <button
@@ -63,13 +64,13 @@ export function BookmarkMenu() {
                     setOpen(false);
                     void goToBookmark(mark);
                   }}
-                  aria-label={`Go to ${mark.name}`}
+                  aria-label={t`Go to ${mark.name}`}
                   className="w-[72px] flex-none rounded-control text-right font-mono text-caption underline decoration-line2 underline-offset-2 hover:decoration-t1"
                 >
                   {timeText(mark.at, 1)}
                 </button>
                 <input
-                  aria-label={`Name of the bookmark at ${timeText(mark.at, 1)}`}
+                  aria-label={t`Name of the bookmark at ${timeText(mark.at, 1)}`}
                   value={mark.name}
                   // biome-ignore lint/a11y/noAutofocus: whoever makes a bookmark wants to name it.
                   autoFocus={mark.id === fresh}
@@ -79,7 +80,7 @@ export function BookmarkMenu() {
                 />
                 <IconButton
                   icon={X}
-                  name={`Let the bookmark ${mark.name} go`}
+                  name={t`Let the bookmark ${mark.name} go`}
                   onClick={() => removeBookmark(mark.id)}
                   className="size-7 flex-none"
                 />
@@ -87,7 +88,7 @@ export function BookmarkMenu() {
             ))}
           </ul>
           {list.length === 0 && (
-            <p className="text-small text-t2">None yet. The key M keeps the moment that is shown.</p>
+            <p className="text-small text-t2">{t`None yet. The key M keeps the moment that is shown.`}</p>
           )}
         </div>
       )}

@@ -1,4 +1,5 @@
 /** The world's courses as a tree: each a line from where it began to its newest moment. A click shows that one. */
+import { t } from '@lingui/core/macro';
 import { Columns2, GitBranch } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { BranchView } from '../../../protocol/worker-messages.ts';
@@ -46,12 +47,12 @@ export function BranchPicker() {
         className="inline-flex h-8 items-center gap-2 rounded-control border border-line2 px-[10px] text-small font-semibold text-t1 hover:bg-raise"
       >
         <GitBranch size={16} strokeWidth={1.75} aria-hidden="true" />
-        Branch {current} of {branches.length}
+        {t`Branch`} {current} {t`of`} {branches.length}
       </button>
       {isOpen && (
         <div className="absolute right-0 bottom-full z-30 mb-2 w-[min(440px,calc(100vw-24px))] border border-line2 bg-chrome p-4 shadow-[0_8px_24px_#0006]">
           <p className="mb-2 text-small text-t2">
-            Acting at an earlier moment began another course of the same world. None is lost.
+            {t`Acting at an earlier moment began another course of the same world. None is lost.`}
           </p>
           <ul className="max-h-[240px] overflow-y-auto">
             {branches.map((branch, index) => (
@@ -69,7 +70,7 @@ export function BranchPicker() {
                 {branch.id !== current && (
                   <IconButton
                     icon={Columns2}
-                    name={`Branch ${branch.id} beside this one`}
+                    name={t`Branch ${branch.id} beside this one`}
                     onClick={() => {
                       setOpen(false);
                       void compareBranch(branch.id);
@@ -135,7 +136,7 @@ function BranchRow(props: {
       <span className="text-small">
         {branch.id}
         <span className="block text-caption font-normal text-t2">
-          {branch.from ? `from ${timeText(branch.from.at, 1)}` : 'the first'}
+          {branch.from ? t`from ${timeText(branch.from.at, 1)}` : t`the first`}
         </span>
       </span>
     </button>

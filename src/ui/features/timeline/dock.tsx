@@ -1,4 +1,5 @@
 /** The dock at the foot of the page: the transport of virtual time, then the lanes of what has happened, or the hops of a packet. */
+import { t } from '@lingui/core/macro';
 import { Suspense } from 'react';
 import { part } from '../../components/part.tsx';
 import { useWorld } from '../../state/world.ts';
@@ -16,7 +17,11 @@ export function useHasLedger(): boolean {
 export function Dock() {
   const hasLedger = useHasLedger();
   return (
-    <section aria-label="Time" data-tour="time" className="flex h-full min-w-0 flex-col border-t border-line bg-chrome">
+    <section
+      aria-label={t`Time`}
+      data-tour="time"
+      className="flex h-full min-w-0 flex-col border-t border-line bg-chrome"
+    >
       <Transport />
       {hasLedger ? (
         <>

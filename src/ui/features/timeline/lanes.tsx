@@ -1,5 +1,6 @@
 /** The canvas of the lanes: drawn when time or events have moved; hovering says an event's sentence, a click selects it. */
 
+import { t } from '@lingui/core/macro';
 import { FoldHorizontal } from 'lucide-react';
 import { type MouseEvent, type PointerEvent, type Ref, useEffect, useRef, useState } from 'react';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
@@ -112,7 +113,7 @@ export function Lanes({ compact = false }: { compact?: boolean }) {
       <canvas
         ref={canvas}
         role="img"
-        aria-label="Timeline of events in lanes: commands, faults, Raft, nodes, scheduling, tasks, network, traffic, heartbeats. The same events are listed in the inspector."
+        aria-label={t`Timeline of events in lanes: commands, faults, Raft, nodes, scheduling, tasks, network, traffic, heartbeats. The same events are listed in the inspector.`}
         className="absolute inset-0 size-full cursor-crosshair touch-none"
         onPointerDown={onDown}
         onPointerMove={onMove}
@@ -177,8 +178,8 @@ function Flags() {
       key={mark.id}
       type="button"
       data-flag={mark.at}
-      title={`${mark.name}${mark.branch === branch ? '' : `, branch ${mark.branch}`}`}
-      aria-label={`Bookmark: ${mark.name}`}
+      title={`${mark.name}${mark.branch === branch ? '' : t`, branch ${mark.branch}`}`}
+      aria-label={t`Bookmark: ${mark.name}`}
       onClick={() => void goToBookmark(mark)}
       className="invisible absolute top-0 left-0 z-10 flex h-[18px] max-w-[120px] items-center border-l-2 border-t1 bg-raise px-1 text-caption text-t1 hover:bg-inverse hover:text-on-inverse"
     >
@@ -212,8 +213,8 @@ function LaneTools() {
       <button
         type="button"
         aria-pressed={folded}
-        aria-label="Fold quiet stretches"
-        title="Fold quiet stretches"
+        aria-label={t`Fold quiet stretches`}
+        title={t`Fold quiet stretches`}
         onClick={() => useTimeline.setState({ folded: !folded })}
         className="inline-flex h-[22px] w-7 items-center justify-center rounded-[3px] text-t2 hover:bg-raise hover:text-t1 aria-pressed:bg-inverse aria-pressed:text-on-inverse"
       >

@@ -2,6 +2,7 @@
  * Lost messages, folded: a manager goes on calling one that is silent every second, which would fill the lane with crosses. What is lost for
  * one reason, one soon after the other, is one stretch: `node1 has no power: 14 lost`.
  */
+import { t } from '@lingui/core/macro';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import { reasonText } from '../../narration/reason-text.ts';
 
@@ -45,7 +46,7 @@ export function lossesIn(events: readonly TraceEvent[], from: number, now: Micro
 export const isLoss = ({ kind }: TraceEvent): boolean => kind === 'net.dropped';
 
 /** What a stretch says. */
-export const lossText = ({ reason, count }: Losses): string => `${reasonText(reason) || 'on the way'}: ${count} lost`;
+export const lossText = ({ reason, count }: Losses): string => t`${reasonText(reason) || t`on the way`}: ${count} lost`;
 
 /** A stretch on the lane, in pixels, and how wide its words are. */
 interface LabelWish {

@@ -1,4 +1,5 @@
 /** A switch for each change that the pace makes by itself. */
+import { t } from '@lingui/core/macro';
 import type { PaceChange } from '../../../protocol/worker-messages.ts';
 import { setPace } from '../../actions/time-control.ts';
 import { useWorld, wantedTime } from '../../state/world.ts';
@@ -6,19 +7,19 @@ import { useWorld, wantedTime } from '../../state/world.ts';
 const changes: readonly { change: PaceChange; name: string; about: string }[] = [
   {
     change: 'elections',
-    name: 'slower around elections',
-    about: '×1 while there is no leader, ×0.001 while ballots fly',
+    name: t`slower around elections`,
+    about: t`×1 while there is no leader, ×0.001 while ballots fly`,
   },
   {
     change: 'scheduling',
-    name: 'slower when the scheduler decides',
-    about: '×0.02 after each decision, up to a speed of ×20',
+    name: t`slower when the scheduler decides`,
+    about: t`×0.02 after each decision, up to a speed of ×20`,
   },
-  { change: 'packets', name: 'slower while a watched packet travels', about: 'in the lens Network' },
+  { change: 'packets', name: t`slower while a watched packet travels`, about: t`in the lens Network` },
   {
     change: 'waiting',
-    name: 'faster while something is waited for',
-    about: 'ten times, when nothing happens meanwhile',
+    name: t`faster while something is waited for`,
+    about: t`ten times, when nothing happens meanwhile`,
   },
 ];
 

@@ -1,4 +1,5 @@
 /** How the pace changes by itself: the reason for the rate that is shown, and a switch for each such change. */
+import { t } from '@lingui/core/macro';
 import { Gauge } from 'lucide-react';
 import { Suspense, useEffect, useId, useRef, useState } from 'react';
 import { part } from '../../components/part.tsx';
@@ -8,9 +9,9 @@ const PaceChoices = part(async () => ({ default: (await import('./pace-choices.t
 
 /** Why time does not run at the speed that was asked for; empty when it does. */
 function paceWords({ isRecorded, time: { slowed, skipping } }: Pick<WorldState, 'isRecorded' | 'time'>): string {
-  if (isRecorded) return 'recorded picture: the engine is still being fetched';
-  if (slowed) return `slowed by itself: ${slowed}`;
-  return skipping ? `faster by itself: ${skipping}` : '';
+  if (isRecorded) return t`recorded picture: the engine is still being fetched`;
+  if (slowed) return t`slowed by itself: ${slowed}`;
+  return skipping ? t`faster by itself: ${skipping}` : '';
 }
 
 /** The reason, and the way to the switches. */
@@ -68,15 +69,15 @@ function PaceSwitches() {
       >
         <Gauge size={17} strokeWidth={1.75} aria-hidden="true" />
         {on === changes.length
-          ? 'paced by itself'
+          ? t`paced by itself`
           : on === 0
-            ? 'even pace'
-            : `paced by itself: ${on} of ${changes.length}`}
+            ? t`even pace`
+            : t`paced by itself: ${on} of ${changes.length}`}
       </button>
       {isOpen && (
         <fieldset
           id={panel}
-          aria-label="Changes of pace"
+          aria-label={t`Changes of pace`}
           className="absolute bottom-full left-0 z-30 mb-2 w-[360px] max-w-[calc(100vw-24px)] border border-line2 bg-chrome p-3 shadow-[0_8px_24px_#0006]"
         >
           <Suspense fallback={null}>

@@ -1,4 +1,5 @@
 /** Virtual time and what can be done with it: pause, step, speed; and why it runs slower than asked. */
+import { t } from '@lingui/core/macro';
 import { ChevronsRight, Columns2, OctagonPause, Pause, Play, SkipBack, StepBack, StepForward, X } from 'lucide-react';
 import { Suspense, useEffect, useRef } from 'react';
 import {
@@ -58,10 +59,10 @@ function RealTime() {
       <Clock leastDigits={10} className="mr-[6px] ml-[14px]" />
       <span className="text-small text-t2">
         {isPast
-          ? 'since the connection; the swarm goes on meanwhile'
+          ? t`since the connection; the swarm goes on meanwhile`
           : isStale
-            ? 'nothing new is heard; the daemon is asked again and again'
-            : 'live, since the connection'}
+            ? t`nothing new is heard; the daemon is asked again and again`
+            : t`live, since the connection`}
       </span>
     </div>
   );
@@ -71,7 +72,7 @@ function CompareButton() {
   return (
     <IconButton
       icon={Columns2}
-      name="Side by side with another world"
+      name={t`Side by side with another world`}
       onClick={() => usePanels.getState().set({ dialog: 'compare' })}
       className="ml-2 size-8"
     />
@@ -93,24 +94,28 @@ function Stops() {
   const stopped = useWorld((state) => state.stopped?.condition);
   if (stops.length === 0) return null;
   return (
-    <ul aria-label="Time stops when" className="ml-3 flex min-w-0 flex-none items-center gap-2 text-small">
+    <ul aria-label={t`Time stops when`} className="ml-3 flex min-w-0 flex-none items-center gap-2 text-small">
       {stops.slice(0, SHOWN_STOPS).map((condition) => (
         <li key={condition}>
           <button
             type="button"
-            title="Time stops at this; click to let it go"
+            title={t`Time stops at this; click to let it go`}
             onClick={() => void stopAt(stops.filter((other) => other !== condition))}
             className={`inline-flex h-7 items-center gap-[6px] rounded-control border px-2 hover:bg-raise ${
               condition === stopped ? 'border-t1 font-semibold text-t1' : 'border-line2 text-t2'
             }`}
           >
             <OctagonPause size={14} strokeWidth={1.75} aria-hidden="true" />
-            {condition === stopped ? `Stopped: ${condition}` : condition}
+            {condition === stopped ? t`Stopped: ${condition}` : condition}
             <X size={13} strokeWidth={1.75} aria-hidden="true" />
           </button>
         </li>
       ))}
-      {stops.length > SHOWN_STOPS && <li className="text-t2">and {stops.length - SHOWN_STOPS} more</li>}
+      {stops.length > SHOWN_STOPS && (
+        <li className="text-t2">
+          {t`and`} {stops.length - SHOWN_STOPS} {t`more`}
+        </li>
+      )}
     </ul>
   );
 }
@@ -123,8 +128,8 @@ function Moment() {
   if (newest === null) return <PaceControl />;
   return (
     <p className="ml-3 min-w-0 truncate text-small text-t2">
-      <b className="font-[650] text-t1">This was.</b> The newest moment is {timeText(newest, 1)}. What you do here
-      begins another branch.
+      <b className="font-[650] text-t1">{t`This was.`}</b> {t`The newest moment is`} {timeText(newest, 1)}
+      {t`. What you do here begins another branch.`}
     </p>
   );
 }
@@ -133,7 +138,7 @@ export function BackButton({ className }: { className: string }) {
   return (
     <IconButton
       icon={StepBack}
-      name="Back to before the last event"
+      name={t`Back to before the last event`}
       shortcut=","
       onClick={() => void lookAt('back')}
       className={className}
@@ -145,7 +150,7 @@ function CommandBackButton({ className }: { className: string }) {
   return (
     <IconButton
       icon={SkipBack}
-      name="Back to before the last command or fault"
+      name={t`Back to before the last command or fault`}
       shortcut="<"
       onClick={() => void lookAt('command')}
       className={className}
@@ -159,7 +164,7 @@ export function NowButton({ className }: { className: string }) {
   return (
     <IconButton
       icon={ChevronsRight}
-      name="To the newest moment"
+      name={t`To the newest moment`}
       shortcut="n"
       onClick={() => void lookNow()}
       className={`${className} ${isPast ? '' : 'invisible'}`}
@@ -174,8 +179,8 @@ export function PlayButton({ className }: { className: string }) {
   return (
     <IconButton
       icon={playing ? Pause : Play}
-      name={playing ? 'Pause' : 'Play'}
-      shortcut="Space"
+      name={playing ? t`Pause` : t`Play`}
+      shortcut={t`Space`}
       strong
       onClick={togglePlaying}
       className={className}
@@ -188,7 +193,7 @@ export function StepButton({ className }: { className: string }) {
   return (
     <IconButton
       icon={StepForward}
-      name="Step to the next event"
+      name={t`Step to the next event`}
       shortcut="."
       onClick={() => void stepToNextEvent()}
       className={className}
@@ -222,7 +227,7 @@ export function Clock({ className = '', leastDigits = 8, mostDecimals = 6 }: Clo
     <time
       ref={ref}
       role="timer"
-      aria-label="Virtual time"
+      aria-label={t`Virtual time`}
       aria-live="off"
       className={`block h-6 flex-none overflow-hidden text-clock font-semibold tracking-[-0.01em] whitespace-nowrap contain-strict ${className}`}
     />
@@ -235,7 +240,7 @@ export function Rate({ className = 'h-8 text-lens' }: { className?: string }) {
   if (useWatched()) return null;
   return (
     <span
-      title="Virtual seconds per second"
+      title={t`Virtual seconds per second`}
       className={`inline-flex min-w-[calc(7ch+18px)] flex-none items-center justify-center rounded-control border border-line2 px-2 font-mono font-semibold ${className}`}
     >
       {rateText(rate)}
@@ -279,8 +284,8 @@ export function SpeedSlider() {
         max={3}
         step={0.1}
         value={positionOf(speed)}
-        aria-label="Speed of virtual time"
-        aria-valuetext={`${rateText(speed).slice(1)} virtual seconds per second`}
+        aria-label={t`Speed of virtual time`}
+        aria-valuetext={t`${rateText(speed).slice(1)} virtual seconds per second`}
         onChange={(event) => setSpeed(speedAt(snap(event.target.valueAsNumber)))}
         className="speed-slider absolute inset-x-0 top-[3px] h-6 w-full"
       />

@@ -1,4 +1,5 @@
 /** One line for who is here for the first time. It is not there on the next visit, whatever one does with it. */
+import { t } from '@lingui/core/macro';
 import { useEffect } from 'react';
 import { embeddedIn } from '../../actions/requested-view.ts';
 import { beginTour, declineTour, noteOffer, useTour } from '../../state/tour-state.ts';
@@ -15,13 +16,13 @@ export function TourOffer() {
   const button = 'rounded-control font-semibold text-t1 underline underline-offset-2 max-[720px]:min-h-11';
   return (
     <p className="px-5 text-small text-t2">
-      New here?{' '}
+      {t`New here?`}{' '}
       <button type="button" onClick={beginTour} className={button}>
-        See the page in six stops
+        {t`See the page in six stops`}
       </button>{' '}
-      or{' '}
+      {t`or`}{' '}
       <button type="button" onClick={declineTour} className={button}>
-        not now
+        {t`not now`}
       </button>
     </p>
   );

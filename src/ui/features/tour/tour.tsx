@@ -1,4 +1,5 @@
 /** A walk over the page: one real thing after the other, framed, with a card that says what it is for. The page stays as usable as ever. */
+import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { IconButton } from '../../components/icon-button.tsx';
@@ -19,36 +20,36 @@ interface Stop {
 const stops: readonly Stop[] = [
   {
     at: '#stage',
-    title: 'The swarm',
-    text: 'Machines, and the tasks that run on them. Click a machine and cut its power: the others have to cope.',
-    phone: 'Machines, and the tasks that run on them. Tap a machine and cut its power: the others have to cope.',
+    title: t`The swarm`,
+    text: t`Machines, and the tasks that run on them. Click a machine and cut its power: the others have to cope.`,
+    phone: t`Machines, and the tasks that run on them. Tap a machine and cut its power: the others have to cope.`,
   },
   {
     at: '[data-tour="terminal"]',
-    title: 'A terminal on each machine',
-    text: 'Type docker commands as on a real host. What the buttons do is typed here, too.',
-    phone: 'Tap a docker command to run it. The first button shows the terminal.',
+    title: t`A terminal on each machine`,
+    text: t`Type docker commands as on a real host. What the buttons do is typed here, too.`,
+    phone: t`Tap a docker command to run it. The first button shows the terminal.`,
   },
   {
     at: '[data-tour="time"]',
-    title: 'Time, and back',
-    text: 'Pause, go faster, or pull the line to an earlier moment. What you do there begins another course.',
-    phone: 'Pause, or pull the line to an earlier moment. What you do there begins another course.',
+    title: t`Time, and back`,
+    text: t`Pause, go faster, or pull the line to an earlier moment. What you do there begins another course.`,
+    phone: t`Pause, or pull the line to an earlier moment. What you do there begins another course.`,
   },
   {
     at: '[data-tour="why"]',
-    title: 'Why is it so?',
-    text: 'Select anything, and this panel leads from what you see back to the command or the fault behind it.',
+    title: t`Why is it so?`,
+    text: t`Select anything, and this panel leads from what you see back to the command or the fault behind it.`,
   },
   {
     at: '[role="tablist"]:has(> #stage-tab-cluster)',
-    title: 'Four ways to look',
-    text: 'The same swarm at the same moment: its machines, its votes, its packets, its decisions.',
+    title: t`Four ways to look`,
+    text: t`The same swarm at the same moment: its machines, its votes, its packets, its decisions.`,
   },
   {
     at: '[data-tour="learn"]',
-    title: 'Learn',
-    text: 'Lessons begin with what a manager is, and look at what you do. Help has this tour again.',
+    title: t`Learn`,
+    text: t`Lessons begin with what a manager is, and look at what you do. Help has this tour again.`,
   },
 ];
 
@@ -128,7 +129,7 @@ function StopView({ stop, index }: { stop: Stop; index: number }) {
           </h2>
           <IconButton
             icon={X}
-            name="End the tour"
+            name={t`End the tour`}
             shortcut="Escape"
             onClick={endTour}
             className="-mt-2 -mr-2 size-8 max-[720px]:size-11"
@@ -144,15 +145,15 @@ function StopView({ stop, index }: { stop: Stop; index: number }) {
             onClick={() => go(index + 1)}
             className={`${button} bg-inverse font-semibold text-on-inverse focus-visible:outline-offset-2`}
           >
-            {index + 1 < stops.length ? 'Next' : 'Done'}
+            {index + 1 < stops.length ? t`Next` : t`Done`}
           </button>
           {index > 0 && (
             <button type="button" onClick={() => go(index - 1)} className={`${button} text-t2 hover:bg-raise`}>
-              Back
+              {t`Back`}
             </button>
           )}
           <span className="ml-auto text-caption text-t3">
-            {index + 1} of {stops.length}
+            {index + 1} {t`of`} {stops.length}
           </span>
         </div>
       </div>

@@ -1,14 +1,15 @@
 /** What must hold of the swarm, looked at with every picture: a button that says whether it does, and the list behind it. */
+import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useRef, useState } from 'react';
 import type { CheckView } from '../../../protocol/snapshot.ts';
 import { useWorld } from '../../state/world.ts';
 
 const signs: Record<CheckView['state'], string> = { holds: '✓', lags: '…', broken: '✕', idle: '–' };
 const spoken: Record<CheckView['state'], string> = {
-  holds: 'holds',
-  lags: 'not yet, news is on its way',
-  broken: 'broken',
-  idle: 'nothing to look at',
+  holds: t`holds`,
+  lags: t`not yet, news is on its way`,
+  broken: t`broken`,
+  idle: t`nothing to look at`,
 };
 
 export function ChecksButton({ phone = false }: { phone?: boolean }): JSX.Element | null {
@@ -30,7 +31,7 @@ export function ChecksButton({ phone = false }: { phone?: boolean }): JSX.Elemen
   }, [broken]);
   if (!checks) return null;
   const looked = checks.filter(({ state }) => state !== 'idle').length;
-  const words = broken > 0 ? `${broken} of ${looked} broken` : phone ? String(looked) : `${looked} rules hold`;
+  const words = broken > 0 ? t`${broken} of ${looked} broken` : phone ? String(looked) : t`${looked} rules hold`;
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: Escape closes what the button in it has opened.
     <div
@@ -46,8 +47,8 @@ export function ChecksButton({ phone = false }: { phone?: boolean }): JSX.Elemen
       <button
         type="button"
         aria-expanded={open}
-        aria-label={`What must hold: ${broken > 0 ? words : `${looked} of ${looked} hold`}`}
-        title="What must hold, checked with every picture"
+        aria-label={t`What must hold: ${broken > 0 ? words : t`${looked} of ${looked} hold`}`}
+        title={t`What must hold, checked with every picture`}
         onClick={() => setOpen(!open)}
         className={`flex h-8 items-center gap-[6px] rounded-control px-2 text-small whitespace-nowrap max-[720px]:h-11 ${
           broken > 0 ? 'bg-inverse font-[650] text-on-inverse' : 'text-t2 hover:bg-raise hover:text-t1'
@@ -63,13 +64,13 @@ export function ChecksButton({ phone = false }: { phone?: boolean }): JSX.Elemen
 function CheckList({ checks, phone }: { checks: readonly CheckView[]; phone: boolean }): JSX.Element {
   return (
     <section
-      aria-label="What must hold"
+      aria-label={t`What must hold`}
       className={`z-20 overflow-y-auto border border-line2 bg-chrome px-4 py-3 text-small shadow-[0_8px_24px_#0006] ${
         phone ? 'fixed inset-x-2 bottom-44 max-h-[60dvh]' : 'absolute top-9 right-0 max-h-[60dvh] w-[380px]'
       }`}
     >
-      <h3 className="mb-1 text-body font-[650]">What must hold</h3>
-      <p className="mb-2 text-caption text-t2">Looked at with every picture. When one breaks, time stops there.</p>
+      <h3 className="mb-1 text-body font-[650]">{t`What must hold`}</h3>
+      <p className="mb-2 text-caption text-t2">{t`Looked at with every picture. When one breaks, time stops there.`}</p>
       <ul className="flex flex-col">
         {checks.map(({ id, words, state, told }) => (
           <li key={id} className={`flex gap-3 border-t border-line py-2 ${state === 'idle' ? 'text-t3' : ''}`}>

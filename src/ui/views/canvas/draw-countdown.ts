@@ -3,12 +3,13 @@
  * period of its grace, hollow when it has passed. `swarmkit: manager/dispatcher/dispatcher.go`: three periods, twice as many after a change of
  * leaders.
  */
+import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { MachineMark } from './scene.ts';
 import { type Brush, drawText, type StageLook } from './stage-look.ts';
 
 /** As wide as the words become. */
-export const WIDEST_COUNTDOWN = 'Down in 00 s';
+export const WIDEST_COUNTDOWN = t`Down in 00 s`;
 /** Where there is less room. */
 export const SHORT_COUNTDOWN = '00 s';
 
@@ -28,7 +29,7 @@ export function drawCountdown(
   let end = right;
   if (title.text) {
     const seconds = Math.ceil(left / 1e6);
-    const words = title.text === SHORT_COUNTDOWN ? `${seconds} s` : `Down in ${seconds} s`;
+    const words = title.text === SHORT_COUNTDOWN ? `${seconds} s` : t`Down in ${seconds} s`;
     drawText(brush, words, right, base, { size: title.size, weight: 700, color: palette.t1, align: 'right' });
     end -= brush.measureText(words).width + title.size * 0.35;
   }

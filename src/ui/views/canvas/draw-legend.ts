@@ -1,4 +1,5 @@
 /** The legend of services and the tray of tasks that have no place yet. */
+import { t } from '@lingui/core/macro';
 import type { Emphasis } from './draw-machine.ts';
 import { drawTask } from './draw-task.ts';
 import type { Legend, LegendItem, TrayMark } from './scene.ts';
@@ -104,6 +105,6 @@ export function drawTray(
   const style = { size: 12, weight: 650, color: palette.t1, align: 'center', halo: palette.stage } as const;
   // Over a narrow tray the gap has room for one word: the number stands above it.
   const isInLine = tray.more > 0 && w >= WIDE_TRAY;
-  drawText(brush, isInLine ? `${tray.total} wait` : tray.total === 1 ? 'waits' : 'wait', x + w / 2, y - 3, style);
+  drawText(brush, isInLine ? t`${tray.total} wait` : tray.total === 1 ? t`waits` : t`wait`, x + w / 2, y - 3, style);
   if (tray.more > 0 && !isInLine) drawText(brush, String(tray.total), x + w / 2, y - 16, style);
 }

@@ -2,6 +2,7 @@
  * The strips of the log in the Raft lens: a cell per entry with its term (hue and number) and what it says, dashed while it is only stored,
  * ticked when applied; the line after the newest committed one. Raft 5.3.
  */
+import { t } from '@lingui/core/macro';
 import { outline } from './draw-outline.ts';
 import type { Frame } from './frame.ts';
 import type { LogCell, LogPanel, Seat } from './raft-layout.ts';
@@ -13,7 +14,7 @@ export function paintLog(brush: Brush, log: LogPanel, frame: Frame): void {
   if (form !== 'term') {
     drawText(brush, 'Log', box.x, box.y + 14, { size: 16, weight: 700, color: palette.t1 });
     if (box.w > 400) {
-      drawText(brush, 'what the managers agree on, entry by entry', box.x + 36, box.y + 14, {
+      drawText(brush, t`what the managers agree on, entry by entry`, box.x + 36, box.y + 14, {
         size: 13,
         color: palette.t2,
       });
@@ -32,7 +33,7 @@ export function paintLog(brush: Brush, log: LogPanel, frame: Frame): void {
     const y = top + index * rowHeight;
     paintRowName(brush, row.seat, box.x, y + rowHeight / 2 + 5, frame);
     if (!row.seat.lastRaft) {
-      drawText(brush, row.seat.facts.notes[0] ?? 'no answer', left + 3, y + rowHeight / 2 + 5, {
+      drawText(brush, row.seat.facts.notes[0] ?? t`no answer`, left + 3, y + rowHeight / 2 + 5, {
         size: 13,
         color: palette.t3,
       });
@@ -64,12 +65,12 @@ function paintCommitLine(brush: Brush, log: LogPanel, frame: Frame): void {
   const left = box.x + log.labelWidth;
   const top = box.y + log.header;
   const foot = top + log.rows.length * log.rowHeight;
-  const beyond = log.beyond ? `on ${log.beyond.on} of ${log.beyond.of}` : '';
+  const beyond = log.beyond ? t`on ${log.beyond.on} of ${log.beyond.of}` : '';
   const words = { size: 13, color: palette.t2 };
   if (form === 'term') {
     drawText(
       brush,
-      [log.newest, beyond || 'committed'].filter((part) => part !== '').join(', '),
+      [log.newest, beyond || t`committed`].filter((part) => part !== '').join(', '),
       left,
       foot + 14,
       words,
@@ -80,15 +81,15 @@ function paintCommitLine(brush: Brush, log: LogPanel, frame: Frame): void {
   brush.fillStyle = palette.t1;
   brush.fillRect(line - 1, top - (form === 'term' ? 4 : 20), 2, foot - top + (form === 'term' ? 4 : 28));
   if (form === 'term') return;
-  const sure = box.w > 400 ? 'committed: on a majority, cannot be lost' : 'committed';
+  const sure = box.w > 400 ? t`committed: on a majority, cannot be lost` : t`committed`;
   const hasRoom = line - left > frame.measure(sure, 13, 400) + 10;
-  drawText(brush, hasRoom ? sure : 'committed', line - 8, foot + 14, { ...words, align: 'right' });
+  drawText(brush, hasRoom ? sure : t`committed`, line - 8, foot + 14, { ...words, align: 'right' });
   drawText(brush, beyond, line + 8, foot + 14, { size: 13, weight: 650, color: palette.t1 });
   const isBehind = log.rows.some(
     ({ seat, next }) => seat.raft && next !== null && next >= log.first && next < log.first + log.columns,
   );
-  const explained = isBehind ? 'equal to the leader’s up to here; ^ sent next' : 'as far as it equals the leader’s';
-  const taken = line - 8 - frame.measure(hasRoom ? sure : 'committed', 13, 400);
+  const explained = isBehind ? t`equal to the leader’s up to here; ^ sent next` : t`as far as it equals the leader’s`;
+  const taken = line - 8 - frame.measure(hasRoom ? sure : t`committed`, 13, 400);
   if (form !== 'whole' || log.rows.every(({ match }) => match === null)) return;
   if (box.x + 12 + frame.measure(explained, 13, 400) + 16 > taken) return;
   brush.fillStyle = palette.t1;

@@ -2,6 +2,7 @@
  * The table of the Raft lens: while somebody stands for election what each has answered and why, otherwise what the leader hears of each
  * (CheckQuorum) and how far its log matches.
  */
+import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import { reasonText } from '../../narration/reason-text.ts';
 import type { Frame } from './frame.ts';
@@ -46,16 +47,16 @@ function paintKnown(brush: Brush, scene: RaftScene, table: RaftTable, seat: Seat
   const number = { size: 13, color: palette.t2, family: 'mono', align: 'right' } as const;
   const right = table.at.x + table.width;
   if (seat === scene.leader) {
-    drawText(brush, 'leads', table.at.x + 60, y, { size: 14, weight: 650, color: palette.t1 });
+    drawText(brush, t`leads`, table.at.x + 60, y, { size: 14, weight: 650, color: palette.t1 });
     drawText(brush, `commit ${raft.commitIndex}`, right, y, number);
-  } else if (!peer) drawText(brush, 'not in the configuration', table.at.x + 60, y, { size: 14, color: palette.t2 });
+  } else if (!peer) drawText(brush, t`not in the configuration`, table.at.x + 60, y, { size: 14, color: palette.t2 });
   else if (table.width > 330) {
     const words = `match ${peer.matchIndex} · next ${peer.nextIndex}`;
     drawText(brush, words, right, y, number);
     // As long as its log begins where the snapshot ended.
     const restored = seat.raft?.restored;
     if (restored && seat.raft?.firstIndex === restored.index + 1 && table.width > 440)
-      drawText(brush, `snapshot to ${restored.index}`, right - words.length * 8 - 12, y, {
+      drawText(brush, t`snapshot to ${restored.index}`, right - words.length * 8 - 12, y, {
         size: 13,
         color: palette.t2,
         align: 'right',
@@ -67,15 +68,15 @@ function paintKnown(brush: Brush, scene: RaftScene, table: RaftTable, seat: Seat
 function paintAlone(brush: Brush, table: RaftTable, { facts, raft, lastRaft }: Seat, y: number, frame: Frame): void {
   const { palette } = frame.look;
   const words = !facts.power
-    ? 'no power'
+    ? t`no power`
     : raft
       ? raft.role === 'leader'
-        ? 'elected, begins'
-        : 'waits for a leader'
-      : 'no answer';
+        ? t`elected, begins`
+        : t`waits for a leader`
+      : t`no answer`;
   drawText(brush, words, table.at.x + 60, y, { size: 14, color: palette.t2 });
   if (lastRaft)
-    drawText(brush, `log to ${lastRaft.lastIndex}`, table.at.x + table.width, y, {
+    drawText(brush, t`log to ${lastRaft.lastIndex}`, table.at.x + table.width, y, {
       size: 13,
       color: palette.t2,
       family: 'mono',
@@ -87,13 +88,13 @@ function paintAlone(brush: Brush, table: RaftTable, { facts, raft, lastRaft }: S
 function tableAside(scene: RaftScene, table: RaftTable): string {
   if (table.kind === 'votes') {
     const { needed, members } = scene.tallies[0]!;
-    return `${needed} of ${members} needed`;
+    return t`${needed} of ${members} needed`;
   }
   const { leader } = scene;
   if (!leader?.raft) return '';
   const { raft } = leader;
   const heard = 1 + raft.peers.filter((peer) => isHeard(peer, raft, scene.from.now)).length;
-  return `CheckQuorum ${heard}/${raft.members.length}: leads while a majority answers`;
+  return t`CheckQuorum ${heard}/${raft.members.length}: leads while a majority answers`;
 }
 
 /** An answer to the (first) candidate: what, why, and the two logs it was weighed by. */
@@ -106,13 +107,13 @@ interface VoteWords {
 function voteWords(scene: RaftScene, seat: Seat): VoteWords {
   const tally = scene.tallies[0]!;
   const say = (answer: string, why: string, logs = ''): VoteWords => ({ answer, why, logs });
-  if (seat.name === tally.candidate) return say('yes', 'votes for itself');
-  if (tally.yes.includes(seat.name)) return say('yes', `had not voted in T${tally.term}; its log is no newer`);
+  if (seat.name === tally.candidate) return say(t`yes`, t`votes for itself`);
+  if (tally.yes.includes(seat.name)) return say(t`yes`, t`had not voted in T${tally.term}; its log is no newer`);
   if (tally.no.includes(seat.name)) return refusalWords(scene, seat, tally);
-  if (!seat.facts.power) return say('–', 'no power');
-  if (!seat.facts.alive) return say('–', seat.facts.notes[0] ?? 'no answer');
-  if (!seat.facts.cable) return say('–', 'cable cut');
-  return say('…', 'has not answered');
+  if (!seat.facts.power) return say('–', t`no power`);
+  if (!seat.facts.alive) return say('–', seat.facts.notes[0] ?? t`no answer`);
+  if (!seat.facts.cable) return say('–', t`cable cut`);
+  return say('…', t`has not answered`);
 }
 
 /** The voter's own reason; ends of logs are `(term,index)`. */
@@ -120,8 +121,8 @@ function refusalWords(scene: RaftScene, seat: Seat, tally: VoteTally): VoteWords
   const candidate = scene.byName.get(tally.candidate)?.raft;
   const reason = candidate?.refusals.find(({ machine }) => machine === seat.name)?.reason ?? '';
   const logs = /^log behind: (.+)$/.exec(reason)?.[1];
-  if (logs) return { answer: 'no', why: `the log of ${tally.candidate} is behind its own`, logs };
-  return { answer: 'no', why: reasonText(reason) || 'refuses', logs: '' };
+  if (logs) return { answer: t`no`, why: t`the log of ${tally.candidate} is behind its own`, logs };
+  return { answer: t`no`, why: reasonText(reason) || t`refuses`, logs: '' };
 }
 
 export interface HeardLine {
@@ -144,7 +145,7 @@ export function heardLines(scene: RaftScene, now: Micros): HeardLine[] {
     if (!peer || seat === scene.leader) continue;
     const span = ago(now - peer.lastHeard);
     const silent = now - peer.lastHeard > SILENCE;
-    const text = silent ? `silent for ${span}` : `heard ${span} ago`;
+    const text = silent ? t`silent for ${span}` : t`heard ${span} ago`;
     lines.push({ text, y: table.at.y + 31 + index * table.rowHeight, silent });
   }
   return lines;

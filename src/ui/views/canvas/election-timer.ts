@@ -2,6 +2,7 @@
  * The election timer as angles: the fixed part of the timeout is half a ring of ten marks (18 degrees per second at SwarmKit's ten
  * seconds), the random part a paler tail of up to the other half. Time gone leaves the ring bare, clockwise from the top.
  */
+import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { RaftView } from '../../../protocol/snapshot.ts';
 
@@ -39,6 +40,6 @@ export function timerArcs(raft: RaftView, now: Micros): TimerArcs | null {
 
 /** `0.1 of 17 s`, `120 of 233 ms`. */
 export function timerText({ elapsed, total }: Pick<TimerArcs, 'elapsed' | 'total'>): string {
-  if (total >= 1_000_000) return `${(Math.floor(elapsed / 100_000) / 10).toFixed(1)} of ${Math.round(total / 1e6)} s`;
-  return `${Math.floor(elapsed / 1000)} of ${Math.round(total / 1000)} ms`;
+  if (total >= 1_000_000) return t`${(Math.floor(elapsed / 100_000) / 10).toFixed(1)} of ${Math.round(total / 1e6)} s`;
+  return t`${Math.floor(elapsed / 1000)} of ${Math.round(total / 1000)} ms`;
 }

@@ -2,6 +2,7 @@
  * What a lesson's step still lacks, as ghosts over every lens: finely dashed, as all that is expected and not yet true. What belongs to a machine
  * stands in or on it, the rest in a line above the stage. Each goes when it is there. The outline has the same in words.
  */
+import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import { type Missing, missingWords } from '../../../scenarios/lessons/missing-words.ts';
 import { serviceIdentity } from '../../look/identity.ts';
@@ -26,7 +27,7 @@ export default function GoalGhosts(): JSX.Element | null {
   const homeless = shown.filter(({ on }) => on === null || !places[on]);
   const machines = Object.entries(places).filter(([name]) => shown.some(({ on }) => on === name));
   return (
-    <section aria-label="Still missing" className="pointer-events-none absolute inset-0 text-small">
+    <section aria-label={t`Still missing`} className="pointer-events-none absolute inset-0 text-small">
       <div className="absolute inset-0 overflow-hidden">
         {machines.map(([name, place]) => (
           <OnMachine key={name} place={place} missing={shown.filter(({ on }) => on === name)} />
@@ -42,7 +43,7 @@ function Tray({ missing }: { missing: readonly Missing[] }): JSX.Element {
   return (
     <div className="absolute right-5 bottom-full left-5 flex h-7 items-center gap-x-4 overflow-hidden whitespace-nowrap max-[720px]:right-[14px] max-[720px]:left-[14px]">
       <span aria-hidden="true" className="text-t2">
-        Still missing
+        {t`Still missing`}
       </span>
       {missing.map((one) => (
         <Ghost key={JSON.stringify(one)} missing={one} named />
@@ -175,7 +176,7 @@ function Ghost({ missing, side = 20, named = false }: GhostProps): JSX.Element {
       <span aria-hidden="true" className="text-t1">
         {count > MOST_SQUARES && `× ${count} `}
         {named && on !== null && `${on} `}
-        {kind === 'manager' ? (count > 1 ? 'managers' : 'manager') : named && service}
+        {kind === 'manager' ? (count > 1 ? t`managers` : 'manager') : named && service}
       </span>
     </span>
   );

@@ -3,6 +3,7 @@
  * task here needs them. They stand on the foot line of its card, so that a volume which stays behind when its task moves can be seen.
  */
 
+import { t } from '@lingui/core/macro';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import type { Point } from '../../state/geometry.ts';
 import type { Measure } from './layout.ts';
@@ -45,7 +46,7 @@ export function holdingsOf(machine: MachineView): Holding[] {
 
 /** `volume data, not in use`. */
 export function holdingWords({ kind, name, empty, idle }: Holding): string {
-  return `${kind} ${name}${empty ? ', empty' : ''}${idle ? ', not in use' : ''}`;
+  return `${kind} ${name}${empty ? t`, empty` : ''}${idle ? t`, not in use` : ''}`;
 }
 
 /** As many as fit into `width`, the last one ending at `right`; the rest as a number. */

@@ -3,6 +3,7 @@
  * Levels by size on the screen: a card has words, a cell has name and small squares, a dot is a tile. Above sixty tasks the squares
  * become rows of dots per service with counts.
  */
+import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { MachineView, TaskView } from '../../../protocol/snapshot.ts';
 import { SHORT_COUNTDOWN } from './draw-countdown.ts';
@@ -279,8 +280,8 @@ function layTimer(
 
 function votesText(raft: NonNullable<MachineView['raft']>): string {
   const needed = Math.floor(raft.members.length / 2) + 1;
-  const no = raft.votesRejected.length > 0 ? `, ${raft.votesRejected.length} no` : '';
-  return `votes ${raft.votesGranted.length} of ${needed}${no}`;
+  const no = raft.votesRejected.length > 0 ? t`, ${raft.votesRejected.length} no` : '';
+  return t`votes ${raft.votesGranted.length} of ${needed}${no}`;
 }
 
 /** As many of the parts, in order, as fit on one line; a part that is too long goes without its `since`. */
@@ -288,7 +289,7 @@ function fitJoined(parts: string[], width: number, size: number, measure: Measur
   let text = '';
   for (const part of parts) {
     const join = (words: string) => (text ? `${text} · ${words}` : words);
-    const [short = part] = part.split(' since ');
+    const [short = part] = part.split(t` since `);
     text = [join(part), join(short)].find((longer) => measure(longer, size, 400) <= width) ?? text;
   }
   return text;

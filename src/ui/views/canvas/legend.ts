@@ -2,6 +2,7 @@
  * The legend at the foot of the stage: each service with swatch, name, running/wanted, a small square per wanted task, and in words how
  * many are still coming. It does not zoom. What does not fit in its lines is counted.
  */
+import { t } from '@lingui/core/macro';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { achieved, comingWords } from '../../state/service-count.ts';
 import type { LayoutOptions } from './layout.ts';
@@ -38,7 +39,7 @@ export function layLegend(
   const h = lines * lineHeight + foot;
   const top = height - h;
   if (shown.length < ordered.length) {
-    const textOf = (count: number) => `${count} more`;
+    const textOf = (count: number) => t`${count} more`;
     let right = width - pad;
     while (shown.length > 1) {
       const last = shown.at(-1)!;
@@ -123,7 +124,7 @@ function layItem(
       end = pips.at.x + count * 12 - 2;
     }
   }
-  const kept = end + (isPlain ? 0 : 8 + measure('2 coming', 13, 400));
+  const kept = end + (isPlain ? 0 : 8 + measure(t`2 coming`, 13, 400));
   if (text) {
     words = { text, at: { x: end + 8, y: base } };
     end = words.at.x + measure(text, 13, 400);

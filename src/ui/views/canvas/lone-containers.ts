@@ -2,6 +2,7 @@
  * Containers that belong to no task (`docker run`, `docker compose up`), in the terms in which the stage draws tasks: the swarm knows nothing of
  * them, so only their machine says what they are.
  */
+import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { ContainerView, MachineView, TaskView } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
@@ -28,7 +29,7 @@ export const refOf = (task: TaskView | LoneContainer): ObjectRef =>
   isLone(task) ? `container:${task.id}` : `task:${task.id}`;
 
 /** All such containers of a machine where there are too many for squares. */
-export const loneGroup: ServiceMark = { serviceId: null, name: 'containers', monogram: 'c', hueIndex: NO_SERVICE };
+export const loneGroup: ServiceMark = { serviceId: null, name: t`containers`, monogram: 'c', hueIndex: NO_SERVICE };
 
 /** Containers of the machine that no task has asked for, in the order in which they were made. */
 export function loneContainersOn(machine: MachineView): VisibleTask[] {
@@ -41,7 +42,7 @@ function visibleOf(container: ContainerView, { name: machine, power }: MachineVi
   const { id, compose } = container;
   const name = compose?.service ?? container.name;
   const [state, look] = lookOf(container, power);
-  const said = [compose ? `${name}.${compose.number}` : name, 'container of no service', state];
+  const said = [compose ? `${name}.${compose.number}` : name, t`container of no service`, state];
   return {
     task: { id, slot: compose?.number ?? 0, machine, successor: null, sentence: said.join(', ') },
     service: { serviceId: null, name, monogram: /[a-z]/i.exec(name)?.[0].toLowerCase() ?? '?', hueIndex: NO_SERVICE },
@@ -65,9 +66,9 @@ function lookOf({ state, health, exitCode }: ContainerView, power: boolean): [st
   if (state === 'exited' || state === 'dead' || state === 'removing') {
     const glyph = endGlyph(exitCode);
     const words = glyph === 'cross' ? [`exit ${exitCode}`] : [];
-    return [state === 'exited' ? `exited with ${exitCode}` : state, { ...plain, kind: 'ended', glyph, words }];
+    return [state === 'exited' ? t`exited with ${exitCode}` : state, { ...plain, kind: 'ended', glyph, words }];
   }
-  if (!power) return ['no power', { ...plain, kind: 'dark' }];
+  if (!power) return [t`no power`, { ...plain, kind: 'dark' }];
   if (state === 'paused') return [state, { ...plain, kind: 'dark', stillRuns: true, words: [state] }];
   if (state === 'created') return [state, { ...plain, kind: 'working', progress: 0.2, words: [state] }];
   if (state === 'restarting') return [state, { ...plain, kind: 'working', progress: 0.4, words: [state] }];

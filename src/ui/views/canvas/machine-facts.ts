@@ -2,6 +2,7 @@
  * A machine in words: what its host is doing (power, cable, daemon) and what the swarm believes of its node (role, state,
  * availability, reachability), kept apart because they may differ. The canvas, the outline and the tests read the same words.
  */
+import { t } from '@lingui/core/macro';
 import type { MachineView, NodeView } from '../../../protocol/snapshot.ts';
 import { spanText, timeText } from '../../narration/time-text.ts';
 import { WIDEST_COUNTDOWN } from './draw-countdown.ts';
@@ -93,7 +94,7 @@ function titleCandidates(
   }
   if (is.down) add('Down', 'cross');
   if (is.leads) add('Leader', 'crown');
-  if (is.candidate) add('Candidate', 'question');
+  if (is.candidate) add(t`Candidate`, 'question');
   if (node?.silence && !is.leads) add(WIDEST_COUNTDOWN, 'pips');
   if (node?.state === 'unknown') add('Unknown', 'question');
   if (node?.state === 'disconnected') add('Disconnected');
@@ -107,43 +108,43 @@ function titleCandidates(
 }
 
 const silenceText = ({ heardAt, downAt }: NonNullable<NodeView['silence']>): string =>
-  `misses heartbeats since ${timeText(heardAt)}, counts as Down at ${timeText(downAt)}`;
+  t`misses heartbeats since ${timeText(heardAt)}, counts as Down at ${timeText(downAt)}`;
 
 const swarmWords: Record<MachineView['swarm'], string> = {
-  inactive: 'not in a swarm',
-  pending: 'joining',
-  active: 'active',
-  error: 'swarm error',
-  locked: 'locked',
+  inactive: t`not in a swarm`,
+  pending: t`joining`,
+  active: t`active`,
+  error: t`swarm error`,
+  locked: t`locked`,
 };
 
 /** Facts of the host itself. */
 function hostNotes(machine: MachineView, down: boolean): string[] {
   const notes: string[] = [];
   if (!machine.power) {
-    notes.push(machine.downSince === null ? 'no power' : `no power since ${timeText(machine.downSince)}`);
+    notes.push(machine.downSince === null ? t`no power` : t`no power since ${timeText(machine.downSince)}`);
   } else if (machine.daemon !== 'running') {
-    notes.push(`daemon ${machine.daemon}`);
+    notes.push(t`daemon ${machine.daemon}`);
   }
-  if (!machine.cable) notes.push('cable cut');
+  if (!machine.cable) notes.push(t`cable cut`);
   if (down && machine.power && machine.containers.some((container) => container.state === 'running')) {
-    notes.push('containers run on');
+    notes.push(t`containers run on`);
   }
   const { paused, diskFull, diskSync, clockRate, clockOffset } = machine.troubles ?? {};
-  if (paused) notes.push('daemon paused');
-  if (diskFull) notes.push('disk full');
-  if (diskSync) notes.push(`disk slow: ${diskSync} ms`);
-  if (clockRate) notes.push(`clock ×${clockRate}`);
+  if (paused) notes.push(t`daemon paused`);
+  if (diskFull) notes.push(t`disk full`);
+  if (diskSync) notes.push(t`disk slow: ${diskSync} ms`);
+  if (clockRate) notes.push(t`clock ×${clockRate}`);
   if (clockOffset) notes.push(`clock ${spanText(Math.abs(clockOffset) * 1e6)} ${clockOffset > 0 ? 'ahead' : 'behind'}`);
-  for (const { port, protocol } of machine.closedPorts) notes.push(`${port}/${protocol} closed`);
+  for (const { port, protocol } of machine.closedPorts) notes.push(t`${port}/${protocol} closed`);
   return notes;
 }
 
 function sentenceOf(machine: MachineView, role: string | null, title: string, notes: string[]): string {
-  const parts = [machine.name, role ?? 'host'];
+  const parts = [machine.name, role ?? t`host`];
   if (title && title !== role) parts.push(title);
   parts.push(...notes);
-  if (machine.raft && machine.power) parts.push(`term ${machine.raft.term}`);
+  if (machine.raft && machine.power) parts.push(t`term ${machine.raft.term}`);
   return parts.join(', ');
 }
 

@@ -1,4 +1,5 @@
 /** While the map is zoomed in: all of it, small, with a frame around what is seen. The frame is moved by the pointer or by the arrow keys. */
+import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react';
 import { paletteNow } from '../../look/palette.ts';
 import { ownPoint } from '../../state/element-scale.ts';
@@ -70,7 +71,7 @@ function Shown({ scene }: { scene: Scene }): JSX.Element {
     <button
       type="button"
       data-own-arrows
-      aria-label={`Mini-map: ${places.length} of ${scene.machines.length} machines in sight; arrow keys move`}
+      aria-label={t`Mini-map: ${places.length} of ${scene.machines.length} machines in sight; arrow keys move`}
       onPointerDown={follow}
       onPointerMove={follow}
       onKeyDown={onKeyDown}

@@ -3,6 +3,7 @@
  * of what each has said: votes while somebody stands for election, otherwise what the leader hears from its followers.
  */
 
+import { t } from '@lingui/core/macro';
 import type { Micros, ObjectRef } from '../../../protocol/events.ts';
 import type { MachineView, QuorumView, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
 import type { Point } from '../../state/geometry.ts';
@@ -242,8 +243,8 @@ const GAUGE = { w: 62, h: 46 };
 /** The largest seats that stand apart from each other and within the box, with their words. */
 function fitRing(count: number, box: Box, measure: Measure): Ring {
   const start = count === 2 ? Math.PI : -Math.PI / 2;
-  const long = measure('candidate, 13.5 of 16 s', LABEL_SIZE, 650);
-  const short = measure('13.5 of 16 s', LABEL_SIZE, 650);
+  const long = measure(t`candidate, 13.5 of 16 s`, LABEL_SIZE, 650);
+  const short = measure(t`13.5 of 16 s`, LABEL_SIZE, 650);
   const wish = { count, box, start };
   // The role is told by the outline too, so its word goes first; then the gauge, which the table repeats.
   return (
@@ -371,7 +372,7 @@ function layPanels(scene: RaftScene, measure: Measure): void {
   scene.table = {
     at: { x: left, y: box.y + box.h + 20 },
     width: right - left,
-    title: kind === 'votes' ? `Votes in term ${scene.tallies[0]!.term}` : hearsTitle(scene),
+    title: kind === 'votes' ? t`Votes in term ${scene.tallies[0]!.term}` : hearsTitle(scene),
     kind,
     rowHeight: TABLE_ROW,
     seats,
@@ -379,7 +380,7 @@ function layPanels(scene: RaftScene, measure: Measure): void {
 }
 
 function hearsTitle(scene: RaftScene): string {
-  return scene.leader ? `What ${scene.leader.name} hears` : 'No leader';
+  return scene.leader ? t`What ${scene.leader.name} hears` : t`No leader`;
 }
 
 /** Was the other one heard of within one election timeout? That is what CheckQuorum counts. */

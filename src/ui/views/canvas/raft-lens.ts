@@ -2,6 +2,7 @@
  * The Raft lens: the ring of managers (term as hue and number, role as outline, election timer as a closing arc), the gauge of votes or
  * of CheckQuorum in its middle, the log strips, and the table of votes. Raft 5.2 (elections), 5.3 (log), CheckQuorum as in etcd.
  */
+import { t } from '@lingui/core/macro';
 import type { Micros, ObjectRef } from '../../../protocol/events.ts';
 import { msPerHalfPixel } from './cluster-lens.ts';
 import { drawCrack, drawCross, drawCrown } from './draw-glyphs.ts';
@@ -29,7 +30,7 @@ export function paintRaft(brush: Brush, scene: RaftScene, frame: Frame): void {
   brush.scale(k, k);
   for (const seat of scene.seats) paintSeat(brush, scene, seat, frame);
   if (scene.seats.length === 0) {
-    drawText(brush, 'No managers yet: docker swarm init makes the first.', frame.width / 2, frame.height / 2, {
+    drawText(brush, t`No managers yet: docker swarm init makes the first.`, frame.width / 2, frame.height / 2, {
       size: 16,
       color: frame.look.palette.t2,
       align: 'center',
@@ -79,7 +80,7 @@ function paintSeat(brush: Brush, scene: RaftScene, seat: Seat, frame: Frame): vo
       align: 'center',
     });
     drawCross(brush, x, y + nameSize * 0.72, nameSize * 0.9, palette.t1, null, 3);
-    const words = facts.power ? (facts.notes[0] ?? facts.title.text) : 'no power';
+    const words = facts.power ? (facts.notes[0] ?? facts.title.text) : t`no power`;
     drawText(brush, words, seat.labelAt.x, seat.labelAt.y - scene.timer + radius, {
       size: 14,
       weight: 650,
@@ -147,19 +148,25 @@ function paintVotes(brush: Brush, scene: RaftScene, tally: VoteTally, frame: Fra
   const y = scene.centre.y + shift;
   const identity = frame.look.term(tally.term);
   paintPips(brush, scene, pips, tally.needed, y - 26, identity, frame);
-  drawText(brush, `${tally.yes.length} of ${tally.needed}`, scene.centre.x, y + 18, {
+  drawText(brush, t`${tally.yes.length} of ${tally.needed}`, scene.centre.x, y + 18, {
     size: scene.free > 70 ? 28 : 20,
     weight: 750,
     color: palette.t1,
     align: 'center',
     halo: palette.stage,
   });
-  drawText(brush, scene.tallies.length > 1 ? `votes for ${tally.candidate}` : 'votes needed', scene.centre.x, y + 36, {
-    size: 13,
-    color: palette.t2,
-    align: 'center',
-    halo: palette.stage,
-  });
+  drawText(
+    brush,
+    scene.tallies.length > 1 ? t`votes for ${tally.candidate}` : t`votes needed`,
+    scene.centre.x,
+    y + 36,
+    {
+      size: 13,
+      color: palette.t2,
+      align: 'center',
+      halo: palette.stage,
+    },
+  );
 }
 
 /** Sizes of a row of so many pips, in the room that the ring leaves. */
@@ -231,8 +238,13 @@ function paintQuorum(brush: Brush, scene: RaftScene, frame: Frame): void {
   const needed = quorum?.needed ?? Math.floor(scene.seats.length / 2) + 1;
   if (!leader?.raft) {
     const up = scene.seats.filter((seat) => seat.facts.alive).length;
-    drawText(brush, 'no leader', centre.x, centre.y + 2, { size: 22, weight: 750, color: palette.t1, align: 'center' });
-    drawText(brush, `${up} of ${scene.seats.length} up, ${needed} needed`, centre.x, centre.y + 22, {
+    drawText(brush, t`no leader`, centre.x, centre.y + 2, {
+      size: 22,
+      weight: 750,
+      color: palette.t1,
+      align: 'center',
+    });
+    drawText(brush, t`${up} of ${scene.seats.length} up, ${needed} needed`, centre.x, centre.y + 22, {
       size: 13,
       color: palette.t2,
       align: 'center',
@@ -251,14 +263,14 @@ function paintQuorum(brush: Brush, scene: RaftScene, frame: Frame): void {
   ];
   paintPips(brush, scene, pips, needed, centre.y - 26, frame.look.term(leader.raft.term), frame);
   const count = 1 + heard.length;
-  drawText(brush, `${count} of ${pips.length}`, centre.x, centre.y + 18, {
+  drawText(brush, t`${count} of ${pips.length}`, centre.x, centre.y + 18, {
     size: scene.free > 70 ? 28 : 20,
     weight: 750,
     color: palette.t1,
     align: 'center',
     halo: palette.stage,
   });
-  drawText(brush, count >= needed ? `answer ${leader.name}` : 'too few: it steps down', centre.x, centre.y + 36, {
+  drawText(brush, count >= needed ? t`answer ${leader.name}` : t`too few: it steps down`, centre.x, centre.y + 36, {
     size: 13,
     color: palette.t2,
     align: 'center',
@@ -278,15 +290,15 @@ function paintTimerLegend(brush: Brush, scene: RaftScene, frame: Frame): void {
   const base = seconds >= 1 ? `${seconds} s` : `${raft.electionTimeoutBase / 1000} ms`;
   brush.fillStyle = palette.t1;
   for (const step of [0, 12, 24]) brush.fillRect(x + step, y - 7, 10, 6);
-  drawText(brush, `fixed ${base}`, x + 42, y, { size: 13, color: palette.t2 });
+  drawText(brush, t`fixed ${base}`, x + 42, y, { size: 13, color: palette.t2 });
   brush.globalAlpha = 0.55;
   brush.fillStyle = palette.t3;
   brush.fillRect(x + 124, y - 7, 30, 6);
   brush.globalAlpha = 1;
-  drawText(brush, 'random part', x + 162, y, { size: 13, color: palette.t2 });
+  drawText(brush, t`random part`, x + 162, y, { size: 13, color: palette.t2 });
   brush.fillStyle = palette.t1;
   brush.fillRect(x + 254, y - 11, 2, 14);
-  drawText(brush, 'end: becomes a candidate', x + 262, y, { size: 13, color: palette.t2 });
+  drawText(brush, t`end: becomes a candidate`, x + 262, y, { size: 13, color: palette.t2 });
 }
 
 /** What is kept from one paint of the Raft lens to the next: lanes, and which running numbers are on the canvas. */
@@ -403,11 +415,11 @@ function paintSeatWords(brush: Brush, scene: RaftScene, seat: Seat, frame: Frame
   const words = [
     ...(scene.roleWords || !arcs ? [role] : []),
     ...(arcs ? [timerText(arcs)] : []),
-    ...(scene.roleWords && !facts.cable ? ['cable cut'] : []),
+    ...(scene.roleWords && !facts.cable ? [t`cable cut`] : []),
   ];
   const { restored } = raft;
   const isNews = restored !== undefined && now - restored.at < SNAPSHOT_NEWS;
-  const text = isNews ? `got a snapshot up to ${restored.index}` : words.join(', ');
+  const text = isNews ? t`got a snapshot up to ${restored.index}` : words.join(', ');
   const width = frame.measure(text, 14, strong ? 650 : 400) + 8;
   brush.fillStyle = palette.stage;
   brush.fillRect(seat.labelAt.x - width / 2, seat.labelAt.y - 13, width, 18);

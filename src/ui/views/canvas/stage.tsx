@@ -2,6 +2,7 @@
  * The stage: the pair of canvases, pan and zoom, pointer and touch, and the outline that mirrors it for the keyboard and for readers. It reads
  * the world's store itself; pictures go to the painter without a render of React.
  */
+import { t } from '@lingui/core/macro';
 import { type JSX, Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { retrying } from '../../../worker/retrying.ts';
@@ -40,7 +41,7 @@ export default function Stage(): JSX.Element {
   const reducedMotion = useMedia('(prefers-reduced-motion: reduce)');
   const afterPicture = useAfterFirstPicture();
   const lens = useWorld((state) => state.lens);
-  const summary = useMemo(() => (scene ? summaryOf(scene) : 'The stage is empty.'), [scene]);
+  const summary = useMemo(() => (scene ? summaryOf(scene) : t`The stage is empty.`), [scene]);
 
   useEffect(() => {
     const own = new StagePainter(lower.current!, upper.current!, virtualNow, throttled(setScene, 250));
@@ -121,7 +122,7 @@ export default function Stage(): JSX.Element {
   return (
     <section
       data-stage
-      aria-label="Stage"
+      aria-label={t`Stage`}
       className="relative h-full w-full touch-none overflow-hidden bg-stage"
       ref={place}
     >
@@ -144,12 +145,12 @@ function summaryOf(scene: Scene): string {
   const leader = scene.from.quorum?.leader;
   const down = scene.machines.filter((mark) => mark.facts.down || !mark.facts.power).map((mark) => mark.name);
   const parts = [
-    `Map of ${machines.length} machines`,
-    leader ? `leader ${leader}` : 'no leader',
-    ...(down.length > 0 ? [`down: ${down.join(', ')}`] : []),
-    ...services.slice(0, 6).map((service) => `${service.name} ${achieved(service)} of ${service.desired}`),
+    t`Map of ${machines.length} machines`,
+    leader ? t`leader ${leader}` : t`no leader`,
+    ...(down.length > 0 ? [t`down: ${down.join(', ')}`] : []),
+    ...services.slice(0, 6).map((service) => t`${service.name} ${achieved(service)} of ${service.desired}`),
   ];
-  return `${parts.join('; ')}. The outline after it lists everything.`;
+  return t`${parts.join('; ')}. The outline after it lists everything.`;
 }
 
 /** Calls when the page moves to a screen of another pixel density, or its zoom changes. */

@@ -2,6 +2,7 @@
  * A task as the stage shows it: which look its state has (fill, outline, glyph), for how long a dead one leaves a trace, and the
  * words under it where what is wanted differs from what is. States as in SwarmKit's task model; a state never goes back.
  */
+import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { MachineView, NodeView, TaskStateName, TaskView } from '../../../protocol/snapshot.ts';
 import { shortMachineName } from './machine-facts.ts';
@@ -113,9 +114,9 @@ export function taskLook(
   const state = task.state;
   const look: TaskLook = { kind: 'planned', glyph: null, progress: 0, stillRuns: false, flagged: false, words: [] };
   const preview = previewOf(task);
-  if (preview === 'comes') return { ...look, kind: 'expected', words: ['would come', 'comes'] };
+  if (preview === 'comes') return { ...look, kind: 'expected', words: [t`would come`, t`comes`] };
   if (preview === 'goes')
-    return { ...look, kind: 'lost', glyph: 'cross', stillRuns: true, words: ['would go', 'goes'] };
+    return { ...look, kind: 'lost', glyph: 'cross', stillRuns: true, words: [t`would go`, t`goes`] };
   const goesTo = successorMachine === null ? [] : arrowWords(successorMachine);
   if (hasEnded(state)) {
     return {
@@ -184,12 +185,12 @@ function differenceWords(task: TaskView): string[] {
 export function taskSentence(task: TaskView, look: TaskLook, successorMachine: string | null): string {
   const parts = [task.slot > 0 ? `${task.serviceName}.${task.slot}` : task.serviceName || 'task', task.state];
   const preview = previewOf(task);
-  if (preview) return `${parts[0]}, would ${preview === 'goes' ? 'go' : 'come'}`;
-  if (look.kind === 'lost') parts[1] = `lost, last seen ${task.state}`;
-  if (look.kind === 'dark') parts.push('its container is gone, the swarm does not know yet');
-  if (look.stillRuns) parts.push('its container runs on');
-  if (isWantedDown(task) && !hasEnded(task.state)) parts.push(`wants ${task.desiredState}`);
+  if (preview) return t`${String(parts[0])}, would ${preview === 'goes' ? t`go` : t`come`}`;
+  if (look.kind === 'lost') parts[1] = t`lost, last seen ${task.state}`;
+  if (look.kind === 'dark') parts.push(t`its container is gone, the swarm does not know yet`);
+  if (look.stillRuns) parts.push(t`its container runs on`);
+  if (isWantedDown(task) && !hasEnded(task.state)) parts.push(t`wants ${task.desiredState}`);
   if (task.err) parts.push(task.err);
-  if (successorMachine !== null) parts.push(`replaced on ${successorMachine}`);
+  if (successorMachine !== null) parts.push(t`replaced on ${successorMachine}`);
   return parts.join(', ');
 }

@@ -2,6 +2,7 @@
  * The building: the rooms that a flow has passed, machine by machine in order, with what each did; and the capsule that shows the packet's headers
  * at one hop. Rooms stand in one row where they fit, else in several. Pure.
  */
+import { t } from '@lingui/core/macro';
 import type { FlowView, Hop } from '../../../protocol/network-view.ts';
 import { reasonText } from '../../narration/reason-text.ts';
 import type { Box } from '../canvas/scene.ts';
@@ -156,7 +157,7 @@ function layRooms(
         wires.push({
           steps,
           dropped: drops > 0,
-          text: drops > 0 ? `${reason ?? 'dropped'}${drops > 1 ? `, ${drops} times` : ''}` : ms,
+          text: drops > 0 ? `${reason ?? t`dropped`}${drops > 1 ? t`, ${drops} times` : ''}` : ms,
           from: { x, y: top + height / 2 },
           to: { x: x + w, y: top + height / 2 },
         });
@@ -205,7 +206,7 @@ function bandsOf(flow: FlowView, rooms: readonly RoomMark[], addressOf: (machine
     if (!sameRow || before!.machine !== room.machine) {
       const address = addressOf(room.machine);
       machineBand = {
-        text: `${room.machine || 'outside'}${address ? `  ${address}` : ''}`,
+        text: `${room.machine || t`outside`}${address ? `  ${address}` : ''}`,
         machine: true,
         box: headOf(room),
       };
@@ -259,11 +260,11 @@ export function layCapsule(flow: FlowView, step: number, box: Box): Capsule {
     outer: capsule
       ? {
           left: `${capsule.outerSrc} → ${capsule.outerDst}:${capsule.port}`,
-          right: `UDP ${capsule.port} · VNI ${capsule.vni} · room for ${capsule.mtu} bytes${esp}`,
+          right: t`UDP ${capsule.port} · VNI ${capsule.vni} · room for ${capsule.mtu} bytes${esp}`,
           encrypted: capsule.encrypted !== null,
         }
       : null,
-    note: hop.result === 'dropped' ? `dropped: ${reasonText(hop.reason ?? '')}` : '',
+    note: hop.result === 'dropped' ? t`dropped: ${reasonText(hop.reason ?? '')}` : '',
   };
 }
 

@@ -3,6 +3,7 @@
  * published ports as doors, load balancers as wheels: under its door on the ingress rail, for a virtual IP at the right of the district on the
  * rail of its network. Pure: picture in, places out. Zoomed in it is laid out anew with wider districts, so that more of them is told.
  */
+import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { BalancerView, EndpointView, NetworkView } from '../../../protocol/network-view.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -224,7 +225,7 @@ function layRails(network: NetworkView, top: number, foot: number, widest: numbe
       name: overlay.name,
       vni: overlay.vni,
       subnet: overlay.subnet,
-      notes: [overlay.encrypted ? 'encrypted' : '', overlay.internal ? 'internal' : ''].filter(Boolean).join(', '),
+      notes: [overlay.encrypted ? t`encrypted` : '', overlay.internal ? t`internal` : ''].filter(Boolean).join(', '),
       hue: Math.max(0, overlay.vni - 4096),
       ingress: overlay.ingress,
       machines: new Set([overlay.machine]),
@@ -237,13 +238,13 @@ function layRails(network: NetworkView, top: number, foot: number, widest: numbe
 
 /** Why a machine is not what it should be, in few words; empty when all is well. */
 export function troubleOf(machine: MachineView, snapshot: Snapshot): string {
-  if (!machine.power) return 'no power';
-  if (machine.daemon !== 'running') return `daemon ${machine.daemon}`;
-  if (!machine.cable) return 'cable cut';
+  if (!machine.power) return t`no power`;
+  if (machine.daemon !== 'running') return t`daemon ${machine.daemon}`;
+  if (!machine.cable) return t`cable cut`;
   if (machine.closedPorts.length > 0)
-    return `${machine.closedPorts.map(({ port, protocol }) => `${port}/${protocol}`).join(' ')} closed`;
+    return t`${machine.closedPorts.map(({ port, protocol }) => `${port}/${protocol}`).join(' ')} closed`;
   const node = nodeOfMachine(snapshot, machine.name);
-  if (!node) return 'in no swarm';
+  if (!node) return t`in no swarm`;
   return node.availability === 'active' ? '' : node.availability === 'drain' ? 'Drain' : 'Pause';
 }
 

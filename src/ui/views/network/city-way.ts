@@ -3,6 +3,7 @@
  * Pure; laid over the places of `city-layout.ts`.
  */
 
+import { t } from '@lingui/core/macro';
 import type { FlowView, Hop } from '../../../protocol/network-view.ts';
 import { reasonText } from '../../narration/reason-text.ts';
 import type { Point } from '../../state/geometry.ts';
@@ -50,7 +51,7 @@ export function layWay(city: City, flow: FlowView): Way {
     const stop = { ...place, machine: place.kind === 'street' ? '' : hop.machine };
     const before = marks.at(-1);
     const drops = hop.result === 'dropped' ? 1 : 0;
-    const reason = drops > 0 ? reasonText(hop.reason ?? 'dropped') : '';
+    const reason = drops > 0 ? reasonText(hop.reason ?? t`dropped`) : '';
     if (before && before.x === stop.x && before.y === stop.y && before.way === hop.way) {
       before.last = index;
       before.drops += drops;

@@ -2,6 +2,7 @@
  * Paints the packet's headers at one hop: a capsule with its ends as chips. A chip that changed turns over like a split-flap, its old values stay
  * struck through; a firewall mark hangs on it as a tag; wrapped for the wire it lies inside a larger capsule, which grows around it.
  */
+import { t } from '@lingui/core/macro';
 import type { Box } from '../canvas/scene.ts';
 import { type Brush, drawText, forgetFont, type StageLook } from '../canvas/stage-look.ts';
 import type { Capsule } from './building-layout.ts';
@@ -69,7 +70,7 @@ function drawOuter(
     drawText(brush, words, box.x + 22, y, { size: 10.5, weight: 600, color: palette.t1, family: 'mono' });
     return;
   }
-  drawText(brush, 'outer', box.x + 44, y, { size: 13, color: palette.t2, halo: palette.raise });
+  drawText(brush, t`outer`, box.x + 44, y, { size: 13, color: palette.t2, halo: palette.raise });
   drawText(brush, outer.left, box.x + 90, y, {
     size: 14,
     weight: 600,
@@ -96,13 +97,13 @@ function drawEnds(ink: CapsuleInk, capsule: Capsule, box: Box, flip: Flip | null
   const middle = box.y + box.h / 2;
   if (compact) return drawEndsShort(brush, palette, capsule, box);
   const size = 15;
-  const foot = capsule.note || capsule.caption || `${capsule.protocol}${capsule.back ? ', the answer' : ''}`;
+  const foot = capsule.note || capsule.caption || `${capsule.protocol}${capsule.back ? t`, the answer` : ''}`;
   const isLoud = capsule.note !== '' || capsule.caption !== '';
   const tagWidth = capsule.mark ? measure(`mark ${capsule.mark}`, 12, 650) + 30 : 0;
   const tail = measure(foot, 13, isLoud ? 650 : 400) + tagWidth + 24;
   const ends = [
-    { word: 'from', room: 38, value: capsule.from, old: capsule.oldFrom, was: flip?.before.from },
-    { word: 'to', room: 24, value: capsule.to, old: capsule.oldTo, was: flip?.before.to },
+    { word: t`from`, room: 38, value: capsule.from, old: capsule.oldFrom, was: flip?.before.from },
+    { word: t`to`, room: 24, value: capsule.to, old: capsule.oldTo, was: flip?.before.to },
   ];
   const share = (box.w - 40 - tail) / 2;
   ends.forEach(({ word, room, value, old, was }, index) => {

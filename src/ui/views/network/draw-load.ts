@@ -3,6 +3,7 @@
  * stations, failures as crosses where they died. Counts stand beside them; the legend is in words under the stage.
  */
 
+import { t } from '@lingui/core/macro';
 import type { LoadFailure } from '../../../protocol/network-view.ts';
 import type { Point } from '../../state/geometry.ts';
 import { drawCross } from '../canvas/draw-glyphs.ts';
@@ -31,7 +32,7 @@ function drawLoad({ brush, look, measure }: CityInk, city: City, { load, answers
   const isNarrow = (city.districts[0]?.box.w ?? 0) < 64;
   if (load.running) {
     if (isNarrow)
-      drawText(brush, `${rateText(load.perSecond)} in all`, city.view.x + 2, city.street + 2, {
+      drawText(brush, t`${rateText(load.perSecond)} in all`, city.view.x + 2, city.street + 2, {
         size: 12,
         weight: 700,
         color: palette.t1,
@@ -71,7 +72,7 @@ function drawLoad({ brush, look, measure }: CityInk, city: City, { load, answers
   }
   if (isNarrow && found.length > 0) {
     const words = [...new Set(found.map(({ failure }) => failure.reason))].join(', ');
-    drawText(brush, `✕ ${load.failed} failed: ${words}`, city.view.x + 8, city.street + 44, {
+    drawText(brush, t`✕ ${load.failed} failed: ${words}`, city.view.x + 8, city.street + 44, {
       size: 13,
       weight: 650,
       color: palette.t1,

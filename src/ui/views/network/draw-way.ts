@@ -2,6 +2,7 @@
  * Paints the way of a flow over the city: what it has gone so far as a thick line, what is still to come thin, the way back dotted, a number at
  * every place, a cross and the reason where it was dropped, and the packet itself at the hop that is shown.
  */
+import { t } from '@lingui/core/macro';
 import type { Point } from '../../state/geometry.ts';
 import { drawCross } from '../canvas/draw-glyphs.ts';
 import type { Box } from '../canvas/scene.ts';
@@ -138,7 +139,7 @@ function drawDrop(
   measure: CityInk['measure'],
   right: number,
 ): void {
-  const words = mark.drops > 1 ? `${mark.reason}, ${mark.drops} times` : mark.reason;
+  const words = mark.drops > 1 ? t`${mark.reason}, ${mark.drops} times` : mark.reason;
   const width = measure(words, 13, 650);
   const isLeft = mark.x + 16 + width > right;
   drawCross(brush, mark.x, mark.y, 15, palette.t1, palette.stage, 3.4);

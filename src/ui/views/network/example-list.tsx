@@ -1,5 +1,6 @@
 /** Examples of the Network lens as buttons: each types its command in a terminal, or causes its fault. */
 
+import { t } from '@lingui/core/macro';
 import { type JSX, useMemo, useState } from 'react';
 import { causeFault } from '../../state/worker-client.ts';
 import { useWorld } from '../../state/world.ts';
@@ -21,7 +22,7 @@ export function ExampleList({ brief = false }: { brief?: boolean }): JSX.Element
   const shown = examples.find(({ id }) => id === open);
   if (examples.length === 0) return brief ? <FirstCommand /> : null;
   return (
-    <section aria-label="Try and compare" className="text-small">
+    <section aria-label={t`Try and compare`} className="text-small">
       {brief && <FirstCommand />}
       <ul className={brief ? 'flex flex-wrap justify-center gap-x-2 gap-y-1 pt-2' : 'flex flex-col gap-1'}>
         {examples.map((example) => (
@@ -75,7 +76,7 @@ function Steps({ example }: { example: Example }): JSX.Element {
         {example.steps.map((step, index) => (
           <li key={'command' in step ? `${index} ${step.command}` : step.text} className="max-w-full">
             <button type="button" onClick={() => void act(step, index)} className={stepLook}>
-              <span className="text-t2">{'command' in step ? `${step.host} $ ` : 'fault: '}</span>
+              <span className="text-t2">{'command' in step ? `${step.host} $ ` : t`fault: `}</span>
               {'command' in step ? step.command : step.text}
             </button>
             {(step.shows || done.includes(index)) && (

@@ -2,6 +2,7 @@
  * A flow and its hops in words: titles, what a room did in two short lines, what changed, and the command that shows the same on a real host.
  * The stage, the ledger and the inspector say the same because they all ask here.
  */
+import { t } from '@lingui/core/macro';
 import type { FlowView, GossipView, Hop, LoadView, NetworkView, Room } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { hopRule } from '../../narration/hop-rule.ts';
@@ -18,7 +19,7 @@ export function goalText({ target }: Pick<FlowView, 'target'>): string {
 
 /** Where it comes from: a host's shell, a container, the outside. */
 export function originText(snapshot: Snapshot, { origin }: Pick<FlowView, 'origin'>): string {
-  if (origin.kind === 'outside') return 'outside the cluster';
+  if (origin.kind === 'outside') return t`outside the cluster`;
   if (origin.kind === 'host') return origin.machine;
   return onMachine(containerText(snapshot, origin.container), origin.machine);
 }
@@ -34,14 +35,14 @@ export function containerText(snapshot: Snapshot, container: string): string {
 export function endingText(snapshot: Snapshot, flow: FlowView): string {
   const drop = flow.hops.find((hop) => hop.result === 'dropped');
   if (drop)
-    return `dropped at ${placeText(drop)}: ${drop.reason ? reasonText(drop.reason) : hopRule(drop.rule)}${drop.detail ? ` (${reasonText(drop.detail)})` : ''}`;
+    return t`dropped at ${placeText(drop)}: ${drop.reason ? reasonText(drop.reason) : hopRule(drop.rule)}${drop.detail ? ` (${reasonText(drop.detail)})` : ''}`;
   const delivered = flow.hops.find((hop) => hop.result === 'delivered') ?? flow.hops.find((hop) => hop.room === 'app');
   const who = taskOfFlow(snapshot, flow);
   const by = delivered ? (who ? onMachine(who, delivered.machine) : delivered.machine) : '';
-  if (flow.state === 'done') return by ? `answered by ${by}` : 'answered';
-  if (flow.state === 'failed') return reasonText(flow.outcome) || 'failed';
-  if (flow.state === 'held') return by ? `held open with ${by}` : 'held open';
-  return flow.state === 'serving' ? `${by || 'the task'} works on it` : 'on its way';
+  if (flow.state === 'done') return by ? t`answered by ${by}` : t`answered`;
+  if (flow.state === 'failed') return reasonText(flow.outcome) || t`failed`;
+  if (flow.state === 'held') return by ? t`held open with ${by}` : t`held open`;
+  return flow.state === 'serving' ? t`${by || t`the task`} works on it` : t`on its way`;
 }
 
 /** Name of the task that the flow reached, if it reached one. */
@@ -63,24 +64,24 @@ export const sinceText = (flow: FlowView, hop: Hop): string => ((hop.at - flow.o
 export const placeText = (hop: Pick<Hop, 'machine' | 'room'>): string => `${machineText(hop)}, ${roomName(hop.room)}`;
 
 /** A hop outside of every machine has no machine's name. */
-export const machineText = (hop: Pick<Hop, 'machine'>): string => hop.machine || 'outside';
+export const machineText = (hop: Pick<Hop, 'machine'>): string => hop.machine || t`outside`;
 
 const roomNames: Readonly<Record<Room, string>> = {
-  client: 'client',
+  client: t`client`,
   resolver: 'DNS',
   eth0: 'eth0',
   nat: 'nat',
   docker_gwbridge: 'docker_gwbridge',
   ingress_sbox: 'ingress_sbox',
-  lb: 'load balancer',
+  lb: t`load balancer`,
   mark: 'mark',
   ipvs: 'IPVS',
   snat: 'SNAT',
   bridge: 'br0',
   vxlan: 'vxlan0',
-  wire: 'wire',
-  task: 'task',
-  app: 'app',
+  wire: t`wire`,
+  task: t`task`,
+  app: t`app`,
 };
 export const roomName = (room: Room): string => roomNames[room];
 
@@ -89,40 +90,40 @@ const unwraps = (hop: Hop): boolean => hop.room === 'vxlan' && /unwrapped/.test(
 
 /** `wrapped for the wire`: what happens at a hop, in a few words. */
 export function hopTitle(hop: Hop): string {
-  if (hop.result === 'dropped') return `dropped: ${reasonText(hop.reason ?? 'no reason known')}`;
+  if (hop.result === 'dropped') return t`dropped: ${reasonText(hop.reason ?? t`no reason known`)}`;
   const back = hop.way === 'back';
-  if (hop.room === 'wire' && hop.rule.startsWith('sent again')) return 'no answer, tried again';
+  if (hop.room === 'wire' && hop.rule.startsWith('sent again')) return t`no answer, tried again`;
   switch (hop.room) {
     case 'client':
-      return back ? 'the answer arrives' : 'leaves the client';
+      return back ? t`the answer arrives` : t`leaves the client`;
     case 'resolver':
-      return 'the name becomes an address';
+      return t`the name becomes an address`;
     case 'eth0':
-      return back ? `leaves ${machineText(hop)}` : `arrives at ${machineText(hop)}`;
+      return back ? t`leaves ${machineText(hop)}` : t`arrives at ${machineText(hop)}`;
     case 'nat':
-      return back ? 'rewriting undone' : 'destination rewritten';
+      return back ? t`rewriting undone` : t`destination rewritten`;
     case 'docker_gwbridge':
-      return 'over docker_gwbridge';
+      return t`over docker_gwbridge`;
     case 'ingress_sbox':
-      return back ? 'out of the ingress sandbox' : 'into the ingress sandbox';
+      return back ? t`out of the ingress sandbox` : t`into the ingress sandbox`;
     case 'lb':
-      return back ? 'out of the load balancer' : 'held by the load balancer';
+      return back ? t`out of the load balancer` : t`held by the load balancer`;
     case 'mark':
-      return 'marked for its service';
+      return t`marked for its service`;
     case 'ipvs':
-      return back ? 'choice undone' : `the balancer chooses ${chosenName(hop) ?? 'a task'}`;
+      return back ? t`choice undone` : t`the balancer chooses ${chosenName(hop) ?? t`a task`}`;
     case 'snat':
-      return back ? 'client put back' : 'client replaced';
+      return back ? t`client put back` : t`client replaced`;
     case 'bridge':
-      return 'over the network’s bridge';
+      return t`over the network’s bridge`;
     case 'vxlan':
-      return unwraps(hop) ? 'unwrapped' : 'wrapped for the wire';
+      return unwraps(hop) ? t`unwrapped` : t`wrapped for the wire`;
     case 'wire':
-      return hop.encapsulation ? 'on the wire, in its capsule' : 'on the wire';
+      return hop.encapsulation ? t`on the wire, in its capsule` : t`on the wire`;
     case 'task':
-      return back ? 'leaves the task' : 'arrives in the task';
+      return back ? t`leaves the task` : t`arrives in the task`;
     case 'app':
-      return back ? 'the program answers' : 'delivered';
+      return back ? t`the program answers` : t`delivered`;
   }
 }
 
@@ -133,15 +134,15 @@ export function captionOf(hop: Hop): string {
   if (hop.result === 'dropped' || (before.src === after.src && before.dst === after.dst)) return '';
   switch (hop.room) {
     case 'snat':
-      return back ? 'client address put back' : 'client address replaced here';
+      return back ? t`client address put back` : t`client address replaced here`;
     case 'ipvs':
-      return back ? 'task hidden again' : 'a task in place of the service';
+      return back ? t`task hidden again` : t`a task in place of the service`;
     case 'nat':
-      return back ? 'door put back' : 'into the mesh';
+      return back ? t`door put back` : t`into the mesh`;
     case 'task':
-      return back ? 'port put back' : 'published port to target port';
+      return back ? t`port put back` : t`published port to target port`;
     case 'docker_gwbridge':
-      return back ? 'container put back' : 'the host’s address in place of the container’s';
+      return back ? t`container put back` : t`the host’s address in place of the container’s`;
     default:
       return '';
   }
@@ -152,7 +153,7 @@ export function retryText(flow: Pick<FlowView, 'hops'>, hop: Hop): string {
   if (hop.room !== 'wire' || !hop.rule.startsWith('sent again')) return '';
   const lost = flow.hops.findLast((one) => one.result === 'dropped' && one.way === hop.way && one.step < hop.step);
   const seconds = lost ? (hop.at - lost.at) / 1e6 : null;
-  return `no answer, tried again${seconds === null ? '' : ` after ${Number(seconds.toPrecision(2))} s`}`;
+  return t`no answer, tried again${seconds === null ? '' : t` after ${Number(seconds.toPrecision(2))} s`}`;
 }
 
 /** The rule of a hop as one line, without what only machines need. */
@@ -172,27 +173,27 @@ export function dropText(snapshot: Snapshot, flow: FlowView, hop: Hop): string {
     case 'port not published':
       return unpublishedText(snapshot, hop, port);
     case 'no backend':
-      return `${here} knows no healthy task to send it to: none runs, none is healthy, or ${here} has not heard of one yet.`;
+      return t`${here} knows no healthy task to send it to: none runs, none is healthy, or ${here} has not heard of one yet.`;
     case 'connection refused':
       return hop.room === 'app'
-        ? `It arrived, but no process in the container listens on port ${port}.`
-        : `It was turned away on ${here}.`;
+        ? t`It arrived, but no process in the container listens on port ${port}.`
+        : t`It was turned away on ${here}.`;
     case 'not on this network':
-      return `${originText(snapshot, flow)} has no way to ${flow.target.host}: they share no network.`;
+      return t`${originText(snapshot, flow)} has no way to ${flow.target.host}: they share no network.`;
     case 'no such address':
-      return `Nobody ${here} knows of has ${addressOf(hop.before.dst)} any more: the task is gone, and not everybody has heard it.`;
+      return t`Nobody ${here} knows of has ${addressOf(hop.before.dst)} any more: the task is gone, and not everybody has heard it.`;
     case 'network not here':
-      return `${here} has no such network: no task of its needs it.`;
+      return t`${here} has no such network: no task of its needs it.`;
     case 'not decrypted':
-      return `${here} has not the key that it was encrypted with: ${reasonText(hop.detail ?? '')}.`;
+      return t`${here} has not the key that it was encrypted with: ${reasonText(hop.detail ?? '')}.`;
     case 'node unreachable':
-      return `Nothing came through: ${reasonText(hop.detail ?? 'the machine at the other end does not answer')}.`;
+      return t`Nothing came through: ${reasonText(hop.detail ?? t`the machine at the other end does not answer`)}.`;
     case 'port closed':
-      return `A firewall swallowed it: ${reasonText(hop.detail ?? 'the port is closed')}. Nobody tells the sender.`;
+      return t`A firewall swallowed it: ${reasonText(hop.detail ?? t`the port is closed`)}. Nobody tells the sender.`;
     case 'lost on the way':
-      return 'The link lost it. TCP sends it again.';
+      return t`The link lost it. TCP sends it again.`;
     case 'does not answer':
-      return 'The connection is taken, and nothing is said.';
+      return t`The connection is taken, and nothing is said.`;
     case 'timed out':
     case 'connection reset':
     case undefined:
@@ -204,10 +205,10 @@ export function dropText(snapshot: Snapshot, flow: FlowView, hop: Hop): string {
 function unpublishedText({ services }: Snapshot, hop: Hop, port: string): string {
   const here = machineText(hop);
   const owner = services.find(({ ports }) => ports.some(({ published }) => String(published) === port));
-  if (!owner) return `Nothing on ${here} listens on port ${port}, and no service publishes it.`;
+  if (!owner) return t`Nothing on ${here} listens on port ${port}, and no service publishes it.`;
   return owner.ports.some(({ published, mode }) => String(published) === port && mode === 'host')
-    ? `${owner.name} publishes port ${port} on the machines where its tasks run, and ${here} has none.`
-    : `${owner.name} publishes port ${port}, but ${here} knows no task of it that takes connections: the door goes with the last one.`;
+    ? t`${owner.name} publishes port ${port} on the machines where its tasks run, and ${here} has none.`
+    : t`${owner.name} publishes port ${port}, but ${here} knows no task of it that takes connections: the door goes with the last one.`;
 }
 
 /** Why a name is not known: who has it, and on which networks that is. */
@@ -220,7 +221,7 @@ function strangerText(snapshot: Snapshot, flow: FlowView): string {
       ?.interfaces.filter(({ kind }) => kind === 'overlay')
       .map(({ networkName }) => networkName) ?? [];
   if (origin.kind !== 'container')
-    return `${host} is no name that a machine knows: names of services are only known inside their networks.`;
+    return t`${host} is no name that a machine knows: names of services are only known inside their networks.`;
   const own = nets(origin.container);
   const who = originText(snapshot, flow).replace(/ \S+ \S+$/, '');
   const service = snapshot.services.find(({ name }) => name === host || name.endsWith(`_${host}`));
@@ -230,11 +231,11 @@ function strangerText(snapshot: Snapshot, flow: FlowView): string {
       .flatMap(({ container }) => nets(container)) ?? [],
   );
   const mine = own.filter((name) => name !== 'ingress');
-  const on = mine.length > 0 ? `${who} is on ${mine.join(', ')}` : `${who} is on no overlay network of its own`;
+  const on = mine.length > 0 ? t`${who} is on ${mine.join(', ')}` : t`${who} is on no overlay network of its own`;
   const others = [...theirs].filter((name) => name !== 'ingress');
   if (service && others.length > 0)
-    return `${service.name} is on ${others.join(', ')}; ${on}. Names are known only inside a network.`;
-  return `${on}: nothing there is called ${host}.`;
+    return t`${service.name} is on ${others.join(', ')}; ${on}. Names are known only inside a network.`;
+  return t`${on}: nothing there is called ${host}.`;
 }
 
 export function chosenName(hop: Hop): string | undefined {
@@ -247,54 +248,54 @@ export const withoutIds = (text: string): string => text.replace(/(\w)((?:\.[a-z
 
 /** A task's name and its machine; names of global tasks end with it. */
 const onMachine = (task: string, machine: string): string =>
-  task.endsWith(` on ${machine}`) ? task : `${task} on ${machine}`;
+  task.endsWith(t` on ${machine}`) ? task : t`${task} on ${machine}`;
 
 const addressOf = (end: string): string => end.replace(/:\d+$/, '');
 const portOf = (end: string): string => /:(\d+)$/.exec(end)?.[1] ?? '';
 
 /** What a room did, in two short lines for its box. */
 export function roomLines(hop: Hop): [string, string] {
-  if (hop.result === 'dropped') return [reasonText(hop.reason ?? 'dropped'), ''];
+  if (hop.result === 'dropped') return [reasonText(hop.reason ?? t`dropped`), ''];
   const { after, before } = hop;
   const port = portOf(after.dst);
   switch (hop.room) {
     case 'client':
-      return ['sends to', addressOf(after.dst)];
+      return [t`sends to`, addressOf(after.dst)];
     case 'resolver':
-      return ['the name is', hop.answer?.[0] ?? addressOf(after.dst)];
+      return [t`the name is`, hop.answer?.[0] ?? addressOf(after.dst)];
     case 'eth0':
       return [after.protocol, port ? `→ :${port}` : ''];
     case 'nat':
-      return before.dst === after.dst ? ['passes', ''] : ['DNAT to', addressOf(after.dst)];
+      return before.dst === after.dst ? [t`passes`, ''] : [t`DNAT to`, addressOf(after.dst)];
     case 'docker_gwbridge':
       return before.src === after.src
-        ? ['to', withoutIds(hop.rule.split(': to ')[1] ?? 'the host')]
-        : ['source is', addressOf(after.src)];
+        ? [t`to`, withoutIds(hop.rule.split(': to ')[1] ?? t`the host`)]
+        : [t`source is`, addressOf(after.src)];
     case 'ingress_sbox':
-      return ['enters', 'by eth1'];
+      return [t`enters`, t`by eth1`];
     case 'lb':
-      return ['holds', addressOf(before.dst)];
+      return [t`holds`, addressOf(before.dst)];
     case 'mark':
-      return ['set', hop.mark === undefined ? '' : `0x${hop.mark.toString(16)}`];
+      return [t`set`, hop.mark === undefined ? '' : `0x${hop.mark.toString(16)}`];
     case 'ipvs':
-      return [chosenName(hop) ?? 'chosen', addressOf(after.dst)];
+      return [chosenName(hop) ?? t`chosen`, addressOf(after.dst)];
     case 'snat':
-      return ['source is', addressOf(after.src)];
+      return [t`source is`, addressOf(after.src)];
     case 'bridge':
-      return ['to', addressOf(after.dst)];
+      return [t`to`, addressOf(after.dst)];
     case 'vxlan':
-      if (unwraps(hop)) return ['unwrap', hop.network ?? ''];
+      if (unwraps(hop)) return [t`unwrap`, hop.network ?? ''];
       return hop.encapsulation
-        ? [`VNI ${hop.encapsulation.vni}`, `+${overheadOf(hop.encapsulation.mtu)} bytes`]
-        : ['wrapped', ''];
+        ? [`VNI ${hop.encapsulation.vni}`, t`+${overheadOf(hop.encapsulation.mtu)} bytes`]
+        : [t`wrapped`, ''];
     case 'wire':
       return [hop.encapsulation ? `UDP ${hop.encapsulation.port}` : after.protocol, ''];
     case 'task':
       return before.dst === after.dst
-        ? ['arrives', port ? `:${port}` : '']
+        ? [t`arrives`, port ? `:${port}` : '']
         : ['REDIRECT', `${portOf(before.dst)} → ${port}`];
     case 'app':
-      return ['listens on', port ? `:${port}` : after.protocol];
+      return [t`listens on`, port ? `:${port}` : after.protocol];
   }
 }
 
@@ -304,31 +305,31 @@ const overheadOf = (mtu: number): number => 1500 - mtu;
 /** What a hop changed: a word, and old → new. */
 export function changeText(hop: Hop): { effect: string; change: string } {
   const { before, after } = hop;
-  if (hop.result === 'dropped') return { effect: 'dropped', change: `${before.src} → ${before.dst}` };
-  if (hop.room === 'resolver') return { effect: 'name', change: hop.answer?.join(', ') ?? '' };
+  if (hop.result === 'dropped') return { effect: t`dropped`, change: `${before.src} → ${before.dst}` };
+  if (hop.room === 'resolver') return { effect: t`name`, change: hop.answer?.join(', ') ?? '' };
   const changes: string[] = [];
   const words: string[] = [];
   if (before.src !== after.src) {
-    words.push('from');
+    words.push(t`from`);
     changes.push(`${before.src} → ${after.src}`);
   }
   if (before.dst !== after.dst) {
-    words.push('to');
+    words.push(t`to`);
     changes.push(`${before.dst} → ${after.dst}`);
   }
   if (changes.length > 0) return { effect: words.join(', '), change: changes.join('; ') };
   if (hop.room === 'mark' && hop.mark !== undefined)
-    return { effect: 'mark', change: `none → 0x${hop.mark.toString(16)}` };
+    return { effect: 'mark', change: t`none → 0x${hop.mark.toString(16)}` };
   if (hop.room === 'vxlan') {
     const capsule = hop.encapsulation;
     if (unwraps(hop) || !capsule)
-      return { effect: unwraps(hop) ? 'unwrapped' : 'wrapped', change: `${after.src} → ${after.dst}` };
+      return { effect: unwraps(hop) ? t`unwrapped` : t`wrapped`, change: `${after.src} → ${after.dst}` };
     return {
-      effect: 'wrapped',
-      change: `+${overheadOf(capsule.mtu)} bytes, ${capsule.outerSrc} → ${capsule.outerDst}:${capsule.port}`,
+      effect: t`wrapped`,
+      change: t`+${overheadOf(capsule.mtu)} bytes, ${capsule.outerSrc} → ${capsule.outerDst}:${capsule.port}`,
     };
   }
-  return { effect: hop.result === 'delivered' ? 'delivered' : 'passes', change: `${after.src} → ${after.dst}` };
+  return { effect: hop.result === 'delivered' ? t`delivered` : t`passes`, change: `${after.src} → ${after.dst}` };
 }
 
 /** Commands that show the same on a real host, for one hop. */
@@ -390,7 +391,7 @@ export function networkOf(flow: FlowView, hop: Hop): string | null {
 
 /** The ledger as plain text, for a mail or an issue. */
 export function ledgerText(snapshot: Snapshot, flow: FlowView): string {
-  const head = `${goalText(flow)} from ${originText(snapshot, flow)}: ${endingText(snapshot, flow)}`;
+  const head = t`${goalText(flow)} from ${originText(snapshot, flow)}: ${endingText(snapshot, flow)}`;
   const rows = flow.hops.map((hop, index) => {
     const { effect, change } = changeText(hop);
     return [
@@ -404,7 +405,7 @@ export function ledgerText(snapshot: Snapshot, flow: FlowView): string {
       change,
     ];
   });
-  const table = [['hop', 'ms', 'way', 'machine', 'room', 'rule', 'effect', 'before → after'], ...rows];
+  const table = [[t`hop`, 'ms', t`way`, t`machine`, t`room`, t`rule`, t`effect`, t`before → after`], ...rows];
   const widths = table[0]!.map((_, column) => Math.max(...table.map((row) => row[column]!.length)));
   const lines = table.map((row) =>
     row
@@ -427,19 +428,19 @@ export function gossipSentences(gossip: readonly GossipView[]): string[] {
   }
   return [...says].flatMap(([machine, states]) =>
     [...states].map(
-      ([state, by]) => `${listed(by)} ${by.length === 1 ? 'holds' : 'hold'} ${machine} for ${reasonText(state)}`,
+      ([state, by]) => t`${listed(by)} ${by.length === 1 ? t`holds` : t`hold`} ${machine} for ${reasonText(state)}`,
     ),
   );
 }
 
 /** The state of gossip in one line. */
 export function gossipText(gossip: readonly GossipView[]): string {
-  if (gossip.length === 0) return 'Gossip: no machine is in a swarm';
+  if (gossip.length === 0) return t`Gossip: no machine is in a swarm`;
   const sentences = gossipSentences(gossip);
   if (sentences.length > 0) return `Gossip: ${sentences.join('; ')}`;
   return gossip.length === 1
-    ? 'Gossip: one machine, alone'
-    : `Gossip: all ${gossip.length} machines hear of each other`;
+    ? t`Gossip: one machine, alone`
+    : t`Gossip: all ${gossip.length} machines hear of each other`;
 }
 
 /** A load generator's counts. */
@@ -448,12 +449,12 @@ export function loadText(load: LoadView): string {
   const ms = (micros: number) => `${(micros / 1000).toFixed(micros < 10_000 ? 1 : 0)} ms`;
   const failures = Object.entries(load.byFailure).map(([reason, count]) => `${reasonText(reason)} ${count}`);
   return [
-    `Load ${load.id}: ${load.perSecond} requests per second to ${targets}${load.running ? '' : ', ended'}`,
-    `sent ${load.sent}`,
-    `answered ${load.answered}`,
-    `failed ${load.failed}${failures.length > 0 ? ` (${failures.join(', ')})` : ''}`,
-    `in flight ${load.inFlight}`,
-    `half within ${ms(load.latency.median)}, 95 % within ${ms(load.latency.p95)}`,
+    t`Load ${load.id}: ${load.perSecond} requests per second to ${targets}${load.running ? '' : t`, ended`}`,
+    t`sent ${load.sent}`,
+    t`answered ${load.answered}`,
+    t`failed ${load.failed}${failures.length > 0 ? ` (${failures.join(', ')})` : ''}`,
+    t`in flight ${load.inFlight}`,
+    t`half within ${ms(load.latency.median)}, 95 % within ${ms(load.latency.p95)}`,
   ].join(' · ');
 }
 
@@ -465,16 +466,16 @@ export function firstCommand(snapshot: Snapshot): { command: string; says: strin
   if (port === undefined && held !== undefined)
     return {
       command: `curl ${hostsWith(snapshot, held)[0] ?? 'localhost'}:${held}`,
-      says: `Port ${held} is open only where a task is (host mode). Ask one of these machines:`,
+      says: t`Port ${held} is open only where a task is (host mode). Ask one of these machines:`,
     };
   if (port === undefined)
     return {
       command: 'docker service create --name web --replicas 3 -p 80:80 nginx',
-      says: 'No port is published yet. A service with one opens a door on every machine:',
+      says: t`No port is published yet. A service with one opens a door on every machine:`,
     };
   return {
     command: port === 80 ? 'curl localhost' : `curl localhost:${port}`,
-    says: 'No packet has been watched yet. Send one from a terminal, and see every room it passes:',
+    says: t`No packet has been watched yet. Send one from a terminal, and see every room it passes:`,
   };
 }
 

@@ -2,6 +2,7 @@
  * The gap of gossip: what a machine's load balancers hold against the containers that are really there. A machine hears of an endpoint some time
  * after it came or went; until then its wheel has a stale wedge, or lacks one. Pure comparison of two facts of the picture.
  */
+import { t } from '@lingui/core/macro';
 import type { BalancerView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { taskName, taskWithId } from '../../state/rows.ts';
@@ -73,14 +74,14 @@ export function gapSentences(snapshot: Snapshot, gaps: Iterable<Gap>): string[] 
     `${listed([...machines])} ${machines.size === 1 ? one : many} ${rest}`;
   return [
     ...[...stale].map(([name, machines]) =>
-      sentence(machines, 'still sends', 'still send', `to ${name}, which is gone`),
+      sentence(machines, t`still sends`, t`still send`, t`to ${name}, which is gone`),
     ),
-    ...[...missing].map(([name, machines]) => sentence(machines, 'has', 'have', `not heard of ${name} yet`)),
+    ...[...missing].map(([name, machines]) => sentence(machines, t`has`, t`have`, t`not heard of ${name} yet`)),
   ];
 }
 
 export function listed(names: readonly string[]): string {
   if (names.length <= 1) return names.join('');
-  if (names.length > 4) return `${names.slice(0, 3).join(', ')} and ${names.length - 3} more`;
-  return `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+  if (names.length > 4) return t`${names.slice(0, 3).join(', ')} and ${names.length - 3} more`;
+  return t`${names.slice(0, -1).join(', ')} and ${String(names.at(-1))}`;
 }

@@ -2,6 +2,7 @@
  * The hop ledger: one watched flow as a table, a row per room that its packet passed. It is the text of the Network lens: the row that is current is
  * the hop that the stage shows, and the arrow keys step through it.
  */
+import { t } from '@lingui/core/macro';
 import { ChevronLeft, ChevronRight, Copy, Play, Square } from 'lucide-react';
 import { type JSX, type KeyboardEvent, memo, useEffect, useRef, useState } from 'react';
 import type { FlowView, Hop, NetworkView } from '../../../protocol/network-view.ts';
@@ -45,7 +46,7 @@ const none: Pick<NetworkView, 'overlays'> = { overlays: [] };
 export function LedgerPanel(): JSX.Element {
   const shown = useShownFlow();
   return (
-    <section aria-label="Hop ledger" className="flex min-h-0 flex-1 flex-col border-t border-line bg-stage">
+    <section aria-label={t`Hop ledger`} className="flex min-h-0 flex-1 flex-col border-t border-line bg-stage">
       {shown ? (
         <>
           <LedgerControls {...shown} />
@@ -53,8 +54,7 @@ export function LedgerPanel(): JSX.Element {
         </>
       ) : (
         <p className="px-5 py-3 text-body text-t2">
-          Hop ledger: every room that a request passes will be a row here, with the rule that was applied and what it
-          changed.
+          {t`Hop ledger: every room that a request passes will be a row here, with the rule that was applied and what it changed.`}
         </p>
       )}
     </section>
@@ -77,7 +77,7 @@ export function LedgerControls({ flow, step }: { flow: FlowView; step: number })
   return (
     <div className="flex min-h-9 flex-none items-center gap-2 px-4 max-[720px]:flex-wrap max-[720px]:px-[14px]">
       <select
-        aria-label="Flow"
+        aria-label={t`Flow`}
         value={flow.id}
         onChange={(event) => useWorld.getState().select(flowRef({ id: Number(event.target.value) }))}
         className="h-7 max-w-[640px] min-w-0 flex-1 truncate rounded-control border border-line2 bg-stage px-2 text-small max-[720px]:h-11 max-[720px]:basis-full"
@@ -91,23 +91,23 @@ export function LedgerControls({ flow, step }: { flow: FlowView; step: number })
           );
         })}
       </select>
-      <IconButton icon={ChevronLeft} name="Hop before" onClick={() => stepFlow(flow, step, -1)} className={icon} />
+      <IconButton icon={ChevronLeft} name={t`Hop before`} onClick={() => stepFlow(flow, step, -1)} className={icon} />
       <span className="text-small text-t2 tabular-nums whitespace-nowrap">
-        hop {step + 1} of {flow.hops.length}
+        {t`hop`} {step + 1} {t`of`} {flow.hops.length}
       </span>
       <IconButton
         icon={ChevronRight}
-        name={isLast && !isOver(flow) ? 'Next hop: let time pass to it' : 'Next hop'}
+        name={isLast && !isOver(flow) ? t`Next hop: let time pass to it` : t`Next hop`}
         onClick={() => stepFlow(flow, step, 1)}
         className={icon}
       />
       <IconButton
         icon={replaying ? Square : Play}
-        name={replaying ? 'Stop' : 'Show the hops one after the other'}
+        name={replaying ? t`Stop` : t`Show the hops one after the other`}
         onClick={() => (replaying ? useTrace.getState().stop() : useTrace.getState().replay(flow))}
         className={icon}
       />
-      <IconButton icon={Copy} name="Copy the ledger as text" onClick={copy} className={icon} />
+      <IconButton icon={Copy} name={t`Copy the ledger as text`} onClick={copy} className={icon} />
       <span role="status" className="text-small text-t2">
         {copied}
         <span className="sr-only">{copied ? '' : spoken(flow, step)}</span>
@@ -121,7 +121,7 @@ function flowLines(snapshot: Snapshot): string {
   return newestFirst(snapshot.network?.flows ?? [])
     .slice(0, 40)
     .map((flow) => {
-      const words = `${goalText(flow)} from ${originText(snapshot, flow)}: ${endingText(snapshot, flow)}`;
+      const words = t`${goalText(flow)} from ${originText(snapshot, flow)}: ${endingText(snapshot, flow)}`;
       return `${flow.id}\t${flow.within === null ? timeText(flow.openedAt, 3) : '↳'}  ${words}`;
     })
     .join('\n');
@@ -148,7 +148,7 @@ async function stepFlow(flow: FlowView, step: number, direction: 1 | -1): Promis
 function spoken(flow: FlowView, step: number): string {
   const hop = flow.hops[step];
   if (!hop) return '';
-  return `Hop ${step + 1}, ${machineText(hop)}, ${roomName(hop.room)}: ${hopTitle(hop)}. ${ruleText(flow, hop)}`;
+  return t`Hop ${step + 1}, ${machineText(hop)}, ${roomName(hop.room)}: ${hopTitle(hop)}. ${ruleText(flow, hop)}`;
 }
 
 /** The table; in the inspector without the widest columns, which the current hop's own words have. */
@@ -192,7 +192,7 @@ export function LedgerTable({
     <div
       ref={region}
       role="region"
-      aria-label={`Hops of ${goalText(flow)}; arrow keys step`}
+      aria-label={t`Hops of ${goalText(flow)}; arrow keys step`}
       data-own-arrows
       // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable.
       tabIndex={0}
@@ -202,15 +202,15 @@ export function LedgerTable({
       <table className={`w-full border-collapse text-left text-small ${wide ? 'min-w-[1040px]' : ''}`}>
         <thead className="sticky top-0 z-10 bg-stage text-caption text-t3">
           <tr>
-            <Head className="pl-5">hop</Head>
-            {wide && <Head>ms</Head>}
-            <Head>machine</Head>
-            <Head>room</Head>
-            {wide && <Head className="w-[38%]">rule</Head>}
-            {wide && <Head>effect</Head>}
-            {wide && <Head>before → after</Head>}
-            {wide && <Head className="pr-5">see it for real</Head>}
-            {!wide && <Head>what happens</Head>}
+            <Head className="pl-5">{t`hop`}</Head>
+            {wide && <Head>{t`ms`}</Head>}
+            <Head>{t`machine`}</Head>
+            <Head>{t`room`}</Head>
+            {wide && <Head className="w-[38%]">{t`rule`}</Head>}
+            {wide && <Head>{t`effect`}</Head>}
+            {wide && <Head>{t`before → after`}</Head>}
+            {wide && <Head className="pr-5">{t`see it for real`}</Head>}
+            {!wide && <Head>{t`what happens`}</Head>}
           </tr>
         </thead>
         <tbody>
@@ -271,7 +271,7 @@ const LedgerRow = memo(function LedgerRow({ flow, hop, index, current, overlays,
         {hop.way === 'back' && (
           <>
             <span aria-hidden="true">← </span>
-            <span className="sr-only">way back, </span>
+            <span className="sr-only">{t`way back,`} </span>
           </>
         )}
         {roomName(hop.room)}
@@ -280,7 +280,7 @@ const LedgerRow = memo(function LedgerRow({ flow, hop, index, current, overlays,
       {wide && (
         <td className="py-[1px] pr-4 whitespace-nowrap">
           {dropped ? '✕ ' : ''}
-          {dropped ? reasonText(hop.reason ?? '') : retryText(flow, hop) ? 'again' : effect}
+          {dropped ? reasonText(hop.reason ?? '') : retryText(flow, hop) ? t`again` : effect}
         </td>
       )}
       {wide && <td className="py-[1px] pr-4 font-mono text-caption whitespace-nowrap">{change}</td>}

@@ -2,6 +2,7 @@
  * The Network lens as text: networks, doors, endpoints, balancers, gossip, flows. Closed until it is asked for, and out of sight until it has the
  * focus, like the outline of the other lenses; its lists are made only while it is open.
  */
+import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { NetworkView } from '../../../protocol/network-view.ts';
@@ -24,7 +25,7 @@ export function NetworkOutline(): JSX.Element {
   const [open, setOpen] = useState(false);
   return (
     <nav
-      aria-label="Outline of the stage"
+      aria-label={t`Outline of the stage`}
       className={
         open
           ? 'absolute top-2 bottom-2 left-2 z-10 w-96 max-w-[90%] overflow-auto border border-line2 bg-stage p-2'
@@ -33,7 +34,7 @@ export function NetworkOutline(): JSX.Element {
     >
       <label className="flex min-h-6 items-center gap-2 pb-1 text-small">
         <input checked={open} onChange={(event) => setOpen(event.target.checked)} type="checkbox" />
-        Show the network as text
+        {t`Show the network as text`}
       </label>
       {open && <Lists />}
     </nav>
@@ -42,14 +43,14 @@ export function NetworkOutline(): JSX.Element {
 
 function Lists(): JSX.Element | null {
   const snapshot = useWorld((state) => state.snapshot);
-  if (!snapshot?.network) return <p className="text-small">No machine has a network yet.</p>;
+  if (!snapshot?.network) return <p className="text-small">{t`No machine has a network yet.`}</p>;
   const flows = newestFirst(snapshot.network.flows).map((flow) => ({
-    text: `${flow.within === null ? '' : 'in order to answer: '}${goalText(flow)} from ${originText(snapshot, flow)}: ${endingText(snapshot, flow)}`,
+    text: t`${flow.within === null ? '' : t`in order to answer: `}${goalText(flow)} from ${originText(snapshot, flow)}: ${endingText(snapshot, flow)}`,
     ref: flowRef(flow),
   }));
   const parts = [
     ...networkOutline(snapshot, snapshot.network),
-    { heading: 'Watched flows, the newest first', lines: flows },
+    { heading: t`Watched flows, the newest first`, lines: flows },
   ];
   return (
     <>
@@ -94,48 +95,48 @@ export function networkOutline(snapshot: Snapshot, network: NetworkView): { head
   const networks = [...nets.values()].sort((a, b) => a[0]!.vni - b[0]!.vni);
   const gaps = gapsOf(snapshot);
   return [
-    { heading: 'Machines', lines: snapshot.machines.map((machine) => machineLine(snapshot, network, machine)) },
+    { heading: t`Machines`, lines: snapshot.machines.map((machine) => machineLine(snapshot, network, machine)) },
     {
-      heading: 'Networks',
+      heading: t`Networks`,
       lines: networks.map((rows) => {
         const { name, vni, subnet, encrypted, internal } = rows[0]!;
-        const notes = `${encrypted ? ', encrypted' : ''}${internal ? ', internal' : ''}`;
-        return { text: `${name}, VNI ${vni}, ${subnet}${notes}, on ${rows.map(({ machine }) => machine).join(', ')}` };
+        const notes = `${encrypted ? t`, encrypted` : ''}${internal ? t`, internal` : ''}`;
+        return { text: t`${name}, VNI ${vni}, ${subnet}${notes}, on ${rows.map(({ machine }) => machine).join(', ')}` };
       }),
     },
     {
-      heading: 'Endpoints',
+      heading: t`Endpoints`,
       lines: network.endpoints.map((endpoint) => {
         const on = endpoint.interfaces.filter(({ kind }) => kind === 'overlay');
-        const where = on.map(({ networkName, address }) => `${networkName} ${address}`).join(', ') || 'on no overlay';
-        const closed = endpoint.service && endpoint.binding !== 'enabled' ? ', takes no new connections' : '';
-        const text = `${containerText(snapshot, endpoint.container)} on ${endpoint.machine}: ${where}${closed}`;
+        const where = on.map(({ networkName, address }) => `${networkName} ${address}`).join(', ') || t`on no overlay`;
+        const closed = endpoint.service && endpoint.binding !== 'enabled' ? t`, takes no new connections` : '';
+        const text = t`${containerText(snapshot, endpoint.container)} on ${endpoint.machine}: ${where}${closed}`;
         return { text, ref: endpoint.task ? `task:${endpoint.task}` : `container:${endpoint.container}` };
       }),
     },
     {
-      heading: 'Balancers',
+      heading: t`Balancers`,
       lines: network.balancers.map((balancer) => {
         const pointer = network.pointers.find((one) => one.balancer === balancer.key);
         const last = balancer.destinations.find((one) => one.endpoint === pointer?.last);
         const gap = gaps.get(balancer.key);
         const to = balancer.destinations.map(({ name, weight, endpoint }) => {
-          const note = weight === 0 ? ' (weight 0)' : gap?.stale.has(endpoint) ? ' (gone)' : '';
+          const note = weight === 0 ? t` (weight 0)` : gap?.stale.has(endpoint) ? t` (gone)` : '';
           return `${withoutIds(name)}${note}`;
         });
         const ports = balancer.ports.map(({ published, protocol }) => `${published}/${protocol}`).join(', ');
         const turn = last
-          ? `; last ${withoutIds(last.name)}, ${pointer!.connections} ${pointer!.connections === 1 ? 'connection' : 'connections'}`
+          ? t`; last ${withoutIds(last.name)}, ${pointer!.connections} ${pointer!.connections === 1 ? t`connection` : t`connections`}`
           : '';
-        const text = `${balancer.machine}: ${balancer.name} ${balancer.virtualIp}${ports ? `, door ${ports}` : ''}, to ${to.join(', ') || 'nobody'}${turn}`;
+        const text = t`${balancer.machine}: ${balancer.name} ${balancer.virtualIp}${ports ? t`, door ${ports}` : ''}, to ${to.join(', ') || t`nobody`}${turn}`;
         return { text, ref: `service:${balancer.service}` as const };
       }),
     },
     {
-      heading: 'Gossip',
+      heading: t`Gossip`,
       lines: [...gossipSentences(network.gossip), ...gapSentences(snapshot, gaps.values())].map((text) => ({ text })),
     },
-    { heading: 'Loads', lines: network.loads.map((load) => ({ text: loadText(load) })) },
+    { heading: t`Loads`, lines: network.loads.map((load) => ({ text: loadText(load) })) },
   ].filter(({ lines }) => lines.length > 0);
 }
 
@@ -147,8 +148,8 @@ function machineLine(snapshot: Snapshot, network: NetworkView, { name, address }
   for (const endpoint of network.endpoints)
     if (endpoint.machine === name)
       for (const { published, protocol, mode } of endpoint.ports)
-        if (mode === 'host') doors.add(`${published}/${protocol} of the host`);
+        if (mode === 'host') doors.add(t`${published}/${protocol} of the host`);
   const trouble = troubleOf(snapshot.machines.find((one) => one.name === name)!, snapshot);
-  const text = [`${name} ${address}`, trouble, doors.size > 0 ? `doors ${[...doors].join(', ')}` : 'no doors'];
+  const text = [`${name} ${address}`, trouble, doors.size > 0 ? t`doors ${[...doors].join(', ')}` : t`no doors`];
   return { text: text.filter(Boolean).join(', '), ref: `machine:${name}` };
 }

@@ -4,6 +4,7 @@
  * capsule from one hop to the next, a chip that turns over.
  */
 
+import { t } from '@lingui/core/macro';
 import type { Micros, ObjectRef } from '../../../protocol/events.ts';
 import type { FlowView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -282,9 +283,9 @@ export class NetworkPainter {
     const goal = goalText(flow);
     drawText(brush, goal, x, y, { size: 15, weight: 700, color: palette.t1 });
     const from = x + measure(goal, 15, 700) + 8;
-    const tail = compact ? '' : `hop ${step + 1} of ${flow.hops.length} · ${spanText(flow)}`;
+    const tail = compact ? '' : t`hop ${step + 1} of ${flow.hops.length} · ${spanText(flow)}`;
     const room = width - x - from - (tail ? measure(tail, 13, 400) + 16 : 0);
-    const words = `from ${originText(snapshot, flow)}: ${endingText(snapshot, flow)}`;
+    const words = t`from ${originText(snapshot, flow)}: ${endingText(snapshot, flow)}`;
     drawText(brush, fitted(words, room, 14, measure), from, y, { size: 14, color: palette.t2 });
     drawText(brush, tail, width - x, y, { size: 13, color: palette.t2, align: 'right' });
   }

@@ -3,6 +3,7 @@
  * under it gossip and the legend of loads in words.
  */
 
+import { t } from '@lingui/core/macro';
 import { select } from 'd3-selection';
 import { zoom as d3Zoom, type ZoomBehavior, zoomIdentity } from 'd3-zoom';
 import { type JSX, useEffect, useRef, useState } from 'react';
@@ -79,7 +80,7 @@ export default function NetworkStage(): JSX.Element {
   }, []);
 
   return (
-    <section data-stage aria-label="Stage" className="flex h-full w-full flex-col bg-stage">
+    <section data-stage aria-label={t`Stage`} className="flex h-full w-full flex-col bg-stage">
       <div className="relative min-h-0 flex-1 overflow-hidden" ref={place}>
         <canvas aria-label={summary} className="absolute inset-0 h-full w-full touch-pan-y" ref={canvas} role="img" />
         {!hasFlow && !hasLoad && <Invitation />}
@@ -89,7 +90,7 @@ export default function NetworkStage(): JSX.Element {
             onClick={() => reset.current()}
             type="button"
           >
-            Show all
+            {t`Show all`}
           </button>
         )}
         <NetworkOutline />
@@ -106,11 +107,11 @@ function LevelChoice({ onChange }: { onChange(level: Level): void }): JSX.Elemen
   const [level, setLevel] = useState<Level>('city');
   if (!isNarrow) return null;
   const choices: readonly [Level, string][] = [
-    ['city', 'City'],
-    ['building', 'Rooms'],
+    ['city', t`City`],
+    ['building', t`Rooms`],
   ];
   return (
-    <fieldset aria-label="What the stage shows" className="flex h-11 flex-none items-stretch gap-1 px-[10px]">
+    <fieldset aria-label={t`What the stage shows`} className="flex h-11 flex-none items-stretch gap-1 px-[10px]">
       {choices.map(([id, name]) => (
         <button
           key={id}
@@ -153,8 +154,7 @@ function Footer(): JSX.Element {
       </p>
       {load !== '' && (
         <p className="truncate" title={load}>
-          Lines: requests per second, thicker is more. Numbers: answers in the last second. ✕: failed since the load
-          began, where they died.
+          {t`Lines: requests per second, thicker is more. Numbers: answers in the last second. ✕: failed since the load began, where they died.`}
           <span className="sr-only"> {load}</span>
         </p>
       )}
@@ -166,17 +166,17 @@ function gossipLine(snapshot: Snapshot): string {
   const gaps = gapSentences(snapshot, gapsOf(snapshot).values());
   const heard = gossipText(snapshot.network?.gossip ?? []);
   if (gaps.length === 0) return heard;
-  const more = gaps.length > 2 ? `; and ${gaps.length - 2} more` : '';
-  return `Not heard everywhere yet: ${gaps.slice(0, 2).join('; ')}${more}`;
+  const more = gaps.length > 2 ? t`; and ${gaps.length - 2} more` : '';
+  return t`Not heard everywhere yet: ${gaps.slice(0, 2).join('; ')}${more}`;
 }
 
 function summaryOf(snapshot: Snapshot, selection: ObjectRef | null): string {
   const names = [...new Set(snapshot.network?.overlays.map(({ name }) => name) ?? [])];
   const flow = shownFlow(snapshot.network, selection);
   const told = flow
-    ? ` Shown: ${goalText(flow)} from ${originText(snapshot, flow)}, ${endingText(snapshot, flow)}, ${flow.hops.length} hops; the hop ledger lists them.`
-    : ' No packet has been watched yet.';
-  return `${snapshot.machines.length} machines, overlay networks: ${names.join(', ') || 'none'}.${told}`;
+    ? t` Shown: ${goalText(flow)} from ${originText(snapshot, flow)}, ${endingText(snapshot, flow)}, ${flow.hops.length} hops; the hop ledger lists them.`
+    : t` No packet has been watched yet.`;
+  return t`${snapshot.machines.length} machines, overlay networks: ${names.join(', ') || t`none`}.${told}`;
 }
 
 /** Pan and zoom of the city by d3, across, within its part of the canvas. */

@@ -1,4 +1,5 @@
 /** A scheduler's decision as four beats: what waits in the tray, which gates each node passes, how the rest compare, and where the task goes. */
+import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { comparedOf, type DecisionText, readDecision } from '../../narration/read-decision.ts';
@@ -7,13 +8,13 @@ import { serviceWithId, taskName, taskWithId } from '../../state/rows.ts';
 
 /** The gates in the order in which swarm asks them, with what they are called over a narrow column. */
 export const gates: readonly { filter: string; label: string; words: string }[] = [
-  { filter: 'ready', label: 'Ready', words: 'is it Ready and active' },
-  { filter: 'resources', label: 'Size', words: 'has it room' },
-  { filter: 'plugins', label: 'Plugin', words: 'has it the plugins' },
-  { filter: 'constraints', label: 'Label', words: 'do the constraints hold' },
-  { filter: 'platform', label: 'Arch', words: 'is it the right platform' },
-  { filter: 'host-ports', label: 'Port', words: 'is the host port free' },
-  { filter: 'max-replicas', label: 'Max', words: 'are there few enough' },
+  { filter: 'ready', label: 'Ready', words: t`is it Ready and active` },
+  { filter: 'resources', label: t`Size`, words: t`has it room` },
+  { filter: 'plugins', label: 'Plugin', words: t`has it the plugins` },
+  { filter: 'constraints', label: 'Label', words: t`do the constraints hold` },
+  { filter: 'platform', label: 'Arch', words: t`is it the right platform` },
+  { filter: 'host-ports', label: 'Port', words: t`is the host port free` },
+  { filter: 'max-replicas', label: 'Max', words: t`are there few enough` },
 ];
 
 export type GateState =
@@ -59,14 +60,14 @@ export interface Beats {
 /** The beats of a decision, or of a search that found nothing. */
 export function beatsOf(event: TraceEvent, snapshot: Snapshot): Beats | null {
   const idOf = (kind: string) => event.objects.find((ref) => ref.startsWith(`${kind}:`))?.slice(kind.length + 1) ?? '';
-  const service = serviceWithId(snapshot, idOf('service'))?.name ?? String(event.data?.service ?? 'the service');
+  const service = serviceWithId(snapshot, idOf('service'))?.name ?? String(event.data?.service ?? t`the service`);
   const read = readDecision(event, service);
   if (!read) return null;
   const task = taskWithId(snapshot, idOf('task'));
   const podium = podiumOf(read);
   return {
     event,
-    task: task ? taskName(task) : `a task of ${service}`,
+    task: task ? taskName(task) : t`a task of ${service}`,
     service,
     demands: read.demands,
     rows: gateRows(read, nodesAround(read, snapshot)),
@@ -120,7 +121,7 @@ function podiumOf({ rows }: DecisionText): Place[] {
   });
 }
 
-const compared = ['recent failures', 'tasks of the service', 'tasks in all'];
+const compared = [t`recent failures`, t`tasks of the service`, t`tasks in all`];
 
 function receiptWords(
   event: TraceEvent,
@@ -131,22 +132,22 @@ function receiptWords(
 ): string {
   const counts = new Map<string, number>();
   for (const { filter } of read.refused) counts.set(filter, (counts.get(filter) ?? 0) + 1);
-  const out = [...counts].map(([filter, count]) => `${count} by ${filter}`).join(', ');
+  const out = [...counts].map(([filter, count]) => t`${count} by ${filter}`).join(', ');
   const parts = [
-    `${timeText(event.at, 2)} on ${event.machine ?? 'the leader'}`,
-    `${nodes.length} nodes${out ? `: refused ${out}` : ''}`,
+    t`${timeText(event.at, 2)} on ${event.machine ?? t`the leader`}`,
+    t`${nodes.length} nodes${out ? t`: refused ${out}` : ''}`,
   ];
-  if (read.chosen === null) return [...parts, 'none fits'].join(' · ');
+  if (read.chosen === null) return [...parts, t`none fits`].join(' · ');
   const [first, second] = podium;
-  if (!first || !second) return [...parts, `only ${read.chosen} was left`].join(' · ');
+  if (!first || !second) return [...parts, t`only ${read.chosen} was left`].join(' · ');
   if (read.decidedBy === null || first.rank === second.rank)
-    return [...parts, `${read.chosen} by chance, of ${podium.filter(({ rank }) => rank === 0).length} equals`].join(
+    return [...parts, t`${read.chosen} by chance, of ${podium.filter(({ rank }) => rank === 0).length} equals`].join(
       ' · ',
     );
   const column = read.decidedBy - 1;
-  const what = column === 1 ? `tasks of ${service}` : compared[column];
+  const what = column === 1 ? t`tasks of ${service}` : compared[column];
   return [
     ...parts,
-    `${read.chosen} by the fewest ${what} (${first.score[column]} against ${second.score[column]})`,
+    t`${read.chosen} by the fewest ${{ what: String(what) }} (${first.score[column]} against ${second.score[column]})`,
   ].join(' · ');
 }

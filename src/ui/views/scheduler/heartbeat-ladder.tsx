@@ -2,6 +2,7 @@
  * The agents' heartbeats as a ladder under the lanes, on the same time: a tick for each, a ring for each that its manager has missed; a
  * line where agent and manager are on one machine and nothing goes over a wire.
  */
+import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Rung } from './heartbeats.ts';
@@ -56,9 +57,9 @@ export function LadderNames(props: { rungs: readonly Rung[]; now: Micros; width:
       <rect x={0} y={y + 1} width={width} height={LADDER_HEADER - 4} fill="var(--stage)" />
       <text x={14} y={y + 19} fontSize="13" fill="var(--t2)">
         <tspan fontWeight="650" fill="var(--t1)">
-          Heartbeats
+          {t`Heartbeats`}
         </tspan>
-        <tspan dx="8">of the agents; a ring is a missed one</tspan>
+        <tspan dx="8">{t`of the agents; a ring is a missed one`}</tspan>
       </text>
       {rungs.map((rung, index) => (
         <text
@@ -79,6 +80,6 @@ export function LadderNames(props: { rungs: readonly Rung[]; now: Micros; width:
 }
 
 export function rungWords({ grace, isDown }: Rung, now: Micros): string {
-  if (isDown) return 'Down';
-  return grace ? `Down in ${Math.max(0, Math.ceil((grace.downAt - now) / 1e6))} s` : '';
+  if (isDown) return t`Down`;
+  return grace ? t`Down in ${Math.max(0, Math.ceil((grace.downAt - now) / 1e6))} s` : '';
 }

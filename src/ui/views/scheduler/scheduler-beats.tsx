@@ -2,6 +2,7 @@
  * The scheduler at work, drawn: the task in its tray with what it asks for, a gate per filter for every node, the podium of those that pass, and
  * the flight to the winner. A decision that comes while one looks is shown beat by beat; any earlier one can be gone back to.
  */
+import { t } from '@lingui/core/macro';
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { type JSX, useEffect, useMemo, useState } from 'react';
 import type { TraceEvent } from '../../../protocol/events.ts';
@@ -12,7 +13,7 @@ import { useMedia } from '../../state/hooks.ts';
 import { useWorld } from '../../state/world.ts';
 import { type Beats, beatsOf, type GateRow, type GateState, gates } from './beats.ts';
 
-const beatNames = ['Tray', 'Gates', 'Podium', 'Flight and receipt'] as const;
+const beatNames = [t`Tray`, t`Gates`, t`Podium`, t`Flight and receipt`] as const;
 /** Each beat is shown for so long, by the wall, before the next one. */
 const BEAT_MS = 750;
 const WIDTH = 348;
@@ -37,12 +38,16 @@ export function SchedulerBeats(props: { service: ServiceView; decisions: readonl
   const [beat, setBeat] = useBeat(event?.id ?? 0);
   const [also, setAlso] = useState(false);
   if (!event || !beats)
-    return <p className="mt-1 text-small text-t2">It has placed nothing of {service.name} that is still remembered.</p>;
+    return (
+      <p className="mt-1 text-small text-t2">
+        {t`It has placed nothing of`} {service.name} {t`that is still remembered.`}
+      </p>
+    );
   return (
     <>
       <div className="flex items-center gap-1">
         <p className="min-w-0 flex-1 truncate text-small text-t2">
-          {beats.chosen === null ? 'No node fits ' : 'A place for '}
+          {beats.chosen === null ? t`No node fits ` : t`A place for `}
           <button
             type="button"
             className="underline decoration-dotted underline-offset-2 hover:text-t1"
@@ -52,12 +57,12 @@ export function SchedulerBeats(props: { service: ServiceView; decisions: readonl
           </button>
         </p>
         <span className="text-caption text-t3">
-          {at + 1} of {decisions.length}
+          {at + 1} {t`of`} {decisions.length}
         </span>
-        <IconButton icon={ChevronLeft} name="The decision before" onClick={() => go(at - 1)} className="size-7" />
-        <IconButton icon={ChevronRight} name="The next decision" onClick={() => go(at + 1)} className="size-7" />
+        <IconButton icon={ChevronLeft} name={t`The decision before`} onClick={() => go(at - 1)} className="size-7" />
+        <IconButton icon={ChevronRight} name={t`The next decision`} onClick={() => go(at + 1)} className="size-7" />
       </div>
-      <fieldset aria-label="Beats" className="mt-1 flex gap-1">
+      <fieldset aria-label={t`Beats`} className="mt-1 flex gap-1">
         {beatNames.map((name, index) => (
           <button
             key={name}
@@ -79,7 +84,7 @@ export function SchedulerBeats(props: { service: ServiceView; decisions: readonl
             onChange={(change) => setAlso(change.target.checked)}
             className="size-4 accent-(--t1)"
           />
-          also what would have failed next
+          {t`also what would have failed next`}
         </label>
       )}
     </>
@@ -168,7 +173,7 @@ function Drawing(props: { beats: Beats; beat: number; also: boolean; service: Se
             />
           ))}
           <text x="6" y={podiumTop + 114} fontSize="12" fill="var(--t2)">
-            {`failures · tasks of ${beats.service} · all tasks; the fewest win`}
+            {t`failures · tasks of ${beats.service} · all tasks; the fewest win`}
           </text>
         </g>
       )}
@@ -269,7 +274,7 @@ function Gates(props: { rows: readonly GateRow[]; top: number; also: boolean; hi
       })}
       {hidden > 0 && (
         <text x="6" y={y + 4} fontSize="12" fill="var(--t2)">
-          and {hidden} more
+          {t`and`} {hidden} {t`more`}
         </text>
       )}
     </>
@@ -357,7 +362,7 @@ const compareKey = (index: number) => ['failures', 'service', 'all'][index] ?? S
 
 /** Chips side by side, on as many lines as it takes. */
 function chipRows(demands: readonly string[]): { text: string; x: number; width: number }[][] {
-  const texts = demands.length > 0 ? demands : ['asks for nothing special'];
+  const texts = demands.length > 0 ? demands : [t`asks for nothing special`];
   const rows: { text: string; x: number; width: number }[][] = [[]];
   let x = 50;
   for (const text of texts) {
@@ -385,12 +390,12 @@ function wrapped(text: string, most: number): string[] {
 
 /** The drawing in words. */
 function spoken({ task, demands, rows, podium, receipt }: Beats): string {
-  const out = rows.filter(({ words }) => words).map(({ node, words }) => `${node} is refused: ${words}`);
+  const out = rows.filter(({ words }) => words).map(({ node, words }) => t`${node} is refused: ${words}`);
   const ranked = podium.map(({ node, score }) => `${node} ${score.join(', ')}`);
   return [
-    `${task} asks for ${demands.join(', ') || 'nothing special'}.`,
+    t`${task} asks for ${demands.join(', ') || t`nothing special`}.`,
     ...out.map((words) => `${words}.`),
-    ranked.length > 0 ? `Compared by failures, tasks of the service, all tasks: ${ranked.join('; ')}.` : '',
+    ranked.length > 0 ? t`Compared by failures, tasks of the service, all tasks: ${ranked.join('; ')}.` : '',
     `${receipt}.`,
   ]
     .filter(Boolean)

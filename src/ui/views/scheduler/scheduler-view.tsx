@@ -3,6 +3,7 @@
  * slot - with the scheduler's last decision beside it. Some dozens of bars: they are SVG, so that each can be pointed at and read.
  */
 
+import { t } from '@lingui/core/macro';
 import { type JSX, type PointerEvent, useCallback, useEffect, useRef, useState } from 'react';
 import type { Micros, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
@@ -44,13 +45,13 @@ export default function OrchestrationStage(): JSX.Element {
   if (!service)
     return (
       <div className="grid h-full place-content-center justify-items-center gap-3 px-5 text-center">
-        <p className="text-lens font-semibold">No service yet.</p>
-        <p className="text-t2">Its tasks would be seen here, slot by slot.</p>
+        <p className="text-lens font-semibold">{t`No service yet.`}</p>
+        <p className="text-t2">{t`Its tasks would be seen here, slot by slot.`}</p>
         <CommandButton command="docker service create --name web --replicas 4 nginx" />
       </div>
     );
   return (
-    <section aria-label="Stage" className="flex h-full w-full min-w-0 bg-stage">
+    <section aria-label={t`Stage`} className="flex h-full w-full min-w-0 bg-stage">
       <div className="flex min-h-0 min-w-0 flex-1 flex-col">
         <ServiceChoice service={service} />
         <Lanes key={service.id} service={service} />
@@ -178,7 +179,7 @@ function Lanes({ service }: { service: ServiceView }): JSX.Element {
         width={size.width}
         height={height}
         role="img"
-        aria-label={`Slots of ${service.name} over the last ${Math.round(picture.span / 1e6)} seconds`}
+        aria-label={t`Slots of ${service.name} over the last ${Math.round(picture.span / 1e6)} seconds`}
         className="block"
       >
         <defs>
@@ -226,7 +227,9 @@ function Lanes({ service }: { service: ServiceView }): JSX.Element {
         ))}
       </div>
       {picture.lanes.length > MOST_LANES && (
-        <p className="px-5 py-2 text-small text-t2">and {picture.lanes.length - MOST_LANES} more</p>
+        <p className="px-5 py-2 text-small text-t2">
+          {t`and`} {picture.lanes.length - MOST_LANES} {t`more`}
+        </p>
       )}
     </div>
   );
@@ -371,9 +374,9 @@ function LaneLabel({ lane, row, width }: { lane: Lane; row: number; width: numbe
 function laneText(lane: Lane): string {
   const parts = lane.bars.map((bar) => {
     const state = bar.end?.state ?? bar.stretches.at(-1)?.state ?? 'new';
-    return `${state}${bar.machine ? ` on ${bar.machine}` : ''}`;
+    return `${state}${bar.machine ? t` on ${bar.machine}` : ''}`;
   });
-  return `${lane.label}: ${parts.join(', then ')}`;
+  return `${lane.label}: ${parts.join(t`, then `)}`;
 }
 
 interface BarProps {
@@ -516,22 +519,22 @@ function EndMark({ state, x, y }: { state: string; x: number; y: number }): JSX.
 }
 
 function barText({ machine, stretches, end, why }: Bar): string {
-  const state = end ? `${end.state} at ${timeText(end.at, 1)}` : (stretches.at(-1)?.state ?? 'new');
-  const from = stretches[0] ? ` since ${timeText(stretches[0].from, 1)}` : '';
-  return `${state}${machine ? ` on ${machine}` : ''}${end ? '' : from}${why ? `: ${why}` : ''}`;
+  const state = end ? t`${end.state} at ${timeText(end.at, 1)}` : (stretches.at(-1)?.state ?? 'new');
+  const from = stretches[0] ? t` since ${timeText(stretches[0].from, 1)}` : '';
+  return `${state}${machine ? t` on ${machine}` : ''}${end ? '' : from}${why ? `: ${why}` : ''}`;
 }
 
 const phaseKeys: readonly { phase: Stretch['phase']; isNew: boolean; words: string }[] = [
-  { phase: 'planned', isNew: true, words: 'Planned' },
-  { phase: 'working', isNew: true, words: 'Starting' },
-  { phase: 'running', isNew: true, words: 'Runs' },
-  { phase: 'running', isNew: false, words: 'Runs, old version' },
-  { phase: 'stopping', isNew: true, words: 'Stopping' },
+  { phase: 'planned', isNew: true, words: t`Planned` },
+  { phase: 'working', isNew: true, words: t`Starting` },
+  { phase: 'running', isNew: true, words: t`Runs` },
+  { phase: 'running', isNew: false, words: t`Runs, old version` },
+  { phase: 'stopping', isNew: true, words: t`Stopping` },
 ];
 const endKeys: readonly { state: string; words: string }[] = [
-  { state: 'failed', words: 'Failed' },
-  { state: 'shutdown', words: 'Stopped' },
-  { state: 'complete', words: 'Complete' },
+  { state: 'failed', words: t`Failed` },
+  { state: 'shutdown', words: t`Stopped` },
+  { state: 'complete', words: t`Complete` },
 ];
 
 /** What the bars mean, drawn as the bars are. */
@@ -541,7 +544,7 @@ function Legend({ service }: { service: ServiceView }): JSX.Element {
   const entry = 'inline-flex items-center gap-[5px] whitespace-nowrap';
   return (
     <ul
-      aria-label="Legend"
+      aria-label={t`Legend`}
       className="flex flex-none flex-wrap gap-x-3 px-5 py-1 text-caption text-t2 max-[720px]:px-[14px]"
     >
       {phaseKeys.map(({ phase, isNew, words }) => (
@@ -578,10 +581,10 @@ function LastDecision({ service }: { service: ServiceView }): JSX.Element {
   const decisions = useThrottled(subscribeToEvents, read, REFRESH_MS);
   const watched = useWatched();
   return (
-    <aside aria-label="The scheduler" className="w-[384px] flex-none overflow-y-auto border-l border-line px-4 py-2">
-      <h3 className="text-lens font-[650]">The scheduler</h3>
+    <aside aria-label={t`The scheduler`} className="w-[384px] flex-none overflow-y-auto border-l border-line px-4 py-2">
+      <h3 className="text-lens font-[650]">{t`The scheduler`}</h3>
       {watched ? (
-        <p className="mt-1 text-small text-t2">A real swarm does not tell how it chose, only where its tasks are.</p>
+        <p className="mt-1 text-small text-t2">{t`A real swarm does not tell how it chose, only where its tasks are.`}</p>
       ) : (
         <SchedulerBeats key={service.id} service={service} decisions={decisions} />
       )}

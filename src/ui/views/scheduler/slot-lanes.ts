@@ -3,6 +3,7 @@
  * other or, while one starts first, beside each other; each task a bar of the states it has been in. Made of the trace, and
  * for what the page no longer remembers of the task's own row.
  */
+import { t } from '@lingui/core/macro';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { ServiceView, Snapshot, TaskStateName, TaskView } from '../../../protocol/snapshot.ts';
 import { reasonText } from '../../narration/reason-text.ts';
@@ -96,7 +97,7 @@ export function slotLanes(
   for (const story of [...stories.values()].sort((a, b) => a.createdAt - b.createdAt)) {
     const end = endOf(story);
     if (end && end.at < from) continue;
-    const key = global ? (story.machine ?? 'no machine yet') : String(story.slot);
+    const key = global ? (story.machine ?? t`no machine yet`) : String(story.slot);
     const lane = lanes.get(key) ?? { key, label: global ? key : `${service.name}.${key}`, bars: [], isChanging: false };
     lane.bars.push(barOf(story, end, story.createdAt >= changedAt, lane.bars));
     lanes.set(key, lane);
@@ -204,15 +205,15 @@ function markOf(event: TraceEvent): Mark | null {
   const { data, at, id } = event;
   switch (event.kind) {
     case 'service.created':
-      return { at, event: id, text: 'created' };
+      return { at, event: id, text: t`created` };
     case 'service.updated':
       return {
         at,
         event: id,
-        text: `changed: ${
+        text: t`changed: ${
           Object.keys(data ?? {})
             .filter((key) => key !== 'name')
-            .join(', ') || 'anew'
+            .join(', ') || t`anew`
         }`,
       };
     case 'service.update-status':

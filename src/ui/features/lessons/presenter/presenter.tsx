@@ -1,4 +1,5 @@
 /** What presenting lays over the page: the scene and its step, blank screen, spotlight; and the window for the presenter's eyes. */
+import { t } from '@lingui/core/macro';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { ObjectRef } from '../../../../protocol/events.ts';
@@ -23,7 +24,7 @@ export default function Presenter() {
   return (
     <>
       <aside
-        aria-label="Presenting"
+        aria-label={t`Presenting`}
         className="fixed top-2 left-1/2 z-20 flex max-w-[calc(100vw-24px)] -translate-x-1/2 items-center gap-3 border border-line2 bg-chrome px-3 py-1 shadow-[0_4px_16px_#0004]"
       >
         {!notes && (
@@ -32,7 +33,7 @@ export default function Presenter() {
             onClick={openNotes}
             className="h-8 flex-none rounded-control border border-line2 px-3 hover:bg-raise"
           >
-            {isBlocked ? 'The browser has blocked the window: try again' : 'Notes in a second window'}
+            {isBlocked ? t`The browser has blocked the window: try again` : t`Notes in a second window`}
           </button>
         )}
         <span className="flex-none text-small text-t2">
@@ -41,7 +42,7 @@ export default function Presenter() {
           ) : (
             <span>
               <kbd className={key}>Shift</kbd> <kbd className={key}>1</kbd>–<kbd className={key}>{shows.length}</kbd>{' '}
-              scenes
+              {t`scenes`}
             </span>
           )}
         </span>
@@ -50,12 +51,12 @@ export default function Presenter() {
           onClick={stopPresenting}
           className="h-8 flex-none rounded-control px-2 text-t2 hover:bg-raise"
         >
-          End
+          {t`End`}
         </button>
       </aside>
       {spotlight && <Spotlight />}
       {blank && (
-        <div role="img" aria-label="Blank screen; B shows the page again" className="fixed inset-0 z-50 bg-black" />
+        <div role="img" aria-label={t`Blank screen; B shows the page again`} className="fixed inset-0 z-50 bg-black" />
       )}
       {notes && createPortal(<Notes />, notes.document.body)}
     </>
@@ -134,20 +135,20 @@ function Notes() {
   const button = 'rounded-control border border-line2 px-4 py-2 hover:bg-raise disabled:text-t3';
   return (
     <main className="min-h-dvh bg-chrome p-5 text-[20px] leading-[28px] text-t1">
-      <h1 className="mb-3 text-heading font-[650]">{show?.title ?? 'Choose a scene'}</h1>
+      <h1 className="mb-3 text-heading font-[650]">{show?.title ?? t`Choose a scene`}</h1>
       {done && <p className="mb-4">{done.note}</p>}
       {show && (
         <p className="mb-4 text-t2">
-          {coming ? `Next: ${coming.note}` : 'This was the last step. The world is yours to play in.'}
+          {coming ? t`Next: ${coming.note}` : t`This was the last step. The world is yours to play in.`}
         </p>
       )}
       {show && (
         <p className="mb-5 flex gap-3">
           <button type="button" className={button} disabled={next === 0 || busy} onClick={() => void stepBack()}>
-            Back
+            {t`Back`}
           </button>
           <button type="button" className={button} disabled={!coming || busy} onClick={() => void nextStep()}>
-            {busy ? 'It is under way' : 'Next step'}
+            {busy ? t`It is under way` : t`Next step`}
           </button>
         </p>
       )}
@@ -167,8 +168,7 @@ function Notes() {
         ))}
       </ol>
       <p className="mt-4 text-small text-t2">
-        PageDown: next step. PageUp: back. B or a full stop: blank. S: spotlight, on what is selected or under the
-        pointer.
+        {t`PageDown: next step. PageUp: back. B or a full stop: blank. S: spotlight, on what is selected or under the pointer.`}
       </p>
     </main>
   );
@@ -177,7 +177,7 @@ function Notes() {
 /** The second window has the page's looks. */
 function dressed(other: Window, onClosed: () => void): Window {
   const { document: its } = other;
-  its.title = 'Swarmscope: notes';
+  its.title = t`Swarmscope: notes`;
   its.head.replaceChildren(
     ...[...document.querySelectorAll('link[rel="stylesheet"], style')].map((style) => {
       const copy = its.importNode(style, true);

@@ -1,4 +1,5 @@
 /** Worlds that were left earlier, to go on with one; those that can no longer be shown can be downloaded. */
+import { t } from '@lingui/core/macro';
 import { Download, Trash2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { KeptSummary } from '../../../../protocol/kept.ts';
@@ -21,7 +22,7 @@ export default function KeptList({ onOpened }: { onOpened: () => void }) {
   return (
     <section aria-labelledby="kept-worlds" className="mt-4">
       <h3 id="kept-worlds" className="mb-1 font-[650]">
-        Left earlier
+        {t`Left earlier`}
       </h3>
       <ul className="border-t border-line">
         {shown.map((world) => (
@@ -35,19 +36,19 @@ export default function KeptList({ onOpened }: { onOpened: () => void }) {
               <span className="font-semibold">{world.title}</span>
               <span className="text-small text-t2">
                 {world.aside ?? `${timeText(world.at, 0)}, ${agoText(world.savedAt)}`}
-                {world.elsewhere && ' (open in another tab: opens a copy)'}
+                {world.elsewhere && t` (open in another tab: opens a copy)`}
               </span>
             </button>
             <IconButton
               icon={Download}
-              name={`Download ${world.title}`}
+              name={t`Download ${world.title}`}
               onClick={() => void downloadKept(world.id)}
               className="size-9"
             />
             {!world.elsewhere && (
               <IconButton
                 icon={Trash2}
-                name={`Let ${world.title} go`}
+                name={t`Let ${world.title} go`}
                 onClick={() => void dropKept(world.id).then(setWorlds)}
                 className="size-9"
               />
@@ -61,8 +62,8 @@ export default function KeptList({ onOpened }: { onOpened: () => void }) {
 
 function agoText(at: number): string {
   const minutes = Math.round((Date.now() - at) / 60_000);
-  if (minutes < 1) return 'just now';
-  const words = new Intl.RelativeTimeFormat('en');
+  if (minutes < 1) return t`just now`;
+  const words = new Intl.RelativeTimeFormat(t`en`);
   if (minutes < 60) return words.format(-minutes, 'minute');
   return minutes < 48 * 60
     ? words.format(-Math.round(minutes / 60), 'hour')

@@ -1,4 +1,5 @@
 /** Says what became of the world that was here before: it went on, another tab has it, or it cannot be shown. Nobody has to answer. */
+import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import { useEffect } from 'react';
 import { defaultStart } from '../../../../scenarios/starts.ts';
@@ -40,14 +41,14 @@ export default function KeptNotice() {
   if (!kept || !words) return null;
   return (
     <aside
-      aria-label="Your world"
+      aria-label={t`Your world`}
       className="fixed top-14 right-3 z-20 flex max-w-[min(420px,calc(100vw-24px))] flex-wrap items-center gap-x-3 gap-y-1 border border-line2 bg-chrome py-[6px] pr-1 pl-4 shadow-[0_4px_16px_#0004]"
     >
       <p role="status" className="max-w-[64ch]">
         {words}
       </p>
       <Buttons kept={kept} />
-      <IconButton icon={X} name="Close this note" onClick={close} className="size-8 max-[720px]:size-11" />
+      <IconButton icon={X} name={t`Close this note`} onClick={close} className="size-8 max-[720px]:size-11" />
     </aside>
   );
 }
@@ -55,17 +56,17 @@ export default function KeptNotice() {
 function wordsOf(kept: Notice): string | null {
   switch (kept.is) {
     case 'here':
-      return `Here you were: ${kept.title}, ${timeText(kept.at, 1)}.`;
+      return t`Here you were: ${kept.title}, ${timeText(kept.at, 1)}.`;
     case 'none':
-      return kept.elsewhere === null ? null : 'The world you had is open in another tab. This tab has one of its own.';
+      return kept.elsewhere === null ? null : t`The world you had is open in another tab. This tab has one of its own.`;
     case 'aside':
-      return `The world you had cannot be shown: ${kept.why} It is set aside.`;
+      return t`The world you had cannot be shown: ${kept.why} It is set aside.`;
     case 'failed':
-      return `This browser does not keep this world (${kept.why}): a reload begins anew. Share it to save it.`;
+      return t`This browser does not keep this world (${kept.why}): a reload begins anew. Share it to save it.`;
     case 'beside newer':
-      return 'A newer version of this page has kept worlds here. They are left alone; this version keeps its own.';
+      return t`A newer version of this page has kept worlds here. They are left alone; this version keeps its own.`;
     case 'new version':
-      return 'A newer version of this page is here. Your world goes on in it.';
+      return t`A newer version of this page is here. Your world goes on in it.`;
     case 'stopped':
       return null;
   }
@@ -78,11 +79,11 @@ function Buttons({ kept }: { kept: Notice }) {
       <>
         {start && start.name !== defaultStart && (
           <button type="button" className={button} onClick={() => void loadStart(defaultStart)}>
-            First world
+            {t`First world`}
           </button>
         )}
         <button type="button" className={button} onClick={() => start && void loadStart(start)}>
-          Start over
+          {t`Start over`}
         </button>
       </>
     );
@@ -90,20 +91,20 @@ function Buttons({ kept }: { kept: Notice }) {
     const { elsewhere } = kept;
     return (
       <button type="button" className={button} onClick={() => void openSession({ copy: elsewhere })}>
-        Open a copy here
+        {t`Open a copy here`}
       </button>
     );
   }
   if (kept.is === 'aside')
     return (
       <button type="button" className={button} onClick={() => void downloadKept(kept.id)}>
-        Download it
+        {t`Download it`}
       </button>
     );
   if (kept.is === 'new version')
     return (
       <button type="button" className={button} onClick={() => void takeNewVersion()}>
-        Load it
+        {t`Load it`}
       </button>
     );
   return null;

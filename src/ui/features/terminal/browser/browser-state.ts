@@ -2,6 +2,7 @@
  * The browser window as a state: address, history, cookies, the page that shows and the connection it holds. It knows no simulated
  * fact: a page is what a container answered, over a request like any other.
  */
+import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { CallResult, ConnectCall } from '../../../../protocol/network-call.ts';
 import { type OpenRequest, openRequest } from '../../../state/page-network.ts';
@@ -70,7 +71,7 @@ export const useBrowser = create<BrowserState>()((set, get) => ({
   go() {
     const place = placeOf(get().address);
     if (place) get().visit(place);
-    else set({ problem: 'This is no address. Write http://, the name or address of a machine, and a port.' });
+    else set({ problem: t`This is no address. Write http://, the name or address of a machine, and a port.` });
   },
   visit(place, sent = null) {
     const { page, back, forward } = get();
@@ -82,7 +83,7 @@ export const useBrowser = create<BrowserState>()((set, get) => ({
     const { page, visit } = get();
     const place = page && follow(page.place, link);
     if (place) visit(place, sent);
-    else set({ problem: `${link} leads out of the simulated network.` });
+    else set({ problem: t`${link} leads out of the simulated network.` });
   },
   goBack() {
     const { back, forward, page } = get();

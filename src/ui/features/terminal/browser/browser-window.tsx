@@ -1,4 +1,5 @@
 /** The browser window: an address bar, the page that a container answered with, who it was, and a load generator beside it. */
+import { t } from '@lingui/core/macro';
 import { ArrowLeft, ArrowRight, RotateCw, X } from 'lucide-react';
 import type { CallFailure, CallResult } from '../../../../protocol/network-call.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
@@ -16,7 +17,7 @@ export default function BrowserWindow() {
   return (
     <div className="absolute inset-0 flex bg-stage max-[720px]:flex-col max-[720px]:overflow-y-auto">
       <section
-        aria-label="Browser"
+        aria-label={t`Browser`}
         className="flex min-h-0 min-w-0 flex-1 flex-col max-[720px]:min-h-64 max-[720px]:flex-none"
       >
         <AddressBar />
@@ -47,15 +48,15 @@ function AddressBar() {
         go();
       }}
     >
-      {canGoBack && <IconButton icon={ArrowLeft} name="Back" onClick={goBack} className={iconSize} />}
-      {canGoForward && <IconButton icon={ArrowRight} name="Forward" onClick={goForward} className={iconSize} />}
+      {canGoBack && <IconButton icon={ArrowLeft} name={t`Back`} onClick={goBack} className={iconSize} />}
+      {canGoForward && <IconButton icon={ArrowRight} name={t`Forward`} onClick={goForward} className={iconSize} />}
       {loading ? (
-        <IconButton icon={X} name="Stop loading" onClick={stop} className={iconSize} />
+        <IconButton icon={X} name={t`Stop loading`} onClick={stop} className={iconSize} />
       ) : (
-        <IconButton icon={RotateCw} name="Load again" onClick={reload} className={iconSize} />
+        <IconButton icon={RotateCw} name={t`Load again`} onClick={reload} className={iconSize} />
       )}
       <input
-        aria-label="Address"
+        aria-label={t`Address`}
         value={address}
         placeholder="http://node1:80/"
         spellCheck={false}
@@ -69,7 +70,7 @@ function AddressBar() {
         type="submit"
         className="h-8 max-[720px]:h-11 rounded-control border border-line2 px-3 text-small font-[650] hover:bg-raise"
       >
-        Go
+        {t`Go`}
       </button>
     </form>
   );
@@ -107,12 +108,12 @@ function Offers() {
   if (offers === '')
     return (
       <p className="text-t2">
-        No service has a published port. Publish one: <code>docker service update --publish-add 8080:80 NAME</code>
+        {t`No service has a published port. Publish one:`} <code>docker service update --publish-add 8080:80 NAME</code>
       </p>
     );
   return (
     <>
-      <p className="mb-1 text-t2">Published here; any machine answers for any of them:</p>
+      <p className="mb-1 text-t2">{t`Published here; any machine answers for any of them:`}</p>
       <ul>
         {offers.split('\n').map((offer) => {
           const [service = '', address = ''] = offer.split(' ');
@@ -157,7 +158,7 @@ function Failure({ page, result }: { page: ShownPage; result: Failed }) {
           className="h-8 rounded-control border border-line2 px-3 text-small font-[650] hover:bg-raise max-[720px]:h-11"
           onClick={() => useBrowser.getState().reload()}
         >
-          Try again
+          {t`Try again`}
         </button>
       </p>
     </div>
@@ -167,16 +168,16 @@ function Failure({ page, result }: { page: ShownPage; result: Failed }) {
 function failureWords({ reason, connected }: Failed, host: string): string {
   switch (reason) {
     case 'name not found':
-      return `${host} can’t be found`;
+      return t`${host} can’t be found`;
     case 'connection refused':
-      return `${host} refused to connect`;
+      return t`${host} refused to connect`;
     case 'timed out':
-      return connected ? `${host} did not send an answer` : `${host} took too long to respond`;
+      return connected ? t`${host} did not send an answer` : t`${host} took too long to respond`;
     case 'connection reset':
-      return `${host} closed the connection`;
+      return t`${host} closed the connection`;
     case 'host unreachable':
     case 'network unreachable':
-      return `${host} can’t be reached`;
+      return t`${host} can’t be reached`;
   }
 }
 
@@ -198,7 +199,7 @@ function failureCode({ reason, connected }: Failed): string {
 }
 
 function failureDetail(reason: CallFailure, address: string, port: number): string {
-  return reason === 'name not found' ? `${address}: no such host` : `${address} port ${port}: ${reason}`;
+  return reason === 'name not found' ? `${address}: no such host` : t`${address} port ${port}: ${reason}`;
 }
 
 /** Where the packet went no further, as its hops have it. */
@@ -206,7 +207,7 @@ function realReason(snapshot: Snapshot | null, flow: number): string {
   const hops = snapshot?.network?.flows.find(({ id }) => id === flow)?.hops ?? [];
   const hop = hops.findLast(({ result }) => result === 'dropped');
   return hop
-    ? [hop.machine && `On ${hop.machine}:`, hop.detail ? reasonText(hop.detail) : hopRule(hop.rule)]
+    ? [hop.machine && t`On ${hop.machine}:`, hop.detail ? reasonText(hop.detail) : hopRule(hop.rule)]
         .filter(Boolean)
         .join(' ')
     : '';
@@ -222,13 +223,13 @@ function StatusLine() {
   return (
     <p
       role="status"
-      aria-label="Answer"
+      aria-label={t`Answer`}
       className="flex min-h-7 flex-none flex-wrap items-center gap-x-3 border-t border-line px-5 py-0.5 text-small text-t2 max-[720px]:px-[14px]"
     >
       {loading ? (
         <span>
-          Waiting for {loading.host}:{loading.port}
-          {stands && '; time stands still'}
+          {t`Waiting for`} {loading.host}:{loading.port}
+          {stands && t`; time stands still`}
         </span>
       ) : (
         <>
@@ -239,7 +240,7 @@ function StatusLine() {
               className="text-t1 underline underline-offset-2"
               onClick={() => useWorld.getState().select(`flow:${flow}`)}
             >
-              Follow the request
+              {t`Follow the request`}
             </button>
           )}
         </>
@@ -254,7 +255,7 @@ function statusWords(snapshot: Snapshot | null, result: CallResult): string {
   const { servedBy, response } = result;
   const task = servedBy && snapshot?.tasks.find((row) => row.containerId === servedBy.container);
   const who = servedBy
-    ? `${task ? `${taskName(task)}, ` : ''}container ${servedBy.container.slice(0, 12)} on ${servedBy.machine}`
+    ? t`${task ? `${taskName(task)}, ` : ''}container ${servedBy.container.slice(0, 12)} on ${servedBy.machine}`
     : '';
   return [response.status > 0 ? String(response.status) : 'text', who, took].filter(Boolean).join(' · ');
 }

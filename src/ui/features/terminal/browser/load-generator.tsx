@@ -1,4 +1,5 @@
 /** The load generator beside the browser window: so many requests per second to one place, and what became of them. */
+import { t } from '@lingui/core/macro';
 import { Play, Square } from 'lucide-react';
 import { type FormEvent, useMemo, useState } from 'react';
 import type { LoadView } from '../../../../protocol/network-view.ts';
@@ -23,7 +24,7 @@ const COUNTS_MS = 200;
 export function LoadGenerator() {
   const shown = useThrottled(useWorld.subscribe, shownLoad, COUNTS_MS);
   return (
-    <section aria-label="Load generator" className="flex min-h-0 flex-col gap-2 text-small">
+    <section aria-label={t`Load generator`} className="flex min-h-0 flex-col gap-2 text-small">
       <Controls running={shown?.running ? shown : null} />
       {shown && <Counts load={shown} />}
     </section>
@@ -57,8 +58,9 @@ function Controls({ running }: { running: LoadView | null }) {
     }
     const place = placeOf(target);
     const rate = Number(perSecond);
-    if (!place) setProblem('The target is no address.');
-    else if (!(rate >= 1 && rate <= MAX_PER_SECOND)) setProblem(`Between 1 and ${MAX_PER_SECOND} requests per second.`);
+    if (!place) setProblem(t`The target is no address.`);
+    else if (!(rate >= 1 && rate <= MAX_PER_SECOND))
+      setProblem(t`Between 1 and ${MAX_PER_SECOND} requests per second.`);
     else {
       const names = useWorld.getState().snapshot?.machines.map(({ name }) => name) ?? [];
       const targets = (everyMachine ? names : [place.host]).map((host) => ({ host, port: place.port }));
@@ -70,7 +72,7 @@ function Controls({ running }: { running: LoadView | null }) {
   return (
     <form onSubmit={press} className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1">
       <input
-        aria-label="Target of the load"
+        aria-label={t`Target of the load`}
         value={target}
         disabled={running !== null}
         spellCheck={false}
@@ -80,7 +82,7 @@ function Controls({ running }: { running: LoadView | null }) {
       <label className="flex items-center gap-1.5 text-t2">
         <input
           type="number"
-          aria-label="Requests per second"
+          aria-label={t`Requests per second`}
           min={1}
           max={MAX_PER_SECOND}
           value={running?.perSecond ?? perSecond}
@@ -88,7 +90,7 @@ function Controls({ running }: { running: LoadView | null }) {
           onChange={(event) => setPerSecond(event.target.value)}
           className={`${field} w-16`}
         />
-        /s
+        {t`/s`}
       </label>
       <label className="flex items-center gap-1.5 whitespace-nowrap text-t2">
         <input
@@ -97,14 +99,14 @@ function Controls({ running }: { running: LoadView | null }) {
           disabled={running !== null}
           onChange={(event) => setEveryMachine(event.target.checked)}
         />
-        every machine in turn
+        {t`every machine in turn`}
       </label>
       <button
         type="submit"
         className="ml-auto inline-flex h-8 flex-none items-center gap-1.5 rounded-control border border-line2 px-3 max-[720px]:h-11 font-[650] hover:bg-raise"
       >
         {running ? <Square size={14} aria-hidden="true" /> : <Play size={14} aria-hidden="true" />}
-        {running ? 'Stop' : 'Load'}
+        {running ? t`Stop` : t`Load`}
       </button>
       {problem !== '' && (
         <p role="alert" className="w-full">
@@ -131,27 +133,33 @@ function Counts({ load }: { load: LoadView }) {
   return (
     <div className="min-h-0 flex-1 overflow-y-auto pr-1">
       <p className="text-t2">
-        {load.sent} sent, {load.answered} answered, {load.failed} failed
-        {load.inFlight > 0 && `, ${load.inFlight} on the way`}
+        {load.sent} {t`sent,`} {load.answered} {t`answered,`} {load.failed} {t`failed`}
+        {load.inFlight > 0 && t`, ${load.inFlight} on the way`}
       </p>
       {load.running && (
         <p className="text-t2">
-          in the last second: {sent} sent, {answered} answered, {failed} failed
+          {t`in the last second:`} {sent} {t`sent,`} {answered} {t`answered,`} {failed} {t`failed`}
         </p>
       )}
       <p className="mb-1 text-t2">
-        latency: median {ms(load.latency.median)}, p95 {ms(load.latency.p95)}, most {ms(load.latency.most)}
+        {t`latency: median`} {ms(load.latency.median)}
+        {t`, p95`} {ms(load.latency.p95)}
+        {t`, most`} {ms(load.latency.most)}
       </p>
-      <ul aria-label="Answers by container">
+      <ul aria-label={t`Answers by container`}>
         {rows
           .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
           .map(({ id, name, title, identity, count }) => (
             <CountBar key={id} name={name} title={title} count={count} share={count / most} identity={identity} />
           ))}
-        {all.length > MOST_ROWS && <li className="text-t2">and {all.length - MOST_ROWS} more</li>}
+        {all.length > MOST_ROWS && (
+          <li className="text-t2">
+            {t`and`} {all.length - MOST_ROWS} {t`more`}
+          </li>
+        )}
         {failures.map(({ words, count }) => (
           <li key={words} className="pt-0.5">
-            <CountLine name="✕ failed" count={count} share={count / most} identity={null} />
+            <CountLine name={t`✕ failed`} count={count} share={count / most} identity={null} />
             <p className="pl-3 text-caption text-t2">{words}</p>
           </li>
         ))}
@@ -209,10 +217,10 @@ function whose(
   theme: Theme,
 ): { name: string; title: string; identity: Identity | null } {
   const service = task && serviceWithId(snapshot, task.serviceId);
-  if (!task) return { name: id.slice(0, 12) || 'a machine', title: `container ${id.slice(0, 12)}`, identity: null };
+  if (!task) return { name: id.slice(0, 12) || t`a machine`, title: t`container ${id.slice(0, 12)}`, identity: null };
   return {
     name: taskName(task),
-    title: `container ${id.slice(0, 12)} on ${task.machine ?? 'no node'}`,
+    title: t`container ${id.slice(0, 12)} on ${task.machine ?? t`no node`}`,
     identity: service ? serviceIdentity(service.hueIndex, theme) : null,
   };
 }

@@ -3,6 +3,7 @@
  * read here, so that no script, style or foreign address can come with it. Links and forms go back into the simulated network.
  * `data-live` names an address whose connection is held; `data-field` and `data-width` say where what comes on it goes.
  */
+import { t } from '@lingui/core/macro';
 import { createElement, type FormEvent, type ReactNode, useEffect, useMemo } from 'react';
 import { serviceIdentity } from '../../../look/identity.ts';
 import { serviceWithId, taskName } from '../../../state/rows.ts';
@@ -57,7 +58,7 @@ export function PageView({ page }: { page: ShownPage }) {
   if (isHtml) return <HtmlPage key={page.number} page={page} html={body} />;
   return (
     <pre className="font-mono text-small break-words whitespace-pre-wrap">
-      {body === '' ? `An empty answer (${status}).` : body}
+      {body === '' ? t`An empty answer (${status}).` : body}
     </pre>
   );
 }
@@ -72,10 +73,10 @@ function HtmlPage({ page, html }: { page: ShownPage; html: string }) {
     return place ? useBrowser.getState().holdLive(place) : undefined;
   }, [livePath, page.place]);
   return (
-    <article aria-label={parsed.title || 'Page'} className="text-body">
+    <article aria-label={parsed.title || t`Page`} className="text-body">
       {childrenOf(parsed.body, live?.fields ?? {})}
       {live?.state === 'lost' && (
-        <p className="mt-2 text-small text-t2">The connection for news has ended; trying again.</p>
+        <p className="mt-2 text-small text-t2">{t`The connection for news has ended; trying again.`}</p>
       )}
     </article>
   );

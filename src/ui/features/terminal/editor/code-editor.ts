@@ -18,6 +18,7 @@ import {
   keymap,
   lineNumbers,
 } from '@codemirror/view';
+import { t } from '@lingui/core/macro';
 import type { EditorDocument, EditorProblem } from '../../../../protocol/editor.ts';
 import { inkHighlighting, inkTheme } from './editor-theme.ts';
 import { askEditor, keepState, keptState } from './open-editors.ts';
@@ -134,9 +135,9 @@ function firstState(document: EditorDocument, actions: EditorActions, keys: Exte
 }
 
 function labelOf(document: EditorDocument): string {
-  const name = document.name === '' ? 'a new text' : document.name;
-  const leave = isVi(document) ? 'Escape, then :q closes it' : 'Control-X closes it';
-  return `${name} on ${document.host}. ${leave}; Control-M lets Tab leave it.`;
+  const name = document.name === '' ? t`a new text` : document.name;
+  const leave = isVi(document) ? t`Escape, then :q closes it` : t`Control-X closes it`;
+  return t`${name} on ${document.host}. ${leave}; Control-M lets Tab leave it.`;
 }
 
 function toLine(view: EditorView, number: number): void {

@@ -2,6 +2,7 @@
  * An open text over its host's terminal: its name, the editor, what docker would say of it, and the question that comes before something
  * unsaved is given up. Everything can be done by keys; buttons say which.
  */
+import { t } from '@lingui/core/macro';
 import { useEffect, useRef, useState } from 'react';
 import type { EditorDocument, EditorProblem } from '../../../../protocol/editor.ts';
 import { type CodeEditor, createCodeEditor, type EditorActions } from './code-editor.ts';
@@ -60,7 +61,7 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
   const save = async (to?: string): Promise<boolean> => {
     const target = to ?? name;
     if (opened.readOnly && !to) {
-      setMessage(`${name} was opened to be read only`);
+      setMessage(t`${name} was opened to be read only`);
       return false;
     }
     if (target !== '') return write(target);
@@ -115,23 +116,23 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
   return (
     <section
       data-editor
-      aria-label={`${opened.program} ${name || 'new text'} on ${opened.host}`}
+      aria-label={t`${opened.program} ${name || t`new text`} on ${opened.host}`}
       className="fixed inset-0 z-40 flex flex-col bg-stage min-[721px]:absolute min-[721px]:z-10"
     >
       <header className="flex h-11 flex-none items-center gap-3 border-b border-line bg-chrome px-3 min-[721px]:h-8">
         <h2 className="min-w-0 truncate font-mono text-small font-[650]">
           <span className="text-t3">{opened.host}: </span>
-          {name || 'new text'}
-          {opened.readOnly && <span className="text-t3"> (read only)</span>}
+          {name || t`new text`}
+          {opened.readOnly && <span className="text-t3"> {t`(read only)`}</span>}
         </h2>
         <span className="flex-none text-small text-t2" role="status">
           {isModified ? 'Modified' : ''}
         </span>
         <div className="ml-auto flex flex-none gap-1">
-          <KeyButton keys={isVi ? 'u' : '^Z'} name="Undo" wide onClick={() => editor.current?.undo()} />
-          <KeyButton keys={isVi ? '/' : '^F'} name="Find" wide onClick={() => editor.current?.search()} />
-          <KeyButton keys="^S" name="Save" onClick={() => void save().then(() => editor.current?.focus())} />
-          <KeyButton keys={isVi ? ':q' : '^X'} name="Close" onClick={() => close()} />
+          <KeyButton keys={isVi ? 'u' : '^Z'} name={t`Undo`} wide onClick={() => editor.current?.undo()} />
+          <KeyButton keys={isVi ? '/' : '^F'} name={t`Find`} wide onClick={() => editor.current?.search()} />
+          <KeyButton keys="^S" name={t`Save`} onClick={() => void save().then(() => editor.current?.focus())} />
+          <KeyButton keys={isVi ? ':q' : '^X'} name={t`Close`} onClick={() => close()} />
         </div>
       </header>
       <div ref={parent} className="min-h-0 flex-1 overflow-hidden" />
@@ -180,7 +181,7 @@ function Problems({ problems, onChoose }: { problems: readonly EditorProblem[]; 
   const errors = problems.filter(({ severity }) => severity === 'error').length;
   return (
     <ul
-      aria-label="What docker would say of it"
+      aria-label={t`What docker would say of it`}
       aria-live="polite"
       className={`max-h-[30%] flex-none overflow-y-auto bg-chrome text-small ${problems.length > 0 ? 'border-t border-line' : ''}`}
     >
@@ -196,7 +197,9 @@ function Problems({ problems, onChoose }: { problems: readonly EditorProblem[]; 
               {severity === 'error' ? '✕' : '!'}
             </span>
             <span className="sr-only">{severity}, </span>
-            <span className="w-14 flex-none whitespace-nowrap text-t3">line {line}</span>
+            <span className="w-14 flex-none whitespace-nowrap text-t3">
+              {t`line`} {line}
+            </span>
             <span className={`min-w-0 font-mono break-words whitespace-pre-wrap ${index < errors ? '' : 'text-t2'}`}>
               {message}
             </span>

@@ -1,4 +1,5 @@
 /** Above the stage, while there is something to say: the islands that cuts have made, with what each can do; else the links that are not as usual. */
+import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { useWorld } from '../../../state/world.ts';
 import { type Cuts, cutsOf } from './cuts.ts';
@@ -12,7 +13,7 @@ export default function CutStrip(): JSX.Element | null {
   if (!told) return null;
   return (
     <section
-      aria-label="Cut links"
+      aria-label={t`Cut links`}
       className="flex flex-none flex-wrap items-center gap-x-5 gap-y-1 px-5 pb-1 text-small max-[720px]:px-[14px]"
     >
       {told.split('\n').map((line) => {
@@ -35,7 +36,7 @@ function linesOf({ islands, odd }: Cuts): string {
   const lines = parted
     ? islands.map(({ letter, machines, verdict }) => [letter, namesText(machines, 3), verdict])
     : odd.map(({ number, from, to, both, words }) => [String(number), `${from} ${both ? '↔' : '→'} ${to}`, words]);
-  const more = lines.length > MOST ? [['', `and ${lines.length - MOST} more`, parted ? 'islands' : 'links']] : [];
+  const more = lines.length > MOST ? [['', t`and ${lines.length - MOST} more`, parted ? t`islands` : t`links`]] : [];
   return [...lines.slice(0, MOST), ...more].map((line) => line.join('\t')).join('\n');
 }
 

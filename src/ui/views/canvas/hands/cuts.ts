@@ -1,5 +1,6 @@
 /** The links of a picture that are not as usual, sorted for the eye: islands that cuts have made, and what is odd of single links. */
 
+import { t } from '@lingui/core/macro';
 import type { LinkView, Snapshot } from '../../../../protocol/snapshot.ts';
 import type { Island } from '../../../state/tools.ts';
 import { islandsOf, linkText } from './reach.ts';
@@ -55,7 +56,7 @@ function oddLinks(links: readonly LinkView[]): OddLink[] {
     .filter(({ from, to }) => from < to || words.get(`${from} ${to}`) !== words.get(`${to} ${from}`))
     .map((link, index) => {
       const { from, to, cut } = link;
-      const text = linkText(link) || 'of unusual order';
+      const text = linkText(link) || t`of unusual order`;
       return { number: index + 1, from, to, cut, both: words.get(`${to} ${from}`) === linkText(link), words: text };
     });
 }

@@ -3,6 +3,7 @@
  * be done to several things at once.
  */
 
+import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';
 import { splitActions, subjectOf } from '../../../actions/actions.ts';
@@ -32,13 +33,13 @@ function HandsFoot(): JSX.Element | null {
   const gesture = useTools((state) => state.gesture);
   const tool = useTools((state) => state.tool);
   const picked = useWorld((state) => state.picked);
-  if (gesture) return <Foot label="What letting go does">{<GestureWords gesture={gesture} />}</Foot>;
+  if (gesture) return <Foot label={t`What letting go does`}>{<GestureWords gesture={gesture} />}</Foot>;
   if (tool)
     return (
-      <Foot label="What letting go does">
+      <Foot label={t`What letting go does`}>
         {tool === 'scissors'
-          ? 'Draw a line between machines, or a ring around some: it cuts all links that it crosses. Esc puts the scissors away.'
-          : 'Draw a ring around what you want to select. Esc puts the lasso away.'}
+          ? t`Draw a line between machines, or a ring around some: it cuts all links that it crosses. Esc puts the scissors away.`
+          : t`Draw a ring around what you want to select. Esc puts the lasso away.`}
       </Foot>
     );
   if (picked.length > 1) return <PickedBar picked={picked} />;
@@ -60,7 +61,7 @@ function Foot({ label, children }: { label: string; children: ReactNode }): JSX.
 function GestureWords({ gesture }: { gesture: Gesture }): JSX.Element {
   if (gesture.kind === 'lasso') return <>{lassoWords(gesture.refs)}</>;
   if (gesture.kind !== 'scissors') return <>{gesture.words}</>;
-  if (gesture.islands.length < 2) return <>Nothing is between: no link is cut.</>;
+  if (gesture.islands.length < 2) return <>{t`Nothing is between: no link is cut.`}</>;
   return (
     <ul className="flex flex-col gap-1">
       {gesture.islands.map((island) => (
@@ -82,9 +83,10 @@ function IslandLine({ island: { letter, machines, verdict } }: { island: Island 
 }
 
 function lassoWords(refs: readonly string[]): string {
-  if (refs.length === 0) return 'Nothing is inside.';
-  if (refs[0]!.startsWith('machine:')) return refs.length > 1 ? `${refs.length} machines inside.` : '1 machine inside.';
-  return refs.length > 1 ? `${refs.length} tasks inside.` : '1 task inside.';
+  if (refs.length === 0) return t`Nothing is inside.`;
+  if (refs[0]!.startsWith('machine:'))
+    return refs.length > 1 ? t`${refs.length} machines inside.` : t`1 machine inside.`;
+  return refs.length > 1 ? t`${refs.length} tasks inside.` : t`1 task inside.`;
 }
 
 /** Buttons for all that is selected: what an action means for the last one it means for the others. */
@@ -102,11 +104,14 @@ function PickedBar({ picked }: { picked: readonly `${string}:${string}`[] }): JS
     'inline-flex h-8 items-center gap-[6px] rounded-control border border-line2 px-[10px] text-small hover:bg-raise max-[720px]:h-11';
   return (
     <fieldset
-      aria-label="Do something to all that is selected"
+      aria-label={t`Do something to all that is selected`}
       className="absolute inset-x-0 bottom-2 mx-auto flex w-fit max-w-[calc(100%-16px)] flex-wrap items-center gap-2 border border-line2 bg-chrome px-3 py-2 text-small shadow-[0_8px_24px_#0006]"
     >
       <span className="pr-1">
-        <b>{picked.length} selected:</b> {namesText(names)}
+        <b>
+          {picked.length} {t`selected:`}
+        </b>{' '}
+        {namesText(names)}
       </span>
       {shown.split('\n').map((line) => {
         const [id, label, key] = line.split('\t');
@@ -147,7 +152,7 @@ function PickedBar({ picked }: { picked: readonly `${string}:${string}`[] }): JS
           }}
           className={look}
         >
-          Cut off from the rest
+          {t`Cut off from the rest`}
         </button>
       )}
       {machines.length === 2 && picked.length === 2 && (
@@ -156,12 +161,12 @@ function PickedBar({ picked }: { picked: readonly `${string}:${string}`[] }): JS
           onClick={() => useTools.getState().set({ link: { from: machines[0]!.id, to: machines[1]!.id } })}
           className={look}
         >
-          Link between them…
+          {t`Link between them…`}
         </button>
       )}
       <IconButton
         icon={X}
-        name="Select nothing"
+        name={t`Select nothing`}
         onClick={() => useWorld.getState().select(null)}
         className="size-8 max-[720px]:size-11"
       />

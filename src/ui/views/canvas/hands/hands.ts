@@ -3,6 +3,7 @@
  * pan and zoom away; what it does is carried out when it lets go, and Escape takes it back.
  */
 
+import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import type { Effect } from '../../../actions/actions.ts';
@@ -169,12 +170,12 @@ function cableAt(
 }
 
 function cableWords(snapshot: Snapshot, machine: string, out: boolean, wasOut: boolean): string {
-  if (!out) return wasOut ? `${machine}: the cable is in again` : `${machine}: pull to cut its cable`;
+  if (!out) return wasOut ? t`${machine}: the cable is in again` : t`${machine}: pull to cut its cable`;
   const islands = islandsOf(snapshot, (a, b) => a === machine || b === machine);
   const [rest] = islands
     .filter(({ machines }) => !machines.includes(machine))
     .sort((a, b) => b.machines.length - a.machines.length);
-  return `${machine}: cable out${rest ? `. The others: ${rest.verdict}` : ''}`;
+  return t`${machine}: cable out${rest ? t`. The others: ${rest.verdict}` : ''}`;
 }
 
 function linkGesture({ ends }: Link, grab: Point, at: Point, before: Gesture | null, snapshot: Snapshot): Gesture {
@@ -187,8 +188,8 @@ function linkGesture({ ends }: Link, grab: Point, at: Point, before: Gesture | n
   const [a, b] = ends;
   const cut: AlsoCut = (x, y) => (x === a && y === b) || (x === b && y === a);
   const islands = islandsOf(snapshot, cut);
-  const still = islands.length === 1 ? 'all still reach each other over the rest' : islandWords(islands);
-  const words = out ? `${a} – ${b} cut: ${still}` : wasOut ? `${a} – ${b}: mended` : `${a} – ${b}: pull to cut`;
+  const still = islands.length === 1 ? t`all still reach each other over the rest` : islandWords(islands);
+  const words = out ? t`${a} – ${b} cut: ${still}` : wasOut ? t`${a} – ${b}: mended` : t`${a} – ${b}: pull to cut`;
   return { kind: 'link', ends, at, out, wasOut, words };
 }
 

@@ -2,6 +2,7 @@
  * The links of a machine, to one other or to all: delay, jitter and loss as sliders, cuts and clogs by direction. Beside the map, not over it: what a
  * link does is seen while it is changed. A slider acts when it is let go.
  */
+import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import { type JSX, useEffect, useRef, useState } from 'react';
 import { usualLink } from '../../../../protocol/snapshot.ts';
@@ -30,19 +31,19 @@ const milliseconds = (value: number): string => (value >= 1000 ? `${value / 1000
 const scales: readonly Scale[] = [
   {
     field: 'delayMs',
-    name: 'Delay',
+    name: t`Delay`,
     stops: [usualLink.delayMs, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000],
     text: milliseconds,
   },
   {
     field: 'jitterMs',
-    name: 'Jitter',
+    name: t`Jitter`,
     stops: [usualLink.jitterMs, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000],
     text: (value) => `± ${milliseconds(value)}`,
   },
   {
     field: 'loss',
-    name: 'Loss',
+    name: t`Loss`,
     stops: [0, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5, 0.7, 0.9, 1],
     text: (value) => `${Math.round(value * 100)} %`,
   },
@@ -77,7 +78,7 @@ function LinkPanel({ link: { from, to } }: { link: LinkChoice }): JSX.Element {
   return (
     <section
       ref={panel}
-      aria-label={`Links of ${from}`}
+      aria-label={t`Links of ${from}`}
       onKeyDown={(event) => {
         if (event.key !== 'Escape') return;
         event.stopPropagation();
@@ -86,23 +87,25 @@ function LinkPanel({ link: { from, to } }: { link: LinkChoice }): JSX.Element {
       className="absolute top-11 right-2 z-10 max-h-[calc(100%-56px)] w-[280px] overflow-y-auto border border-line2 bg-chrome p-3 text-small shadow-[0_8px_24px_#0006]"
     >
       <div className="mb-2 flex items-center justify-between gap-2">
-        <h3 className="text-body font-[650]">Link of {from}</h3>
+        <h3 className="text-body font-[650]">
+          {t`Link of`} {from}
+        </h3>
         <IconButton
           icon={X}
-          name="Close the links"
+          name={t`Close the links`}
           onClick={close}
           className="-mt-1 -mr-1 size-8 max-[720px]:size-11"
         />
       </div>
       <label className="flex items-center gap-2 text-t2">
-        to
+        {t`to`}
         <select
-          aria-label="To which machine"
+          aria-label={t`To which machine`}
           value={to ?? ''}
           onChange={(event) => useTools.getState().set({ link: { from, to: event.target.value || null } })}
           className="h-8 min-w-0 flex-1 border border-line2 bg-stage px-2 text-t1"
         >
-          <option value="">all others</option>
+          <option value="">{t`all others`}</option>
           {names
             .filter((name) => name !== from)
             .map((name) => (
@@ -134,7 +137,7 @@ function LinkPanel({ link: { from, to } }: { link: LinkChoice }): JSX.Element {
         }}
         className={`${buttonLook} mt-2 w-full justify-center`}
       >
-        As it was made
+        {t`As it was made`}
       </button>
     </section>
   );
@@ -223,12 +226,12 @@ function Direction({ from, to }: { from: string; to: string }): JSX.Element {
     </button>
   );
   return (
-    <fieldset className="flex min-w-0 flex-col gap-1" aria-label={`From ${from} to ${to}`}>
+    <fieldset className="flex min-w-0 flex-col gap-1" aria-label={t`From ${from} to ${to}`}>
       <span className="truncate text-caption text-t2">
         {from} → {to}
       </span>
-      {cut ? button('Mend', 'link-mend') : button('Cut', 'link-cut')}
-      {clogged ? button('Unclog', 'link-unclog') : button('Clog', 'link-clog')}
+      {cut ? button(t`Mend`, 'link-mend') : button(t`Cut`, 'link-cut')}
+      {clogged ? button(t`Unclog`, 'link-unclog') : button(t`Clog`, 'link-clog')}
     </fieldset>
   );
 }

@@ -3,6 +3,7 @@
  * and commits). Asked of the picture as it is, and of one with cuts that are only being drawn.
  */
 
+import { t } from '@lingui/core/macro';
 import type { LinkView, Snapshot } from '../../../../protocol/snapshot.ts';
 import type { Island } from '../../../state/tools.ts';
 
@@ -49,29 +50,32 @@ function cutPairs(links: readonly LinkView[]): AlsoCut {
 }
 
 function verdictOf({ quorum }: Facts, island: ReadonlySet<string>): Pick<Island, 'verdict' | 'hasQuorum'> {
-  if (!quorum || quorum.members.length === 0) return { verdict: 'no swarm yet', hasQuorum: false };
+  if (!quorum || quorum.members.length === 0) return { verdict: t`no swarm yet`, hasQuorum: false };
   const total = quorum.members.length;
   const here = quorum.members.filter(({ machine }) => island.has(machine)).length;
-  if (here === 0) return { verdict: 'no manager: what runs goes on, nothing can change', hasQuorum: false };
-  const count = `${here} of ${total} ${total === 1 ? 'manager' : 'managers'}`;
-  if (here < quorum.needed) return { verdict: `${count}: no quorum`, hasQuorum: false };
+  if (here === 0) return { verdict: t`no manager: what runs goes on, nothing can change`, hasQuorum: false };
+  const count = t`${here} of ${total} ${total === 1 ? t`manager` : t`managers`}`;
+  if (here < quorum.needed) return { verdict: t`${count}: no quorum`, hasQuorum: false };
   const leads = quorum.leader !== null && island.has(quorum.leader);
-  return { verdict: `${count}: ${leads ? `keeps leader ${quorum.leader}` : 'elects a new leader'}`, hasQuorum: true };
+  return {
+    verdict: `${count}: ${leads ? t`keeps leader ${String(quorum.leader)}` : t`elects a new leader`}`,
+    hasQuorum: true,
+  };
 }
 
 /** `node1, node2`; of many the first ones and how many more. */
 export function namesText(names: readonly string[], most = 4): string {
   if (names.length <= most) return names.join(', ');
-  return `${names.slice(0, most - 1).join(', ')} and ${names.length - most + 1} more`;
+  return t`${names.slice(0, most - 1).join(', ')} and ${names.length - most + 1} more`;
 }
 
 /** What is unusual of one direction of a link, in words; empty when nothing is. */
 export function linkText({ cut, clogged, delayMs, jitterMs, loss }: LinkView): string {
-  if (cut) return 'cut';
-  const words = clogged ? ['clogged'] : [];
+  if (cut) return t`cut`;
+  const words = clogged ? [t`clogged`] : [];
   if (delayMs >= 1) words.push(`${numberText(delayMs)} ms`);
   if (jitterMs >= 1) words.push(`±${numberText(jitterMs)} ms`);
-  if (loss > 0) words.push(`${numberText(loss * 100)} % lost`);
+  if (loss > 0) words.push(t`${numberText(loss * 100)} % lost`);
   return words.join(', ');
 }
 

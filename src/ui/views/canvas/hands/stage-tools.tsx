@@ -1,4 +1,5 @@
 /** What belongs to the stage as a whole: the way back from a zoom and from cuts, and the tools to take into the hand. */
+import { t } from '@lingui/core/macro';
 import { Lasso, Scissors } from 'lucide-react';
 import type { JSX } from 'react';
 import { mendActs } from '../../../actions/link-acts.ts';
@@ -20,7 +21,7 @@ export default function StageTools({ phone = false }: { phone?: boolean }): JSX.
   return (
     <div
       role="toolbar"
-      aria-label="Stage"
+      aria-label={t`Stage`}
       className={phone ? 'flex flex-none items-center' : 'flex flex-none items-center gap-1 pr-4'}
     >
       {hasCuts && (
@@ -32,12 +33,12 @@ export default function StageTools({ phone = false }: { phone?: boolean }): JSX.
             if (snapshot) carryOut(mendActs(snapshot));
           }}
         >
-          Mend all links
+          {t`Mend all links`}
         </button>
       )}
       {hasHands && showAll && (
         <button type="button" className={look} onClick={showAll}>
-          Show all
+          {t`Show all`}
         </button>
       )}
       <span className={phone ? 'min-w-[39px]' : ''}>
@@ -56,7 +57,7 @@ function ToolButtons(): JSX.Element {
     <>
       <IconButton
         icon={Scissors}
-        name="Scissors: part the machines"
+        name={t`Scissors: part the machines`}
         shortcut="x"
         pressed={tool === 'scissors'}
         onClick={() => toggleTool('scissors')}
@@ -64,7 +65,7 @@ function ToolButtons(): JSX.Element {
       />
       <IconButton
         icon={Lasso}
-        name="Lasso: select several"
+        name={t`Lasso: select several`}
         shortcut="l"
         pressed={tool === 'lasso'}
         onClick={() => toggleTool('lasso')}

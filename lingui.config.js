@@ -1,0 +1,18 @@
+// Tells `npm run texts` (lingui extract) where the page's texts are. See docs/contributing.md.
+import { formatter } from '@lingui/format-po';
+
+export default {
+  sourceLocale: 'en',
+  locales: ['de'],
+  catalogs: [
+    {
+      path: '<rootDir>/src/languages/{locale}',
+      include: ['ui', 'scenarios', 'worker', 'languages'].map((folder) => `<rootDir>/src/${folder}`),
+      exclude: ['**/*.test.*'],
+    },
+  ],
+  // Entries name no source file, so moving code leaves the catalogue untouched.
+  format: formatter({ origins: false, printPlaceholdersInComments: false }),
+  orderBy: 'message',
+  runtimeConfigModule: { i18n: ['#i18n', 'i18n'] },
+};
