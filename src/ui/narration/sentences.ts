@@ -587,7 +587,7 @@ const isChange = (value: unknown): value is { from: unknown; to: unknown } =>
 
 function replicaWords(facts: Facts): string {
   const scaled = facts.event.data?.replicas;
-  if (isChange(scaled)) return t`${String(scaled.from)} → ${scaled.to} tasks.`;
+  if (isChange(scaled)) return t`${String(scaled.from)} → ${String(scaled.to)} tasks.`;
   const image = facts.event.data?.image;
   if (isChange(image)) return `${imageName(image.from)} → ${imageName(image.to)}.`;
   const replicas = facts.number('replicas');

@@ -148,6 +148,6 @@ function receiptWords(
   const what = column === 1 ? t`tasks of ${service}` : compared[column];
   return [
     ...parts,
-    t`${read.chosen} by the fewest ${{ what: String(what) }} (${first.score[column]} against ${second.score[column]})`,
+    t`${read.chosen} by the fewest ${{ what: String(what) }} (${String(first.score[column])} against ${String(second.score[column])})`,
   ].join(' · ');
 }
