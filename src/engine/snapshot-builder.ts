@@ -18,6 +18,7 @@ import type {
   RaftView,
   ServiceView,
   Snapshot,
+  SwarmNetworkView,
   TaskView,
   VolumeView,
 } from '../protocol/snapshot.ts';
@@ -62,6 +63,16 @@ interface World {
   readonly fabric: Fabric;
 }
 
+/** The rows that follow from a manager's store alone. */
+interface StoreRows {
+  services: ServiceView[];
+  tasks: TaskView[];
+  cluster: ClusterView | null;
+  networks: readonly SwarmNetworkView[];
+}
+
+const NO_NETWORKS: readonly SwarmNetworkView[] = [];
+
 export class SnapshotBuilder {
   private readonly world: World;
   private readonly machines = new Rows<MachineView>();
@@ -76,13 +87,7 @@ export class SnapshotBuilder {
   /** Rows of each machine's containers, and up to what has happened there. */
   private readonly containers = new Map<string, { activity: number; views: ContainerView[] }>();
   /** Rows that follow from the store alone, and which state of which store they are of. */
-  private fromStore: {
-    store: Store;
-    version: number;
-    services: ServiceView[];
-    tasks: TaskView[];
-    cluster: ClusterView | null;
-  } | null = null;
+  private fromStore: (StoreRows & { store: Store; version: number }) | null = null;
   private readonly notes = new WeakMap<Entry, string>();
   private readonly lastEvents = new Map<string, EventId>();
   private readonly hues = new Map<string, number>();
@@ -119,6 +124,7 @@ export class SnapshotBuilder {
       messages: this.messageViews(),
       quorum: this.quorum,
       cluster: store ? this.rowsOf(store).cluster : null,
+      networks: store ? this.rowsOf(store).networks : NO_NETWORKS,
       links: this.linkViews(),
       network: this.network.build(
         this.machinesThere.map(({ network }) => network),
@@ -139,12 +145,13 @@ export class SnapshotBuilder {
   }
 
   /** What follows from the store alone, made anew only when an entry has been applied since. */
-  private rowsOf(store: Store): { services: ServiceView[]; tasks: TaskView[]; cluster: ClusterView | null } {
+  private rowsOf(store: Store): StoreRows {
     const { version } = store.state;
     if (this.fromStore?.store !== store || this.fromStore.version !== version) {
       const services = this.services.all(this.serviceViews(store), (view) => view.id);
       const cluster = keep(this.fromStore?.cluster ?? null, clusterView(store));
-      this.fromStore = { store, version, services, tasks: this.taskViews(store), cluster };
+      const networks = keep(this.fromStore?.networks ?? NO_NETWORKS, networkViews(store));
+      this.fromStore = { store, version, services, tasks: this.taskViews(store), cluster, networks };
     }
     return this.fromStore;
   }
@@ -334,6 +341,7 @@ export class SnapshotBuilder {
           protocol,
           mode: publishMode,
         })),
+        ...attachmentsOf(service),
         updateStatus: service.updateStatus
           ? { state: service.updateStatus.state, message: service.updateStatus.message }
           : null,
@@ -667,4 +675,24 @@ function same(a: unknown, b: unknown): boolean {
 
 function isGone({ hardwareState }: Machine): boolean {
   return hardwareState.removed === true;
+}
+
+function networkViews(store: Store): SwarmNetworkView[] {
+  return [...store.all('network')]
+    .filter(({ predefined }) => !predefined)
+    .map(({ id, spec, allocated }) => ({
+      id,
+      name: spec.annotations.name,
+      driver: spec.driver,
+      subnet: allocated?.configs[0]?.subnet ?? '',
+      ingress: spec.ingress,
+      internal: spec.internal,
+      stack: spec.annotations.labels['com.docker.stack.namespace'] ?? null,
+    }));
+}
+
+function attachmentsOf({ spec: { task } }: Service): Pick<ServiceView, 'networks' | 'mounts'> {
+  const networks = task.networks.map(({ target, aliases }) => ({ id: target, aliases }));
+  const mounts = task.container.mounts.map(({ type, source, target }) => ({ type, source, target }));
+  return { ...(networks.length > 0 && { networks }), ...(mounts.length > 0 && { mounts }) };
 }

@@ -27,6 +27,7 @@ export function applyDelta(before: Snapshot, delta: SnapshotDelta): Snapshot {
     quorum: delta.quorum === undefined ? before.quorum : delta.quorum,
     ...(delta.cluster !== undefined && { cluster: delta.cluster }),
     ...(delta.checks && { checks: delta.checks }),
+    ...(delta.networks && { networks: delta.networks }),
     ...(delta.links && { links: delta.links }),
     network: delta.network ? mergeNetwork(before.network ?? noNetwork, delta.network) : before.network,
     ...(delta.stale !== undefined && { stale: delta.stale }),
@@ -42,9 +43,11 @@ const noNetwork: NetworkView = {
   pointers: [],
   flows: [],
   loads: [],
+  connections: [],
+  traces: [],
 };
 
-function mergeNetwork(before: NetworkView, { flows, loads, sample, ...tables }: NetworkDelta): NetworkView {
+function mergeNetwork(before: NetworkView, { flows, loads, sample, traces, ...tables }: NetworkDelta): NetworkView {
   const merged = Object.entries(tables).map(([name, changes]) => {
     const table = name as NetworkTable;
     const { changed, removed } = changes as RowChanges<object, string>;
@@ -58,6 +61,7 @@ function mergeNetwork(before: NetworkView, { flows, loads, sample, ...tables }: 
     ...(flows && { flows }),
     ...(loads && { loads }),
     ...(sample && { sample }),
+    ...(traces && { traces }),
     ...Object.fromEntries(merged),
   };
 }

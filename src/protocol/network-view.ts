@@ -2,6 +2,7 @@
  * What the page sees of the network: packets room by room, and what each node knows - members, networks, endpoints, balancers -
  * as gossip has told it. Rows are immutable and replaced when they change; what changes at every request (`pointers`) is apart.
  */
+import type { ConnectionView, RequestTraceView } from './connection-view.ts';
 import type { EventId, Micros } from './events.ts';
 
 /** Where a flow begins. */
@@ -251,4 +252,7 @@ export interface NetworkView {
   readonly loads: readonly LoadView[];
   /** One finished request of a load generator with its hops, replaced every few seconds. It has no events and is not in `flows`. */
   readonly sample?: FlowView;
+  readonly connections: readonly ConnectionView[];
+  /** The last few client requests, oldest first. */
+  readonly traces: readonly RequestTraceView[];
 }

@@ -169,9 +169,26 @@ export interface ServiceView {
   /** Tasks that are wanted, and for which the scheduler has found no node. Absent: none. */
   unfit?: number;
   ports: { published: number; target: number; protocol: 'tcp' | 'udp' | 'sctp'; mode: 'ingress' | 'host' }[];
+  /** The networks of its spec, by id; never the ingress network. Absent: none. */
+  networks?: readonly { readonly id: string; readonly aliases: readonly string[] }[];
+  /** Absent: none. `source` is empty for anonymous volumes and tmpfs. */
+  mounts?: readonly { readonly type: string; readonly source: string; readonly target: string }[];
   updateStatus: { state: string; message: string } | null;
   /** Order of creation, from 0: the page draws hues from it, so that a service keeps its hue. */
   hueIndex: number;
+}
+
+/** A network in the managers' store, whether or not any node has it yet. */
+export interface SwarmNetworkView {
+  id: string;
+  name: string;
+  driver: string;
+  /** Empty until one is allocated. */
+  subnet: string;
+  ingress: boolean;
+  internal: boolean;
+  /** The stack that created it. */
+  stack: string | null;
 }
 
 /** A task as the managers' store has it. */
@@ -302,6 +319,8 @@ export interface Snapshot {
   quorum: QuorumView | null;
   /** Absent or null: no manager has it, or a real swarm is watched. */
   cluster?: ClusterView | null;
+  /** In order of creation; the same object while none has changed. Absent: none. */
+  networks?: readonly SwarmNetworkView[];
   /** Links that are not as they were made, one row per direction; the same object while none has changed. Absent: none. */
   links?: readonly LinkView[];
   /** What must hold, looked at in this very picture; the same object while nothing else is said. Added by the worker. */
@@ -315,7 +334,7 @@ export interface Snapshot {
 }
 
 /** Lists of the network whose rows are sent one by one, by their row's own id (`networkKeys`). */
-export type NetworkTable = 'gossip' | 'overlays' | 'endpoints' | 'balancers' | 'pointers';
+export type NetworkTable = 'gossip' | 'overlays' | 'endpoints' | 'balancers' | 'pointers' | 'connections';
 
 /** What identifies a row of each of these lists. */
 export const networkKeys: { [Table in NetworkTable]: (row: NetworkView[Table][number]) => string } = {
@@ -324,6 +343,7 @@ export const networkKeys: { [Table in NetworkTable]: (row: NetworkView[Table][nu
   endpoints: ({ container }) => container,
   balancers: ({ key }) => key,
   pointers: ({ balancer }) => balancer,
+  connections: ({ key }) => key,
 };
 
 /** Rows of a list that are new or replaced, and keys of those that are gone. */
@@ -332,9 +352,9 @@ export interface RowChanges<Row, Key> {
   removed: Key[];
 }
 
-/** Changes of the network's part: rows of the long lists; flows and loads, whose order means something, each whole. */
+/** Changes of the network's part: rows of the long lists; flows, loads and traces, whose order means something, each whole. */
 export type NetworkDelta = { [Table in NetworkTable]?: RowChanges<NetworkView[Table][number], string> } & Partial<
-  Pick<NetworkView, 'flows' | 'loads' | 'sample'>
+  Pick<NetworkView, 'flows' | 'loads' | 'sample' | 'traces'>
 >;
 
 /**
@@ -356,6 +376,7 @@ export interface SnapshotDelta {
   removedMessages?: number[];
   quorum?: QuorumView | null;
   cluster?: ClusterView | null;
+  networks?: readonly SwarmNetworkView[];
   links?: readonly LinkView[];
   checks?: readonly CheckView[];
   network?: NetworkDelta;

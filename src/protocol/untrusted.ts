@@ -49,6 +49,13 @@ export function list(fields: Fields, key: string): Fields[] {
   return Array.isArray(value) ? value.slice(0, MAX_LIST).map(fieldsOf) : [];
 }
 
+/** A field as a list of texts; other items are skipped. */
+export function texts(fields: Fields, key: string): string[] {
+  const value = own(fields, key);
+  const items: unknown[] = Array.isArray(value) ? value.slice(0, MAX_LIST) : [];
+  return items.filter((item) => typeof item === 'string').map(cleanText);
+}
+
 /** A field as labels: text by text. */
 export function labels(fields: Fields, key: string): Record<string, string> {
   const entries = Object.entries(inner(fields, key))

@@ -46,6 +46,7 @@ class TestDaemon implements Daemon {
   nodes = new Map<string, object>();
   services = new Map<string, object>();
   tasks = new Map<string, { ServiceID: string }>();
+  networks: object[] = [];
   isUp = true;
   readonly asked: string[] = [];
   #listeners = new Set<{ hear: (event: unknown) => void; end: (reason: string) => void }>();
@@ -60,6 +61,7 @@ class TestDaemon implements Daemon {
     this.asked.push(path);
     if (!this.isUp) throw new DaemonFailure('connect ECONNREFUSED');
     if (path === '/info') return { Swarm: { NodeID: NODE2 } };
+    if (path === '/networks') return this.networks;
     const [, kind, id] = path.split('/');
     const table: Map<string, object> = { nodes: this.nodes, services: this.services, tasks: this.tasks }[
       kind as 'nodes'
@@ -154,6 +156,25 @@ describe('following a swarm', () => {
     expect(picture.here).toBe('m2');
     expect([services(), tasks()]).toEqual([['web 1/1'], ['t1 running on m1']]);
     expect(told()).toEqual(['watch.began ']);
+  });
+
+  it('follows the networks of the swarm, and which of them a service is on', async () => {
+    const IPAM = { Config: [{ Subnet: '10.0.1.0/24' }] };
+    daemon.networks = [
+      { Id: 'b1', Name: 'bridge', Driver: 'bridge', Scope: 'local' },
+      { Id: 'f1', Name: 'frontend', Driver: 'overlay', Scope: 'swarm', IPAM },
+    ];
+    const web = service(1);
+    const Mounts = [{ Type: 'volume', Source: 'data', Target: '/data' }];
+    const TaskTemplate = { ContainerSpec: { Mounts }, Networks: [{ Target: 'f1', Aliases: ['www', 7] }] };
+    daemon.services.set(WEB, { ...web, Spec: { ...web.Spec, TaskTemplate } });
+    daemon.tell({ Type: 'network', Action: 'create', scope: 'swarm', Actor: { ID: 'f1' } });
+    daemon.tell(serviceEvent);
+    await wall.pass(100);
+    expect(picture.takeDelta()).toMatchObject({
+      networks: [{ id: 'f1', name: 'frontend', subnet: '10.0.1.0/24', ingress: false }],
+      services: [{ networks: [{ id: 'f1', aliases: ['www'] }], mounts: [{ type: 'volume', source: 'data' }] }],
+    });
   });
 
   it('asks nothing for long while nothing happens', async () => {
@@ -305,7 +326,7 @@ describe('following a swarm', () => {
     expect(tasks()).toEqual(['t1 running on m1']);
     daemon.asked.length = 0;
     await wall.pass(120_000);
-    expect(daemon.asked.length).toBeLessThan(40);
+    expect(daemon.asked.filter((path) => path === '/info').length).toBeLessThan(10);
     daemon.isUp = true;
     daemon.tasks.delete('t1');
     daemon.tasks.set('t7', task('t7', 1, 'running', 'running', NODE2));

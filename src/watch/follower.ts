@@ -7,7 +7,7 @@
 import { fieldsOf, idOf, inner, text } from '../protocol/untrusted.ts';
 import { type Daemon, DaemonFailure } from './daemon.ts';
 import type { SwarmPicture } from './swarm-picture.ts';
-import { readNode, readService, readTask, versionOf } from './swarm-rows.ts';
+import { readNetworks, readNode, readService, readTask, versionOf } from './swarm-rows.ts';
 
 /** The wall. */
 export interface Wall {
@@ -60,6 +60,7 @@ export class Follower {
   #forgetTimer: () => void = () => {};
   /** Services that are read often. */
   readonly #restless = new Set<string>();
+  #networksDue = false;
   #wakes = false;
   /** Everything has been read on this connection; before that and after its end there is no work but the next one. */
   #isConnected = false;
@@ -91,7 +92,7 @@ export class Follower {
     try {
       // Events first: what changes while everything is read is read once more.
       const stream = this.#daemon.events(
-        { filters: JSON.stringify({ type: ['node', 'service', 'container'] }) },
+        { filters: JSON.stringify({ type: ['node', 'service', 'container', 'network'] }) },
         (event) => {
           if (connection === this.#connection) this.#hear(event);
         },
@@ -106,11 +107,12 @@ export class Follower {
   }
 
   async #readAll(connection: number): Promise<void> {
-    const [info, nodes, services, tasks] = await Promise.all([
+    const [info, nodes, services, tasks, networks] = await Promise.all([
       this.#getOrGone('/info'),
       this.#daemon.get('/nodes'),
       this.#daemon.get('/services'),
       this.#daemon.get('/tasks'),
+      this.#daemon.get('/networks'),
     ]);
     if (connection !== this.#connection) return;
     const picture = this.#picture;
@@ -118,6 +120,7 @@ export class Follower {
     picture.setHere(idOf(inner(fieldsOf(info), 'Swarm'), 'NodeID'));
     picture.setNodes(rowsOf(nodes, readNode));
     this.#planManagers();
+    picture.setNetworks(readNetworks(networks));
     picture.setServices(rowsOf(services, readService));
     const byService = new Map<string, unknown[]>(picture.serviceIds().map((id) => [id, []]));
     byService.set('', []);
@@ -147,6 +150,10 @@ export class Follower {
       this.#nodes.add(id);
       // Its tasks may be given up, or moved, at once.
       for (const service of this.#picture.serviceIds()) this.#hasten(service, 200);
+    } else if (kind === 'network') {
+      // Every container that starts or stops connects or disconnects; only the swarm's own events change the list.
+      if (text(fields, 'scope') !== 'swarm') return;
+      this.#networksDue = true;
     } else if (kind === 'container') {
       const service = idOf(inner(actor, 'Attributes'), 'com.docker.swarm.service.id');
       if (service === null) return;
@@ -187,6 +194,10 @@ export class Follower {
       if (this.#working.has(`service ${id}`)) continue;
       if (!this.#begin(connection, `service ${id}`, () => this.#readService(connection, id))) return;
       this.#services.delete(id);
+    }
+    if (this.#networksDue && !this.#working.has('networks')) {
+      if (!this.#begin(connection, 'networks', () => this.#readNetworks(connection))) return;
+      this.#networksDue = false;
     }
     if (this.#managersDue <= now && !this.#working.has('managers')) {
       if (!this.#begin(connection, 'managers', () => this.#readManagers(connection))) return;
@@ -242,6 +253,13 @@ export class Follower {
     this.#picture.setTime(this.#wall.now());
     for (const row of rowsOf(nodes, readNode)) this.#picture.putNode(row);
     this.#planManagers();
+  }
+
+  async #readNetworks(connection: number): Promise<void> {
+    const networks = await this.#daemon.get('/networks');
+    if (connection !== this.#connection) return;
+    this.#picture.setTime(this.#wall.now());
+    this.#picture.setNetworks(readNetworks(networks));
   }
 
   #planManagers(): void {

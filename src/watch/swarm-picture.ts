@@ -11,6 +11,7 @@ import type {
   ServiceView,
   Snapshot,
   SnapshotDelta,
+  SwarmNetworkView,
   TaskView,
 } from '../protocol/snapshot.ts';
 import type { NodeRow, ServiceRow, TaskRow } from './swarm-rows.ts';
@@ -79,6 +80,8 @@ export class SwarmPicture {
     services: new TableChanges<ServiceView>(),
     tasks: new TableChanges<TaskView>(),
   };
+  #networks: readonly SwarmNetworkView[] = [];
+  #networksChanged = false;
   #quorumChanged = false;
   #staleChanged = false;
   #events: TraceEvent[] = [];
@@ -188,6 +191,13 @@ export class SwarmPicture {
     );
   }
 
+  /** Replaces the list of the swarm's networks. */
+  setNetworks(networks: readonly SwarmNetworkView[]): void {
+    if (isSame(this.#networks, networks)) return;
+    this.#networks = networks;
+    this.#networksChanged = true;
+  }
+
   /** All services there are. */
   setServices(rows: readonly ServiceRow[]): void {
     const seen = new Set(rows.map(({ id }) => id));
@@ -289,9 +299,11 @@ export class SwarmPicture {
       ...(serviceRows.removed && { removedServices: serviceRows.removed }),
       ...(taskRows.changed && { tasks: taskRows.changed }),
       ...(taskRows.removed && { removedTasks: taskRows.removed }),
+      ...(this.#networksChanged && { networks: this.#networks }),
       ...(this.#quorumChanged && { quorum: this.#quorum() }),
       ...(this.#staleChanged && { stale: this.#stale ?? null }),
     };
+    this.#networksChanged = false;
     this.#quorumChanged = false;
     this.#staleChanged = false;
     return delta;
@@ -303,6 +315,7 @@ export class SwarmPicture {
       now: this.#now,
       epochMs: this.epochMs,
       seed: 0,
+      networks: this.#networks,
       eventCount: this.#lastId,
       machines: [...this.#nodes.values()].map(({ machine }) => machine),
       nodes: [...this.#nodes.values()].map(({ node }) => node),

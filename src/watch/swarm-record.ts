@@ -102,6 +102,7 @@ export function mergeDeltas(deltas: readonly SnapshotDelta[]): SnapshotDelta {
     (row) => row.id,
   );
   const quorum = deltas.findLast((delta) => delta.quorum !== undefined)?.quorum;
+  const networks = deltas.findLast((delta) => delta.networks !== undefined)?.networks;
   const stale = deltas.findLast((delta) => delta.stale !== undefined)?.stale;
   return {
     now: last.now,
@@ -115,6 +116,7 @@ export function mergeDeltas(deltas: readonly SnapshotDelta[]): SnapshotDelta {
     tasks: tasks.changed,
     removedTasks: tasks.removed,
     ...(quorum !== undefined && { quorum }),
+    ...(networks && { networks }),
     ...(stale !== undefined && { stale }),
   };
 }

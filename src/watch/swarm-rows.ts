@@ -4,7 +4,14 @@
  * Source: Engine API 1.41, `GET /nodes`, `/services`, `/tasks`.
  */
 import type { Micros } from '../protocol/events.ts';
-import type { MachineView, NodeView, ServiceView, TaskStateName, TaskView } from '../protocol/snapshot.ts';
+import type {
+  MachineView,
+  NodeView,
+  ServiceView,
+  SwarmNetworkView,
+  TaskStateName,
+  TaskView,
+} from '../protocol/snapshot.ts';
 import {
   type Fields,
   fieldsOf,
@@ -15,6 +22,7 @@ import {
   list,
   number,
   text,
+  texts,
   time,
   word,
 } from '../protocol/untrusted.ts';
@@ -157,9 +165,46 @@ export function readService(value: unknown): ServiceRow | null {
         protocol: word(port, 'Protocol', ['tcp', 'udp', 'sctp']),
         mode: word(port, 'PublishMode', ['ingress', 'host']),
       })),
+      ...readAttachments(spec),
       updateStatus: text(update, 'State') ? { state: text(update, 'State'), message: text(update, 'Message') } : null,
     },
   };
+}
+
+function readAttachments(spec: Fields): Pick<ServiceView, 'networks' | 'mounts'> {
+  const template = inner(spec, 'TaskTemplate');
+  // Clients older than API 1.25 put the networks beside the task template.
+  const attached = [...list(template, 'Networks'), ...list(spec, 'Networks')];
+  const networks = attached.flatMap((network) => {
+    const id = idOf(network, 'Target');
+    return id === null ? [] : [{ id, aliases: texts(network, 'Aliases') }];
+  });
+  const mounts = list(inner(template, 'ContainerSpec'), 'Mounts').map((mount) => ({
+    type: text(mount, 'Type', 'bind'),
+    source: text(mount, 'Source'),
+    target: text(mount, 'Target'),
+  }));
+  return { ...(networks.length > 0 && { networks }), ...(mounts.length > 0 && { mounts }) };
+}
+
+/** Reads the answer to `GET /networks`: the swarm's networks in order of creation, without the node's own. */
+export function readNetworks(values: unknown): SwarmNetworkView[] {
+  return list({ values }, 'values')
+    .filter((fields) => text(fields, 'Scope') === 'swarm')
+    .sort((a, b) => (time(a, 'Created') ?? 0) - (time(b, 'Created') ?? 0))
+    .flatMap((fields) => {
+      const id = idOf(fields, 'Id');
+      if (id === null) return [];
+      return {
+        id,
+        name: text(fields, 'Name', id.slice(0, 12)),
+        driver: text(fields, 'Driver'),
+        subnet: text(list(inner(fields, 'IPAM'), 'Config')[0] ?? {}, 'Subnet'),
+        ingress: flag(fields, 'Ingress'),
+        internal: flag(fields, 'Internal'),
+        stack: text(inner(fields, 'Labels'), 'com.docker.stack.namespace') || null,
+      };
+    });
 }
 
 function readMode(mode: Fields): { mode: ServiceView['mode']; replicas: number | null } {

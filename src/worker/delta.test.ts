@@ -13,6 +13,8 @@ describe('what is sent of the network', () => {
     pointers: [pointer('node1/256'), pointer('node2/256')],
     flows: [],
     loads: [],
+    connections: [],
+    traces: [],
   };
   const picture = (view: NetworkView): Snapshot => ({
     now: 1,

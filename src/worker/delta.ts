@@ -56,6 +56,7 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
     ...(before.quorum !== after.quorum && { quorum: after.quorum }),
     ...(before.cluster !== after.cluster && { cluster: after.cluster ?? null }),
     ...(before.checks !== after.checks && { checks: after.checks ?? [] }),
+    ...(before.networks !== after.networks && { networks: after.networks ?? [] }),
     ...(before.links !== after.links && { links: after.links ?? [] }),
     ...(before.stale !== after.stale && { stale: after.stale ?? null }),
     ...(before.error !== after.error && { error: after.error }),
@@ -83,6 +84,7 @@ function diffNetwork(before: Partial<NetworkView> = {}, after: Partial<NetworkVi
     ...(after.flows && before.flows !== after.flows && { flows: after.flows }),
     ...(after.loads && before.loads !== after.loads && { loads: after.loads }),
     ...(after.sample && before.sample !== after.sample && { sample: after.sample }),
+    ...(after.traces && before.traces !== after.traces && { traces: after.traces }),
   };
 }
 

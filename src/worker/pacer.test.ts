@@ -60,6 +60,8 @@ describe('the mood with a watched packet', () => {
     pointers: [],
     flows,
     loads: [],
+    connections: [],
+    traces: [],
   });
 
   test.each<[string, FlowView[], number, Mood]>([

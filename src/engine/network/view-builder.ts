@@ -34,8 +34,12 @@ export class NetworkViewBuilder {
     pointers: [],
     flows: [],
     loads: [],
+    connections: [],
+    traces: [],
   };
   private flowsAt = -1;
+  private connectionsAt = -1;
+  private tracesAt = -1;
 
   build(nodes: readonly NodeNetwork[], fabric: Fabric): NetworkView {
     const changed = new Set<keyof Known & keyof NetworkView>();
@@ -54,7 +58,13 @@ export class NetworkViewBuilder {
     if (isCounted) next.loads = loads;
     if (fabric.state.sample) next.sample = fabric.state.sample;
     this.flowsAt = fabric.moves;
-    if (changed.size > 0 || isMoved || isCounted || next.sample !== this.view.sample) this.view = next;
+    const { connections, traces } = fabric;
+    const isLogged = this.connectionsAt !== connections.revision || this.tracesAt !== traces.revision;
+    if (this.connectionsAt !== connections.revision) next.connections = connections.views();
+    if (this.tracesAt !== traces.revision) next.traces = traces.views();
+    this.connectionsAt = connections.revision;
+    this.tracesAt = traces.revision;
+    if (changed.size > 0 || isMoved || isCounted || isLogged || next.sample !== this.view.sample) this.view = next;
     return this.view;
   }
 

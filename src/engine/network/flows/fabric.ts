@@ -32,6 +32,7 @@ import { publicAddress } from '../internet.ts';
 import type { NodeNetwork } from '../node-network.ts';
 import type { Sandbox } from '../node-state.ts';
 import { resolveName } from '../resolver.ts';
+import { ConnectionLog, type FlowEnds, flowEnds, hopEndOf } from './connection-log.ts';
 import { espSpi } from './esp.ts';
 import { explore, type Go, type Ground, type HopFacts } from './explorer.ts';
 import {
@@ -46,6 +47,7 @@ import {
   type Wire,
 } from './flow-state.ts';
 import { type ClientTargets, Loads } from './loads.ts';
+import { RequestTraces } from './request-traces.ts';
 
 /** Between two rooms of one machine, for flows that are watched. */
 const HOP_TIME: Micros = 10;
@@ -86,6 +88,8 @@ export class Fabric implements FabricApi, Ground {
   private handling: number | null = null;
   /** How often a watched flow has moved: for the picture, no part of the state. */
   moves = 0;
+  readonly connections: ConnectionLog;
+  readonly traces: RequestTraces;
   private readonly kernel: Kernel;
   private readonly hardware: Hardware;
   private readonly host: FabricHost;
@@ -99,6 +103,8 @@ export class Fabric implements FabricApi, Ground {
     this.hardware = hardware;
     this.state = state;
     this.host = host;
+    this.connections = new ConnectionLog(state.connections);
+    this.traces = new RequestTraces(state.traces);
     this.loadBook = new Loads(kernel, state, (request) => this.open(request), host.clientTargets);
     kernel.on<number>('flow.step', (id) => this.goOn(id));
     kernel.on<number>('flow.timeout', (id) => this.timedOut(id));
@@ -154,8 +160,12 @@ export class Fabric implements FabricApi, Ground {
       steps: 0,
       dropped: null,
       event: kernel.cause,
+      ends: this.endsOf(request),
+      tracing: { hop: null, question: null, lastAnswer: null },
     };
     state.flows.set(id, flow);
+    if (origin.kind === 'container') this.traces.asked(flow, payload, kernel.now);
+    else if (flow.traced && flow.ends) this.traces.begin(flow, payload, kernel.now);
     if (flow.traced)
       flow.event = kernel.emit('packet.opened', originMachine(flow), this.refs(flow), {
         flow: id,
@@ -171,11 +181,23 @@ export class Fabric implements FabricApi, Ground {
     return id;
   }
 
+  /** Returns null for what is no connection to a workload: a container calling itself, or a node calling the internet. */
+  private endsOf({ origin, target }: FlowRequest): FlowEnds | null {
+    const isLoopback = target.host === 'localhost' || target.host.startsWith('127.');
+    if (origin.kind !== 'container')
+      return target.protocol !== 'icmp' && (isLoopback || this.machineNamed(target.host))
+        ? flowEnds(null, target)
+        : null;
+    const sandbox = this.node(origin.machine).state.sandboxes.get(origin.container);
+    return sandbox && !isLoopback ? flowEnds(hopEndOf(origin.machine, sandbox), target) : null;
+  }
+
   send(id: number, payload: AppRequest, token: string): void {
     const flow = this.state.flows.get(id);
     if (!flow?.reply) return;
     flow.reply = { ...flow.reply, token };
     flow.askedAt = this.kernel.now;
+    this.traces.asked(flow, payload, this.kernel.now);
     this.kernel.cancel(flow.timer);
     flow.timer = this.kernel.schedule(flow.timeout, 'flow.timeout', 'world', id);
     flow.state = 'out';
@@ -225,6 +247,7 @@ export class Fabric implements FabricApi, Ground {
     const flow = this.state.flows.get(id);
     if (flow?.state !== 'serving') return;
     flow.state = 'back';
+    this.traces.answering(flow, response, this.kernel.now);
     this.sendBack(flow, { kind: 'answer', response });
   }
 
@@ -541,6 +564,10 @@ export class Fabric implements FabricApi, Ground {
         port: dstPort,
         peer: { address: src, port: srcPort },
       };
+    if (sandbox && flow.ends) {
+      flow.ends.to = hopEndOf(path.machine, sandbox);
+      this.traces.delivered(flow);
+    }
     if (isPing || !sandbox) return this.answer(flow, walk, { status: 0, headers: {}, body: '' });
     this.ask(flow, walk);
     return 'end';
@@ -578,13 +605,14 @@ export class Fabric implements FabricApi, Ground {
 
   /** Runs `work`; flows that it opens are watched if this one is. */
   private watched(flow: Flow, work: () => void): void {
-    const outer = [this.tracing, this.handling] as const;
+    const outer = [this.tracing, this.handling, this.traces.current] as const;
+    this.traces.current = flow.tracing.hop?.trace ?? null;
     this.tracing = flow.traced;
     this.handling = flow.traced ? flow.id : null;
     try {
       work();
     } finally {
-      [this.tracing, this.handling] = outer;
+      [this.tracing, this.handling, this.traces.current] = outer;
     }
   }
 
@@ -709,8 +737,31 @@ export class Fabric implements FabricApi, Ground {
 
   private finish(flow: Flow, result: FlowResult): void {
     if (flow.load !== null) this.loadBook.ended(flow.load, result);
+    if (flow.ends) this.logOutcome(flow, flow.ends, result);
     this.kernel.because(flow.event, () =>
       this.tellClient(flow, (handler, { machine, token }) => handler.done(machine, token, result)),
+    );
+  }
+
+  private logOutcome(flow: Flow, ends: FlowEnds, result: FlowResult): void {
+    const { now } = this.kernel;
+    if (result.ok) {
+      const { status, body } = result.response;
+      this.connections.succeeded(ends, flow.target, now, status, this.networkOf(flow));
+      if (flow.tracing.hop) this.traces.ended(flow, { ok: true, status, answer: body });
+      return;
+    }
+    const failure = { at: now, reason: result.reason, drop: flow.dropped?.reason ?? null, connected: ends.to !== null };
+    this.connections.failed(ends, flow.target, failure);
+    this.traces.ended(flow, { ok: false, failure });
+  }
+
+  /** Name of the network by which a container's flow left it. */
+  private networkOf({ origin, local }: Flow): string | null {
+    if (origin.kind !== 'container') return null;
+    const { interfaces = [] } = this.node(origin.machine).state.sandboxes.get(origin.container) ?? {};
+    return (
+      interfaces.find(({ kind, address }) => kind !== 'gateway' && address === local?.address)?.networkName ?? null
     );
   }
 

@@ -17,6 +17,8 @@ import type {
   Transport,
 } from '../../runtime/programs/sockets.ts';
 import type { LoadRequest, ReplyTo } from '../api.ts';
+import type { ConnectionRecord, FlowEnds } from './connection-log.ts';
+import type { FlowTracing, RequestTrace } from './request-traces.ts';
 
 /** Addresses as they stand in a packet right now. */
 export interface Packet {
@@ -153,6 +155,9 @@ export interface Flow {
   steps: number;
   dropped: { machine: string; room: Room; reason: DropReason; detail: string } | null;
   event: EventId;
+  /** Null for flows that the connection log leaves out. */
+  readonly ends: FlowEnds | null;
+  readonly tracing: FlowTracing;
 }
 
 /** A load generator and its counts. */
@@ -191,6 +196,9 @@ export interface FabricState {
   loads: Map<number, Load>;
   nextLoad: number;
   outsidePort: number;
+  connections: Map<string, ConnectionRecord>;
+  /** Oldest first. */
+  traces: RequestTrace[];
 }
 
 export function initialFabric(): FabricState {
@@ -204,6 +212,8 @@ export function initialFabric(): FabricState {
     loads: new Map(),
     nextLoad: 1,
     outsidePort: 40_000,
+    connections: new Map(),
+    traces: [],
   };
 }
 

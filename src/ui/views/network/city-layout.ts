@@ -209,6 +209,8 @@ const nothing: NetworkView = {
   pointers: [],
   flows: [],
   loads: [],
+  connections: [],
+  traces: [],
 };
 
 /** One rail per network, in the order of their VNIs, which is that of their creation. */

@@ -1,0 +1,106 @@
+/**
+ * Counts requests by who sent them and where to. The log only observes: it emits no event, schedules nothing and draws no random
+ * number, so it cannot change the course of a simulation.
+ */
+import type { ConnectionFailure, ConnectionView, HopEnd, Workload } from '../../../protocol/connection-view.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import type { FlowGoal } from '../../../protocol/network-view.ts';
+import type { Sandbox } from '../node-state.ts';
+
+/** Beyond this many rows, the one that has been idle longest is dropped. */
+export const CONNECTIONS_KEPT = 256;
+
+/** The two ends of a flow, as far as they are known. */
+export interface FlowEnds {
+  /** Key of the row that counts it. */
+  readonly key: string;
+  /** Null for a client. */
+  readonly from: HopEnd | null;
+  /** Null until a container has accepted the connection. */
+  to: HopEnd | null;
+}
+
+export function hopEndOf(machine: string, { service, container, name }: Sandbox): HopEnd {
+  const workload: Workload = service
+    ? { kind: 'service', id: service.id, name: service.name }
+    : { kind: 'container', id: container, name };
+  return { workload, container: name, machine };
+}
+
+/** Clients share one row per port, whichever node they dial. */
+export function flowEnds(from: HopEnd | null, { host, port, protocol }: FlowGoal): FlowEnds {
+  const key = from ? `${from.workload.id}>${host}:${port}/${protocol}` : `>${port}/${protocol}`;
+  return { key, from, to: null };
+}
+
+/** A row of the state. It is edited in place, because that happens for every request; snapshots get copies. */
+export type ConnectionRecord = { -readonly [Field in keyof ConnectionView]: ConnectionView[Field] };
+
+export class ConnectionLog {
+  /** Counts changes, so that snapshots can reuse an unchanged list. Not part of the state. */
+  revision = 0;
+  private readonly records: Map<string, ConnectionRecord>;
+  private readonly copies = new WeakMap<ConnectionRecord, ConnectionView>();
+
+  constructor(records: Map<string, ConnectionRecord>) {
+    this.records = records;
+  }
+
+  /** A row that has not changed since the last call is the same object. */
+  views(): readonly ConnectionView[] {
+    return Array.from(this.records.values(), (record) => {
+      const known = this.copies.get(record);
+      if (known?.succeeded === record.succeeded && known.failed === record.failed) return known;
+      const copy = { ...record };
+      this.copies.set(record, copy);
+      return copy;
+    });
+  }
+
+  succeeded(ends: FlowEnds, target: FlowGoal, at: Micros, status: number, network: string | null): void {
+    const record = this.touch(ends, target);
+    record.succeeded++;
+    record.lastSuccessAt = at;
+    record.lastStatus = status;
+    record.network = network;
+  }
+
+  failed(ends: FlowEnds, target: FlowGoal, failure: ConnectionFailure): void {
+    const record = this.touch(ends, target);
+    record.failed++;
+    record.lastFailure = failure;
+  }
+
+  private touch(ends: FlowEnds, target: FlowGoal): ConnectionRecord {
+    const record = this.records.get(ends.key) ?? this.create(ends, target);
+    if (ends.to) record.to = ends.to.workload;
+    this.revision++;
+    return record;
+  }
+
+  private create({ key, from }: FlowEnds, target: FlowGoal): ConnectionRecord {
+    const { records } = this;
+    if (records.size >= CONNECTIONS_KEPT) {
+      const idlest = [...records.values()].reduce((a, b) => (lastActive(b) < lastActive(a) ? b : a));
+      records.delete(idlest.key);
+    }
+    const record: ConnectionRecord = {
+      key,
+      from: from?.workload ?? null,
+      target,
+      to: null,
+      network: null,
+      succeeded: 0,
+      failed: 0,
+      lastSuccessAt: null,
+      lastStatus: 0,
+      lastFailure: null,
+    };
+    records.set(key, record);
+    return record;
+  }
+}
+
+function lastActive({ lastSuccessAt, lastFailure }: ConnectionView): Micros {
+  return Math.max(lastSuccessAt ?? 0, lastFailure?.at ?? 0);
+}

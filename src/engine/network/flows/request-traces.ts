@@ -1,0 +1,129 @@
+/**
+ * Follows a client's request through the containers, as distributed tracing does: whatever a program sends while it handles a
+ * message of a trace belongs to that trace. Two more rules carry a trace across queues and databases, over connections that were
+ * open before it began: see `RequestHop.kind`. Like the connection log, this only observes.
+ */
+import type { RequestHop, RequestTraceView } from '../../../protocol/connection-view.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import { seconds } from '../../kernel/time.ts';
+import type { AppRequest, AppResponse } from '../../runtime/programs/sockets.ts';
+import type { Flow } from './flow-state.ts';
+
+export const TRACES_KEPT = 4;
+export const HOPS_PER_TRACE = 24;
+/** A trace takes no new hops after this time. */
+const TRACE_TIME: Micros = seconds(15);
+/** Requests and answers are cut to this many characters. */
+const TEXT_KEPT = 240;
+
+export interface RequestTrace {
+  view: RequestTraceView;
+  readonly endsAt: Micros;
+  /** Long-lived connections that already carry a handover or a poll of this trace. */
+  readonly joined: number[];
+}
+
+/** What tracing remembers of a flow. */
+export interface FlowTracing {
+  /** The trace and the hop that the present exchange belongs to. */
+  hop: { readonly trace: number; readonly index: number } | null;
+  /** Long-lived connections only: the present question, and the answer that the same question got last time. */
+  question: AppRequest | null;
+  lastAnswer: string | null;
+}
+
+export class RequestTraces {
+  /** Counts changes, so that snapshots can reuse an unchanged list. Not part of the state. */
+  revision = 0;
+  /** The trace whose message a program is handling right now. */
+  current: number | null = null;
+  private readonly traces: RequestTrace[];
+
+  constructor(traces: RequestTrace[]) {
+    this.traces = traces;
+  }
+
+  views(): readonly RequestTraceView[] {
+    return this.traces.map(({ view }) => view);
+  }
+
+  /** A client has opened `flow`. */
+  begin(flow: Flow, request: AppRequest, now: Micros): void {
+    const trace: RequestTrace = { view: { flow: flow.id, hops: [] }, endsAt: now + TRACE_TIME, joined: [] };
+    if (this.traces.push(trace) > TRACES_KEPT) this.traces.shift();
+    this.add(trace, flow, 'request', request, now);
+  }
+
+  /** A container has sent a request, on a new connection or an open one. */
+  asked(flow: Flow, request: AppRequest, now: Micros): void {
+    const { tracing } = flow;
+    tracing.hop = null;
+    if (flow.hold) {
+      if (tracing.question?.body !== request.body) tracing.lastAnswer = null;
+      tracing.question = request;
+    }
+    const trace = this.open(this.current, now);
+    // A consumer that goes back to waiting for its next item is done with this one.
+    if (trace && !trace.joined.includes(flow.id)) this.add(trace, flow, 'request', request, now);
+  }
+
+  /** The request has reached a container. */
+  delivered(flow: Flow): void {
+    this.update(flow, { to: flow.ends?.to ?? null });
+  }
+
+  /** The server is sending its answer. */
+  answering(flow: Flow, { body }: AppResponse, now: Micros): void {
+    const { tracing } = flow;
+    const { question, lastAnswer } = tracing;
+    if (!question) return;
+    tracing.lastAnswer = body;
+    if (tracing.hop) return;
+    const handling = this.open(this.current, now);
+    if (handling) return this.join(handling, flow, 'handover', question, now);
+    if (lastAnswer === null || lastAnswer === body) return;
+    const server = flow.ends?.to?.container;
+    const passed = this.traces.findLast(
+      ({ view, endsAt, joined }) =>
+        now <= endsAt && !joined.includes(flow.id) && view.hops.some(({ to }) => to && to.container === server),
+    );
+    if (passed) this.join(passed, flow, 'poll', question, now);
+  }
+
+  ended(flow: Flow, outcome: NonNullable<RequestHop['outcome']>): void {
+    this.update(flow, { outcome: outcome.ok ? { ...outcome, answer: outcome.answer.slice(0, TEXT_KEPT) } : outcome });
+  }
+
+  private open(id: number | null, now: Micros): RequestTrace | undefined {
+    return id === null ? undefined : this.traces.find(({ view, endsAt }) => view.flow === id && now <= endsAt);
+  }
+
+  private join(trace: RequestTrace, flow: Flow, kind: RequestHop['kind'], request: AppRequest, now: Micros): void {
+    if (this.add(trace, flow, kind, request, now)) trace.joined.push(flow.id);
+  }
+
+  /** Returns false if the trace is full, or the flow is not one that is logged. */
+  private add(trace: RequestTrace, flow: Flow, kind: RequestHop['kind'], request: AppRequest, at: Micros): boolean {
+    const { ends, target } = flow;
+    const { view } = trace;
+    if (!ends || view.hops.length >= HOPS_PER_TRACE) return false;
+    const { key: connection, from, to } = ends;
+    const hop: RequestHop = { kind, connection, from, to, target, at, request: textOf(request), outcome: null };
+    flow.tracing.hop = { trace: view.flow, index: view.hops.length };
+    trace.view = { ...view, hops: [...view.hops, hop] };
+    this.revision++;
+    return true;
+  }
+
+  private update({ tracing: { hop } }: Flow, change: Partial<RequestHop>): void {
+    const trace = hop && this.traces.find(({ view }) => view.flow === hop.trace);
+    if (!trace) return;
+    const hops = trace.view.hops.map((one, index) => (index === hop.index ? { ...one, ...change } : one));
+    trace.view = { ...trace.view, hops };
+    this.revision++;
+  }
+}
+
+function textOf({ protocol, method, path, body }: AppRequest): string {
+  return (protocol === 'http' ? `${method} ${path} ${body}`.trim() : body).slice(0, TEXT_KEPT);
+}
