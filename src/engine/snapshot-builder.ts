@@ -241,6 +241,7 @@ export class SnapshotBuilder {
       }
     }
     const last = log.offset + log.entries.length;
+    const memberIds = [...raft.state.configuration.members.keys()];
     return {
       raftId: state.raftId,
       role: role === 'pre-candidate' ? 'candidate' : role,
@@ -261,7 +262,8 @@ export class SnapshotBuilder {
       votesRejected: rejected,
       refusals: state.refusals,
       ...(state.restored && { restored: state.restored }),
-      members: [...raft.state.configuration.members.keys()].map(nameOf),
+      members: memberIds.map(nameOf),
+      memberIds,
       peers,
     };
   }

@@ -55,6 +55,8 @@ export interface RaftView {
   restored?: { index: number; at: Micros };
   /** Members of the configuration in force (host names). */
   members: string[];
+  /** The same members by Raft id. A host gets a new id whenever it joins or initialises a swarm. */
+  memberIds: string[];
   /** Leader: per member host name, when it was last heard of and how far its log matches. */
   peers: { machine: string; lastHeard: Micros; matchIndex: number; nextIndex: number; active: boolean }[];
 }

@@ -56,6 +56,7 @@ function createSession(): Session {
     createWorld: (start, onFormed) => Cluster.create(start, onFormed),
     restoreWorld: (checkpoint) => Cluster.restore(checkpoint as Checkpoint),
     startNamed,
+    logViolation: (message) => console.error(`serve: ${message}`),
     loadCommands: () => import('../worker/commands.ts'),
   });
 }

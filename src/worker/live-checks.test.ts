@@ -16,7 +16,7 @@ const raft = (change: Partial<RaftView> = {}): RaftView =>
     commitIndex: 3,
     lastIndex: 3,
     entries: [entry(1, 1), entry(2, 2), entry(3, 2)],
-    members: names,
+    memberIds: names.map((name) => `r-${name}`),
     ...change,
   }) as RaftView;
 const machine = (name: string, change: Partial<RaftView> = {}): MachineView =>
@@ -82,12 +82,16 @@ describe('live checks', () => {
         picture({ machines: [leader('node1', 4), machine('node2')] }),
         picture({ machines: [machine('node1'), leader('node2', 4)] }),
       ],
-      ['one-leader broken: term 4 has two: node1 and node2'],
+      ['one-leader broken: term 4 has two leaders: node1 and node2'],
     ],
     ['leaders of different terms', [picture({ machines: [leader('node1', 4), leader('node2', 5)] })], []],
     [
       'leaders of two swarms',
-      [picture({ machines: [leader('node1', 4, { members: ['node1'] }), leader('node2', 4, { members: ['node2'] })] })],
+      [
+        picture({
+          machines: [leader('node1', 4, { memberIds: ['r-node1'] }), leader('node2', 4, { memberIds: ['r-node2'] })],
+        }),
+      ],
       [],
     ],
     [
@@ -100,7 +104,7 @@ describe('live checks', () => {
           ],
         }),
       ],
-      ['logs-match broken: node1 and node2 differ at entry 2, before one that is equal'],
+      ['logs-match broken: node1 and node2 differ at entry 2, before an entry that they share'],
     ],
     [
       'logs that differ at their ends only',
@@ -140,7 +144,7 @@ describe('live checks', () => {
     [
       'a slot with two wanted tasks',
       [picture(), picture({ tasks: [task('1', 1), task('2', 1)] })],
-      ['one-task-per-slot broken: web.1 has two tasks that are wanted'],
+      ['one-task-per-slot broken: web.1 has two tasks with desired state Running'],
     ],
     [
       'a slot whose old task is wanted down',
@@ -154,12 +158,12 @@ describe('live checks', () => {
           network: { balancers: [], endpoints: [endpoint('1', '10.0.0.5'), endpoint('2', '10.0.0.5')] } as never,
         }),
       ],
-      ['addresses broken: web.1 and web.2 have 10.0.0.5 on front', 'backends idle: nothing to look at'],
+      ['addresses broken: web.1 and web.2 have 10.0.0.5 on front', 'backends idle: nothing to check'],
     ],
     [
       'news on its way',
       [picture({ network: { ...picture().network, endpoints: [endpoint('1', '10.0.0.5')] } as never })],
-      ['backends lags: 1 of 2 are gone; the news is on its way'],
+      ['backends lags: gossip has yet to remove 1 of 2 backends'],
     ],
     [
       'news that never comes',

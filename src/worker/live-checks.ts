@@ -1,11 +1,11 @@
 /**
- * What must hold of a swarm, looked at with every picture while it runs: Raft's safety (Raft 5.2-5.4), SwarmKit's promises about tasks, and what the
- * network says of them. A check that fails is a bug of the engine: the world stops at that picture. What only takes time to get around (gossip) lags.
+ * The invariants that are checked on every snapshot: Raft's safety (Raft 5.2-5.4), SwarmKit's promises about tasks, and the network's
+ * view of them. A violation is a bug in the engine. State that is still spreading by gossip is reported as lagging.
  *
- * Simplified: looks at pictures, not at events; what comes and goes between two pictures is not seen. The simulations of `npm run simulate` look
- * after every event, at more.
+ * Simplified: checks snapshots, not events, so a violation that comes and goes between two snapshots is missed. `npm run simulate`
+ * checks more invariants, after every event.
  */
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import type { Micros } from '../protocol/events.ts';
 import type { CheckView, MachineView, RaftView, Snapshot, TaskView } from '../protocol/snapshot.ts';
 
@@ -44,19 +44,20 @@ const broken = (told: string): Finding => ({ state: 'broken', told });
 
 export class LiveChecks {
   #last: readonly CheckView[] = [];
+  /** Raft id and term of the leader in the previous snapshot. */
   #leader: string | null = null;
   readonly #checks: readonly Check[] = [
     oneLeaderPerTerm(),
     {
       id: 'logs-match',
-      words: t`Logs that have an entry of the same index and term are equal up to it`,
+      words: t`Logs that share an entry are identical up to that entry`,
       look: logsMatch,
     },
     committedStays(),
     taskStatesGoForward(),
     {
       id: 'one-task-per-slot',
-      words: t`Every slot of a service has one task that is wanted to run`,
+      words: t`Each slot has at most one task with desired state Running`,
       look: oneTaskPerSlot,
     },
     { id: 'addresses', words: t`No two tasks have the same address on a network`, look: addressesDiffer },
@@ -65,7 +66,8 @@ export class LiveChecks {
 
   /** All checks, the same list as before while none says anything else. */
   look(snapshot: Snapshot): readonly CheckView[] {
-    const leader = snapshot.quorum?.leader ?? null;
+    const leading = snapshot.machines.find(({ name }) => name === snapshot.quorum?.leader)?.raft;
+    const leader = leading ? `${leading.raftId} ${leading.term}` : null;
     const picture: Picture = {
       snapshot,
       managers: snapshot.machines.flatMap(({ name, power, raft }) => (raft && power ? [{ name, raft }] : [])),
@@ -73,7 +75,7 @@ export class LiveChecks {
     };
     this.#leader = leader;
     const views = this.#checks.map(({ id, words, look }): CheckView => {
-      const found = look(picture) ?? { state: 'idle', told: t`nothing to look at` };
+      const found = look(picture) ?? { state: 'idle', told: t`nothing to check` };
       return { id, words, ...found };
     });
     const isSame = views.every(({ state, told }, index) => {
@@ -85,9 +87,12 @@ export class LiveChecks {
   }
 }
 
-/** Do both count each other among the members of one group? Another swarm, or one made anew by force, is another story. */
+/**
+ * Returns true if each manager lists the other's Raft id. Host names would not do: a host can leave and form another swarm.
+ * A cluster forced from an older one keeps its id but lists none of the old members.
+ */
 function areOneGroup(a: Manager, b: Manager): boolean {
-  return a.raft.members.includes(b.name) && b.raft.members.includes(a.name);
+  return a.raft.memberIds.includes(b.raft.raftId) && b.raft.memberIds.includes(a.raft.raftId);
 }
 
 function* pairsOf(managers: readonly Manager[]): Generator<[Manager, Manager]> {
@@ -108,12 +113,12 @@ function oneLeaderPerTerm(): Check {
         const { term, raftId } = leader.raft;
         const before = known.get(term) ?? [];
         const other = before.find((one) => one.raft.raftId !== raftId && areOneGroup(one, leader));
-        if (other) return broken(t`term ${term} has two: ${other.name} and ${leader.name}`);
+        if (other) return broken(t`term ${term} has two leaders: ${other.name} and ${leader.name}`);
         if (!before.some((one) => one.raft.raftId === raftId)) known.set(term, [...before, leader]);
       }
       for (const term of known.keys()) if (known.size > TERMS_KEPT) known.delete(term);
       const told = leaders.map(({ name, raft }) => t`term ${raft.term}: ${name}`).join(', ');
-      return holds(told || t`nobody leads now`);
+      return holds(told || t`no leader`);
     },
   };
 }
@@ -133,12 +138,12 @@ function logsMatch({ managers }: Picture): Finding | null {
         if (other.note !== entry.note) return broken(t`entry ${entry.index} differs on ${a.name} and ${b.name}`);
         isSame = true;
       } else if (isSame)
-        return broken(t`${a.name} and ${b.name} differ at entry ${entry.index}, before one that is equal`);
+        return broken(t`${a.name} and ${b.name} differ at entry ${entry.index}, before an entry that they share`);
     }
   }
   const newest = Math.max(...managers.map(({ raft }) => raft.lastIndex));
   return holds(
-    compared > 0 ? t`equal on ${managers.length} managers, newest entry ${newest}` : t`newest entry ${newest}`,
+    compared > 0 ? t`identical on ${managers.length} managers; last index ${newest}` : t`last index ${newest}`,
   );
 }
 
@@ -148,7 +153,7 @@ function committedStays(): Check {
   const kept = new Map<string, Map<number, number>>();
   return {
     id: 'committed-stays',
-    words: t`What is committed is never lost: no manager changes it, every leader has it`,
+    words: t`A committed entry never changes, and every leader has it`,
     look({ managers }) {
       if (managers.length === 0) return null;
       for (const { name, raft } of managers) {
@@ -174,7 +179,7 @@ function committedStays(): Check {
             );
         }
       }
-      return holds(t`committed up to ${Math.max(...managers.map(({ raft }) => raft.commitIndex))}`);
+      return holds(t`commit index ${Math.max(...managers.map(({ raft }) => raft.commitIndex))}`);
     },
   };
 }
@@ -208,7 +213,7 @@ function taskStatesGoForward(): Check {
       const was = before;
       before = tasks;
       if (tasks.length === 0) return null;
-      const told = holds(t`${tasks.length.toLocaleString(t`en-US`)} tasks`);
+      const told = holds(plural(tasks.length, { one: '# task', other: '# tasks' }));
       if (!isLed || was === tasks) return told;
       // Rows keep their order: most are the same object at the same place.
       let old: Map<string, TaskView> | null = null;
@@ -231,7 +236,7 @@ function oneTaskPerSlot({ snapshot, isLed }: Picture): Finding | null {
     services.filter(({ mode }) => mode === 'replicated').map((service) => [service.id, service]),
   );
   if (replicated.size === 0) return null;
-  if (!isLed) return holds(t`no leader to ask`);
+  if (!isLed) return holds(t`no leader`);
   const taken = new Map<string, TaskView>();
   let twice = 0;
   for (const task of tasks) {
@@ -241,13 +246,13 @@ function oneTaskPerSlot({ snapshot, isLed }: Picture): Finding | null {
     const slot = `${service.id} ${task.slot}`;
     if (taken.has(slot)) {
       const isUpdating = /updating|rollback_started|paused/.test(service.updateStatus?.state ?? '');
-      if (!isUpdating) return broken(t`${service.name}.${task.slot} has two tasks that are wanted`);
+      if (!isUpdating) return broken(t`${service.name}.${task.slot} has two tasks with desired state Running`);
       twice++;
     }
     taken.set(slot, task);
   }
-  const slots = t`${taken.size.toLocaleString(t`en-US`)} slots`;
-  return holds(twice > 0 ? t`${slots}, ${twice} with a new task beside the old one: an update starts it first` : slots);
+  const slots = plural(taken.size, { one: '# slot', other: '# slots' });
+  return holds(twice > 0 ? t`${slots}; a start-first update runs two tasks in ${twice}` : slots);
 }
 
 /** swarmkit: manager/allocator. A task that is wanted has its addresses to itself. */
@@ -266,7 +271,7 @@ function addressesDiffer({ snapshot }: Picture): Finding | null {
       owners.set(key, name);
     }
   }
-  return owners.size > 0 ? holds(t`${owners.size.toLocaleString(t`en-US`)} addresses`) : null;
+  return owners.size > 0 ? holds(plural(owners.size, { one: '# address', other: '# addresses' })) : null;
 }
 
 /** moby: libnetwork/service_linux.go. A backend is a container that is there; news of its end takes its time (gossip). */
@@ -275,7 +280,7 @@ function backendsRun(): Check {
   const since = new Map<string, Micros>();
   return {
     id: 'backends',
-    words: t`Load balancers send to tasks that are there`,
+    words: t`Load balancers send only to tasks that exist`,
     look({ snapshot }) {
       const { network, now, machines, links = [] } = snapshot;
       if (!network || network.balancers.length === 0) return null;
@@ -299,8 +304,8 @@ function backendsRun(): Check {
         }
       }
       for (const news of since.keys()) if (!late.has(news)) since.delete(news);
-      if (late.size === 0) return holds(t`${backends.toLocaleString(t`en-US`)} backends`);
-      return { state: 'lags', told: t`${late.size} of ${backends} are gone; the news is on its way` };
+      if (late.size === 0) return holds(plural(backends, { one: '# backend', other: '# backends' }));
+      return { state: 'lags', told: t`gossip has yet to remove ${late.size} of ${backends} backends` };
     },
   };
 }

@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
-import type { Snapshot } from '../protocol/snapshot.ts';
+import type { CheckView, Snapshot } from '../protocol/snapshot.ts';
 import type { AdvanceResult, LookTarget, TimeState, WorkerMessage } from '../protocol/worker-messages.ts';
 import { LiveChecks } from './live-checks.ts';
 import type { LoadedWorld } from './loaded-world.ts';
@@ -36,6 +36,8 @@ export interface PlaybackHost {
   keepDone(): Promise<void> | null;
 }
 
+/** A served cluster that no page watches is checked this often. */
+const UNWATCHED_CHECK_MS = 1000;
 const PLAY_SLICE = 250_000;
 
 /** What is waited for is looked for this often. */
@@ -57,8 +59,10 @@ const MAX_BRANCH_EVENTS = 20_000;
 export class Playback {
   readonly #host: PlaybackHost;
   readonly loaded: LoadedWorld;
-  /** Checks whose breaking has stopped time already. */
+  /** Invariants whose violation has been reported. */
   readonly #brokenChecks = new Set<string>();
+  /** Wall time of the last check of the invariants. */
+  #checkedAt = 0;
   /** By the wall: what is waited for is not looked for again before this. */
   #nextLookAhead = 0;
   /** Part of a microsecond that is still to pass. */
@@ -360,19 +364,25 @@ export class Playback {
     return fresh;
   }
 
-  /** The picture with what must hold of it. Time stands still at one in which something no longer does. */
+  /** Adds the invariants to a snapshot. The first violation of each is logged, or stops time where the platform has no log. */
   #checked(snapshot: Snapshot): Snapshot {
-    const { checks, travel } = this.loaded;
-    const found = checks.look(snapshot);
-    const isNews = found.find(({ id, state }) => state === 'broken' && !this.#brokenChecks.has(id));
-    if (isNews) {
-      this.#brokenChecks.add(isNews.id);
-      this.#host.pacer.playing = false;
-      for (const page of this.#host.pages) page.timeChanged = true;
-      const event = travel.shown.event(travel.shown.lastEventId);
-      if (event) this.#host.post({ type: 'stopped', condition: `broken: ${isNews.words}. ${isNews.told}`, event });
-    }
-    return { ...snapshot, checks: found };
+    const checks = this.loaded.checks.look(snapshot);
+    this.#checkedAt = this.#host.platform.wallNow();
+    const violated = checks.find(({ id, state }) => state === 'broken' && !this.#brokenChecks.has(id));
+    if (violated) this.#reportViolation(violated, snapshot);
+    return { ...snapshot, checks };
+  }
+
+  #reportViolation({ id, words: invariant, told: details }: CheckView, { seed, now }: Snapshot): void {
+    const { platform, pacer, pages } = this.#host;
+    this.#brokenChecks.add(id);
+    const condition = t`Invariant violated: ${invariant} (${details})`;
+    if (platform.logViolation) return platform.logViolation(`${condition}; seed ${seed}, at ${now / 1e6} s`);
+    pacer.playing = false;
+    for (const page of pages) page.timeChanged = true;
+    const { shown } = this.loaded.travel;
+    const event = shown.event(shown.lastEventId);
+    if (event) this.#host.post({ type: 'stopped', condition, event });
   }
 
   /** Sends each page what changed, if it has drawn the last picture. */
@@ -381,7 +391,10 @@ export class Playback {
     const world = this.loaded.travel.shown;
     const wall = platform.wallNow();
     const waiting = [...pages].filter((page) => page.wantsPicture(world, wall, pacer.playing));
-    if (waiting.length === 0) return;
+    if (waiting.length === 0) {
+      if (platform.logViolation && wall - this.#checkedAt >= UNWATCHED_CHECK_MS) this.#checked(world.snapshot());
+      return;
+    }
     const snapshot = this.#checked(world.snapshot());
     const passed = world.takePassedMessages();
     for (const page of pages) page.notePassed(passed);

@@ -22,6 +22,8 @@ export interface SessionPlatform {
   /** What keeps the world in the browser, and the time for it; absent where there is no browser. */
   loadKeeping?(): Promise<KeepingModule>;
   unixTime?(): number;
+  /** Where present, a violated invariant is reported here and time goes on: real clients would hang on a stopped clock. */
+  logViolation?(message: string): void;
   /** Another world has taken the place of the one before. */
   onLoaded?(start: Start): void;
 }

@@ -281,24 +281,44 @@ describe('time', () => {
   });
 });
 
-describe('what must hold', () => {
-  test('stops time at the picture in which it no longer does, once', async () => {
-    const page = await Page.open();
-    const whole = page.world!.snapshot.bind(page.world!);
-    // Two that lead in one term, which the engine never makes.
-    const twoLead = (): Snapshot => {
-      const snapshot = whole();
+describe('a violated invariant', () => {
+  /** Two leaders in one term, which the engine never produces. */
+  function fakeTwoLeaders(world: Cluster): void {
+    const real = world.snapshot.bind(world);
+    world.snapshot = () => {
+      const snapshot = real();
       const machines = snapshot.machines.map((machine) =>
         machine.raft ? { ...machine, raft: { ...machine.raft, role: 'leader' as const } } : machine,
       );
       return { ...snapshot, machines };
     };
+  }
+
+  test.each([true, false])('is logged once by a server, and time goes on (a page draws: %s)', async (draws) => {
+    const logged: string[] = [];
+    const page = new Page({ logViolation: (message) => logged.push(message) });
+    await page.call({ call: 'load', start: 'test' });
+    page.draws = draws;
+    await page.wall(500);
+    fakeTwoLeaders(page.world!);
+    await page.wall(2500);
+    expect(logged).toEqual([
+      expect.stringMatching(/^Invariant violated: A term has at most one leader .*; seed 7, at /),
+    ]);
+    const { now } = page.world!;
+    await page.wall(500);
+    expect(page.world!.now).toBeGreaterThan(now);
+    expect(page.of('stopped')).toEqual([]);
+  });
+
+  test('stops time in the browser, once', async () => {
+    const page = await Page.open();
     await page.wall(100);
     expect(page.of('stopped')).toEqual([]);
-    page.world!.snapshot = twoLead;
+    fakeTwoLeaders(page.world!);
     await page.wall(500);
     const [stopped] = page.of('stopped');
-    expect(stopped!.condition).toMatch(/^broken: A term has at most one leader. term \d+ has two/);
+    expect(stopped!.condition).toMatch(/^Invariant violated: A term has at most one leader \(term \d+ has two/);
     expect(page.snapshot!.checks![0]).toMatchObject({ id: 'one-leader', state: 'broken' });
     const { now } = page.world!;
     await page.wall(500);
