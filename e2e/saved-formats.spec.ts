@@ -1,0 +1,77 @@
+/** Work saved in format 1 opens in the page as a user opens it: links, an embed, a session file, a lesson file, and browser storage. */
+import { expect } from '@playwright/test';
+import { expectedFacts, observedFacts, savedSamples } from '../src/testing/saved-samples.ts';
+import { test } from './swarm-page.ts';
+
+/** Writes a dump of localStorage and IndexedDB from an empty page, so that the app is not running meanwhile. */
+async function restoreStorage(page, dump) {
+  await page.route('**/empty', (route) => route.fulfill({ contentType: 'text/html', body: '<title>empty</title>' }));
+  await page.goto('./empty');
+  await page.evaluate(async (saved) => {
+    for (const [name, value] of Object.entries(saved.localStorage)) localStorage.setItem(name, value);
+    for (const database of saved.indexedDB) {
+      const request = indexedDB.open(database.name, database.version);
+      request.onupgradeneeded = () => {
+        for (const { name, keyPath, records } of database.stores) {
+          const store = request.result.createObjectStore(name, { keyPath });
+          for (const record of records) store.put(record);
+        }
+      };
+      await new Promise((resolve, reject) => Object.assign(request, { onsuccess: resolve, onerror: reject }));
+      request.result.close();
+    }
+  }, dump);
+}
+
+const openers = {
+  link: (swarm, { text }) => swarm.openRunning(`./${text}`),
+  async embed(swarm, { text }) {
+    await swarm.openRunning(`./${text}`);
+    await expect(swarm.page.getByRole('button', { name: 'Share this moment' })).toHaveCount(0);
+  },
+  async session(swarm, { path }) {
+    await swarm.open();
+    await swarm.page.getByRole('button', { name: 'Share this moment' }).click();
+    await swarm.page.getByLabel('Open a session').setInputFiles(path);
+  },
+  async lesson(swarm, { path, facts }) {
+    const { page } = swarm;
+    await swarm.open();
+    await page.getByRole('button', { name: 'Learn' }).click();
+    await page.getByLabel('Open a lesson that came as a file').setInputFiles(path);
+    await page.getByRole('button', { name: new RegExp(`^${facts.lessonTitle}`) }).click();
+    const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
+    await expect(lesson.getByRole('heading', { level: 2 })).toHaveText(facts.lessonTitle);
+    await expect(lesson.getByRole('heading', { level: 3 })).toHaveText(facts.stepTitle);
+    // A lesson's clock runs, so go back to where it began.
+    await expect.poll(async () => (await swarm.snapshot()).now / 1e6).toBeGreaterThanOrEqual(facts.seconds);
+    await page.evaluate(async (seconds) => {
+      await window.swarmscope.time.pause();
+      await window.swarmscope.time.look(seconds);
+    }, facts.seconds);
+  },
+  async storage(swarm, { text, facts }) {
+    const { page } = swarm;
+    await restoreStorage(page, JSON.parse(text));
+    await swarm.openRunning();
+    await page.getByRole('button', { name: 'Learn' }).click();
+    await expect(page.getByRole('dialog')).toContainText('Less, and then a loss');
+    await page.keyboard.press('Escape');
+    expect(await page.evaluate(() => JSON.parse(localStorage['swarmscope.lessons']))).toMatchObject(facts.progress);
+  },
+};
+
+for (const sample of savedSamples) {
+  test(`${sample.fixture} opens at the state that was saved`, async ({ swarm, page }) => {
+    const { facts } = sample;
+    await openers[sample.kind](swarm, sample);
+    await expect.poll(async () => (await swarm.snapshot()).now / 1e6).toBe(facts.seconds);
+    await swarm.painted();
+    const { lens, marks = [] } = JSON.parse((await page.evaluate(() => window.swarmscope.share())).file);
+    expect(lens).toBe(facts.lens);
+    expect(marks.map(({ at, name }) => `${at / 1e6} ${name}`)).toEqual(facts.bookmarks);
+    expect((await page.evaluate(() => window.swarmscope.branches())).length).toBeGreaterThanOrEqual(facts.branches);
+    const observed = await observedFacts(sample, await swarm.snapshot(), (host, command) => swarm.run(host, command));
+    expect(observed).toEqual(expectedFacts(sample));
+  });
+}
