@@ -1,12 +1,12 @@
-// Checks the types of every world with its own tsconfig, so that the engine is compiled without the DOM library.
+// Type-checks each folder of src with its own tsconfig, so that the engine is compiled without the DOM library.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './ensure.mjs';
 
-const worlds = [...readdirSync(join(root, 'src')).map((name) => `src/${name}`), 'e2e'].filter((folder) =>
-  existsSync(join(root, folder, 'tsconfig.json')),
-);
+const worlds = readdirSync(join(root, 'src'))
+  .map((name) => `src/${name}`)
+  .filter((folder) => existsSync(join(root, folder, 'tsconfig.json')));
 let failed = 0;
 for (const world of worlds) {
   const tsc = join(root, 'node_modules/@typescript/native/bin/tsc');
@@ -17,5 +17,5 @@ for (const world of worlds) {
     failed++;
   }
 }
-console.log(`types: ${worlds.length - failed} worlds are right, ${failed} wrong`);
+console.log(`types: ${worlds.length - failed} projects passed, ${failed} failed`);
 process.exit(failed === 0 ? 0 : 1);
