@@ -47,7 +47,10 @@ const noNetwork: NetworkView = {
   traces: [],
 };
 
-function mergeNetwork(before: NetworkView, { flows, loads, sample, traces, ...tables }: NetworkDelta): NetworkView {
+function mergeNetwork(
+  before: NetworkView,
+  { flows, loads, sample, traces, requests, ...tables }: NetworkDelta,
+): NetworkView {
   const merged = Object.entries(tables).map(([name, changes]) => {
     const table = name as NetworkTable;
     const { changed, removed } = changes as RowChanges<object, string>;
@@ -62,6 +65,7 @@ function mergeNetwork(before: NetworkView, { flows, loads, sample, traces, ...ta
     ...(loads && { loads }),
     ...(sample && { sample }),
     ...(traces && { traces }),
+    ...(requests && { requests }),
     ...Object.fromEntries(merged),
   };
 }

@@ -4,6 +4,7 @@
  */
 import type { ConnectionView, RequestTraceView } from './connection-view.ts';
 import type { EventId, Micros } from './events.ts';
+import type { CallFailure } from './network-call.ts';
 
 /** Where a flow begins. */
 export type FlowOrigin =
@@ -122,6 +123,31 @@ export interface FlowView {
   readonly state: 'resolving' | 'out' | 'serving' | 'back' | 'held' | 'done' | 'failed';
   readonly hops: readonly Hop[];
   readonly outcome: string;
+}
+
+/** Where one finished request began, entered the cluster and ended. */
+export interface RequestView {
+  /** Counts up in the order in which requests end. */
+  readonly id: number;
+  /** `typed`: a command or the browser sent it, or caused it. `load`: a load generator. `internal`: a container, of its own accord. */
+  readonly kind: 'typed' | 'load' | 'internal';
+  readonly origin: FlowOrigin;
+  readonly target: FlowGoal;
+  /** `GET /`; empty if it is not HTTP. */
+  readonly title: string;
+  /** The node whose address was dialled; null for a request from container to container. */
+  readonly entry: string | null;
+  /** False if it was lost on its way to `entry`. */
+  readonly entered: boolean;
+  /** Id of the overlay network by which it left a container. */
+  readonly network: string | null;
+  readonly server: { readonly machine: string; readonly container: string } | null;
+  /** The node other than `entry` at which, or on the way to which, it was dropped. */
+  readonly lostTowards: string | null;
+  /** HTTP status of the answer, else 0. */
+  readonly status: number;
+  readonly failure: CallFailure | null;
+  readonly endedAt: Micros;
 }
 
 /** Counts of one load generator since it began, and of its last whole second. */
@@ -252,6 +278,8 @@ export interface NetworkView {
   readonly loads: readonly LoadView[];
   /** One finished request of a load generator with its hops, replaced every few seconds. It has no events and is not in `flows`. */
   readonly sample?: FlowView;
+  /** The last few finished requests of each kind, oldest first. Absent: none yet. */
+  readonly requests?: readonly RequestView[];
   readonly connections: readonly ConnectionView[];
   /** The last few client requests, oldest first. */
   readonly traces: readonly RequestTraceView[];

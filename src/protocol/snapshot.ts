@@ -356,7 +356,7 @@ export interface RowChanges<Row, Key> {
 
 /** Changes of the network's part: rows of the long lists; flows, loads and traces, whose order means something, each whole. */
 export type NetworkDelta = { [Table in NetworkTable]?: RowChanges<NetworkView[Table][number], string> } & Partial<
-  Pick<NetworkView, 'flows' | 'loads' | 'sample' | 'traces'>
+  Pick<NetworkView, 'flows' | 'loads' | 'sample' | 'traces' | 'requests'>
 >;
 
 /**

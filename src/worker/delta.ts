@@ -84,6 +84,7 @@ function diffNetwork(before: Partial<NetworkView> = {}, after: Partial<NetworkVi
     ...(after.flows && before.flows !== after.flows && { flows: after.flows }),
     ...(after.loads && before.loads !== after.loads && { loads: after.loads }),
     ...(after.sample && before.sample !== after.sample && { sample: after.sample }),
+    ...(after.requests && before.requests !== after.requests && { requests: after.requests }),
     ...(after.traces && before.traces !== after.traces && { traces: after.traces }),
   };
 }

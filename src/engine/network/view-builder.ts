@@ -57,6 +57,8 @@ export class NetworkViewBuilder {
     const isCounted = !isSameCounts(this.view.loads, loads);
     if (isCounted) next.loads = loads;
     if (fabric.state.sample) next.sample = fabric.state.sample;
+    // A request is noted only if its connection is logged, which makes the view a new one below.
+    if (fabric.state.requests.count > 0) next.requests = fabric.state.requests.list;
     this.flowsAt = fabric.moves;
     const { connections, traces } = fabric;
     const isLogged = this.connectionsAt !== connections.revision || this.tracesAt !== traces.revision;

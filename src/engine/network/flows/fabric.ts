@@ -47,6 +47,7 @@ import {
   type Wire,
 } from './flow-state.ts';
 import { type ClientTargets, Loads } from './loads.ts';
+import { noteRequest } from './recent-requests.ts';
 import { RequestTraces } from './request-traces.ts';
 
 /** Between two rooms of one machine, for flows that are watched. */
@@ -139,6 +140,7 @@ export class Fabric implements FabricApi, Ground {
       id,
       origin,
       target,
+      title: payload.protocol === 'http' ? `${payload.method} ${payload.path}` : '',
       hold: request.hold ?? false,
       traced: request.traced,
       recorded: request.traced || request.sampled === true,
@@ -745,9 +747,12 @@ export class Fabric implements FabricApi, Ground {
 
   private logOutcome(flow: Flow, ends: FlowEnds, result: FlowResult): void {
     const { now } = this.kernel;
+    const exit = this.exitOf(flow);
+    const network = exit?.kind === 'overlay' ? exit.network : null;
+    noteRequest(this.state.requests, flow, result, { entry: this.entryOf(flow), network, endedAt: now });
     if (result.ok) {
       const { status, body } = result.response;
-      this.connections.succeeded(ends, flow.target, now, status, this.networkOf(flow));
+      this.connections.succeeded(ends, flow.target, now, status, exit?.networkName ?? null);
       if (flow.tracing.hop) this.traces.ended(flow, { ok: true, status, answer: body });
       return;
     }
@@ -756,13 +761,18 @@ export class Fabric implements FabricApi, Ground {
     this.traces.ended(flow, { ok: false, failure });
   }
 
-  /** Name of the network by which a container's flow left it. */
-  private networkOf({ origin, local }: Flow): string | null {
-    if (origin.kind !== 'container') return null;
+  /** Returns the node whose own address a flow has dialled. */
+  private entryOf({ origin, remote }: Flow): string | null {
+    if (!remote) return null;
+    if (origin.kind === 'host' && remote.address.startsWith('127.')) return origin.machine;
+    return this.machineNamed(remote.address)?.name ?? null;
+  }
+
+  /** Returns the interface by which a container's flow left it. */
+  private exitOf({ origin, local }: Flow): Sandbox['interfaces'][number] | undefined {
+    if (origin.kind !== 'container') return undefined;
     const { interfaces = [] } = this.node(origin.machine).state.sandboxes.get(origin.container) ?? {};
-    return (
-      interfaces.find(({ kind, address }) => kind !== 'gateway' && address === local?.address)?.networkName ?? null
-    );
+    return interfaces.find(({ kind, address }) => kind !== 'gateway' && address === local?.address);
   }
 
   private timedOut(id: number): void {

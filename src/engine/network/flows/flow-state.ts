@@ -18,6 +18,7 @@ import type {
 } from '../../runtime/programs/sockets.ts';
 import type { LoadRequest, ReplyTo } from '../api.ts';
 import type { ConnectionRecord, FlowEnds } from './connection-log.ts';
+import type { RecentRequests } from './recent-requests.ts';
 import type { FlowTracing, RequestTrace } from './request-traces.ts';
 
 /** Addresses as they stand in a packet right now. */
@@ -116,6 +117,8 @@ export interface Flow {
   readonly id: number;
   readonly origin: FlowOrigin;
   readonly target: FlowTarget;
+  /** Method and path of its first request; empty if it is not HTTP. */
+  readonly title: string;
   readonly hold: boolean;
   readonly traced: boolean;
   /** Its hops are kept, because it is traced or is a load generator's sample. */
@@ -199,6 +202,7 @@ export interface FabricState {
   connections: Map<string, ConnectionRecord>;
   /** Oldest first. */
   traces: RequestTrace[];
+  requests: RecentRequests;
 }
 
 export function initialFabric(): FabricState {
@@ -214,6 +218,7 @@ export function initialFabric(): FabricState {
     outsidePort: 40_000,
     connections: new Map(),
     traces: [],
+    requests: { count: 0, list: [] },
   };
 }
 

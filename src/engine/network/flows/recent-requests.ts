@@ -1,0 +1,46 @@
+/**
+ * Keeps a summary of the last few finished requests, from which the page draws their ways. It only observes: it emits no event, schedules
+ * nothing and draws no random number.
+ */
+import type { RequestView } from '../../../protocol/network-view.ts';
+import type { FlowResult } from '../../runtime/programs/sockets.ts';
+import type { Flow } from './flow-state.ts';
+
+/** Kept of each kind, so that a busy load generator cannot push out a typed request. */
+export const REQUESTS_KEPT = 6;
+
+export interface RecentRequests {
+  count: number;
+  /** Oldest first. The list is replaced, never edited, so a snapshot can share it. */
+  list: readonly RequestView[];
+}
+
+/** Adds a finished request. `way` holds what only the rest of the cluster can tell about it. */
+export function noteRequest(
+  recent: RecentRequests,
+  flow: Flow,
+  result: FlowResult,
+  way: Pick<RequestView, 'entry' | 'network' | 'endedAt'>,
+): void {
+  const { origin, target, server, title } = flow;
+  const kind = flow.traced ? 'typed' : flow.load !== null ? 'load' : 'internal';
+  const dropped = result.ok ? null : flow.dropped;
+  const wire = dropped?.room === 'wire' ? flow.legs.findLast((leg) => leg.wire)?.wire : null;
+  const stoppedAt = wire ? wire.to : (dropped?.machine ?? '');
+  const request: RequestView = {
+    id: ++recent.count,
+    kind,
+    origin,
+    target,
+    title,
+    ...way,
+    entered: !wire || wire.encapsulation !== null || server !== null,
+    server: server && { machine: server.machine, container: server.container },
+    lostTowards: stoppedAt === '' || stoppedAt === way.entry ? null : stoppedAt,
+    status: result.ok ? result.response.status : 0,
+    failure: result.ok ? null : result.reason,
+  };
+  const sameKind = recent.list.filter((other) => other.kind === kind);
+  const oldest = sameKind.length >= REQUESTS_KEPT ? sameKind[0] : undefined;
+  recent.list = [...recent.list.filter((other) => other !== oldest), request];
+}
