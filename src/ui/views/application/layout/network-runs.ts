@@ -1,0 +1,30 @@
+/** Finds the runs of neighbouring columns that each network covers, and stacks the runs that overlap. */
+import type { Grid } from './arrange.ts';
+
+export interface Run {
+  readonly network: string;
+  readonly first: number;
+  last: number;
+  /** Runs that share a column have different levels. The longest are at level 0, which is outermost. */
+  level: number;
+}
+
+export function networkRuns({ columns }: Grid): Run[] {
+  const runs: Run[] = [];
+  for (const [column, { like }] of columns.entries())
+    for (const network of like.networks) {
+      const run = runs.find((one) => one.network === network && one.last === column - 1);
+      if (run) run.last = column;
+      else runs.push({ network, first: column, last: column, level: 0 });
+    }
+  runs.sort((a, b) => b.last - b.first - (a.last - a.first));
+  for (const [index, run] of runs.entries()) {
+    const outer = runs.slice(0, index).filter((other) => shareColumn(run, other));
+    run.level = Math.max(-1, ...outer.map(({ level }) => level)) + 1;
+  }
+  return runs;
+}
+
+export function shareColumn(a: Run, b: Run): boolean {
+  return a.first <= b.last && b.first <= a.last;
+}

@@ -1,0 +1,94 @@
+/** Input and output of the Application view's layout. All lengths are CSS pixels. */
+
+export interface GraphBox {
+  readonly id: string;
+  /** Callers stand before the group's members and outsiders after them. Only members are on networks. */
+  readonly role: 'caller' | 'member' | 'outsider';
+  readonly networks: readonly string[];
+  readonly hasVolume: boolean;
+  /** It holds only a word or two. */
+  readonly isNarrow: boolean;
+}
+
+/** There is at most one arrow from one box to another, and none from a box to itself. */
+export interface GraphArrow {
+  readonly id: string;
+  readonly from: string;
+  readonly to: string;
+  readonly labelWidth: number;
+}
+
+/** A part of the diagram that no arrow leaves, such as a stack. */
+export interface GraphGroup {
+  readonly id: string;
+  /** 0: it has no title. */
+  readonly titleWidth: number;
+  readonly boxes: readonly GraphBox[];
+  /** Earlier arrows get the better label positions. */
+  readonly arrows: readonly GraphArrow[];
+  /** Width of each network's name, by id. */
+  readonly networkWidths: Readonly<Record<string, number>>;
+}
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface Rect extends Point, Size {}
+
+export interface PlacedBox {
+  readonly id: string;
+  /** Includes the volume below the box. */
+  readonly rect: Rect;
+}
+
+/** A network whose members cannot all stand next to each other has several areas. */
+export interface PlacedArea {
+  readonly network: string;
+  readonly rect: Rect;
+  /** The free space for its name. */
+  readonly label: Rect;
+}
+
+export interface PlacedArrow {
+  readonly id: string;
+  /** Corners of a line with only horizontal and vertical segments. */
+  readonly points: readonly Point[];
+  /** Null if there is no room for it. */
+  readonly label: Rect | null;
+}
+
+export type Density = 'large' | 'full' | 'compact' | 'tiny';
+
+/** Coordinates are relative to the group's top left corner. */
+export interface PlacedGroup extends Size {
+  readonly id: string;
+  readonly density: Density;
+  readonly title: Rect | null;
+  readonly boxes: readonly PlacedBox[];
+  readonly areas: readonly PlacedArea[];
+  readonly arrows: readonly PlacedArrow[];
+}
+
+export interface Layout extends Size {
+  readonly groups: readonly (PlacedGroup & Point)[];
+}
+
+export function overlaps(a: Rect, b: Rect): boolean {
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+}
+
+export function contains(outer: Rect, inner: Rect): boolean {
+  return (
+    outer.x <= inner.x &&
+    outer.y <= inner.y &&
+    inner.x + inner.width <= outer.x + outer.width &&
+    inner.y + inner.height <= outer.y + outer.height
+  );
+}
