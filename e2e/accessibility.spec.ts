@@ -92,7 +92,7 @@ test('the main job can be done by keyboard alone', async ({ swarm }) => {
   await key('Enter');
   await swarm.advance(15);
   await key('Shift+Escape');
-  await expect(swarm.hostTab('node1')).toBeFocused();
+  await expect(swarm.hostButton).toBeFocused();
 
   await tabBackTo('treeitem');
   await key('Home', 'ArrowDown');

@@ -163,9 +163,9 @@ test('an open text stays with its host while one looks at another; a power cut e
   const terminal = await swarm.openTerminal('node2');
   const text = await edit(swarm, terminal, 'nano draft');
   await page.keyboard.type('half a thought');
-  await swarm.hostTab('node1').click();
+  await swarm.openTerminal('node1');
   await expect(text).toHaveCount(0);
-  await swarm.hostTab('node2').click();
+  await swarm.openTerminal('node2');
   await expect(lineOf(page, 1)).toHaveText('half a thought');
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node2'));
   await expect(text).toHaveCount(0);

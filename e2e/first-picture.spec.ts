@@ -39,8 +39,8 @@ test('the stage is laid out again when its typeface comes late', async ({ swarm 
   await swarm.painted();
   const first = await swarm.pixels();
   // After another lens the stage is made anew.
-  for (const name of ['Network', 'Cluster'] as const) {
-    await swarm.lens(name).click();
+  for (const name of ['Network', 'Overview'] as const) {
+    await swarm.view(name).click();
     await swarm.painted();
   }
   expect(await swarm.pixels()).toBe(first);

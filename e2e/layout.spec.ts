@@ -110,7 +110,7 @@ test.describe('on a phone of 390 x 844', () => {
     await expect.poll(async () => (await sheet.boundingBox())!.height).toBeGreaterThan(low * 2);
     await page.getByRole('button', { name: 'Lower the sheet' }).tap();
     await expect.poll(async () => (await sheet.boundingBox())!.height).toBe(low);
-    await swarm.lens('Raft').tap();
+    await swarm.view('Raft').tap();
     expect(await layoutFaults(swarm), 'Raft').toEqual([]);
     await page.getByRole('button', { name: 'Help and settings' }).tap();
     await expect(page.getByRole('dialog')).toBeVisible();

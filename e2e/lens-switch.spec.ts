@@ -36,7 +36,7 @@ test('things move from lens to lens, and no longer than a switch lasts', async (
   await page.keyboard.press('2');
   await page.keyboard.press('1');
   await page.keyboard.press('2');
-  await expect(swarm.lens('Raft')).toHaveAttribute('aria-selected', 'true');
+  await expect(swarm.view('Raft')).toHaveAttribute('aria-selected', 'true');
   await expect.poll(() => width(page)).toBe(0);
 });
 

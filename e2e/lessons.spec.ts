@@ -136,7 +136,7 @@ test('a link shows another page the same moment, from which it goes on', async (
   await page.evaluate(() => window.swarmscope.run('node2', 'docker service scale -d web=4'));
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
   await swarm.advance(12.3);
-  await swarm.lens('Raft').click();
+  await swarm.view('Raft').click();
   await page.getByRole('button', { name: 'Share this moment' }).click();
   const link = await page.getByLabel('Link to this moment').inputValue();
   expect(link.length).toBeLessThan(2000);
@@ -145,7 +145,7 @@ test('a link shows another page the same moment, from which it goes on', async (
   await other.openRunning(link);
   await other.painted();
   expect(await picture(other)).toEqual(await picture(swarm));
-  await expect(other.lens('Raft')).toHaveAttribute('aria-selected', 'true');
+  await expect(other.view('Raft')).toHaveAttribute('aria-selected', 'true');
   for (const each of [swarm, other]) await each.advance(40);
   expect(await other.snapshot()).toEqual(await swarm.snapshot());
   expect(other.complaints).toEqual([]);

@@ -94,7 +94,7 @@ test('a picture of a lens that is still on its way waits for it', async ({ swarm
   const { page } = swarm;
   const letCome = await swarm.holdBack(/\/orchestration-stage-[^/]*\.js$/);
   await swarm.open();
-  await swarm.lens('Orchestration').click();
+  await swarm.view('Scheduler').click();
   await page.getByRole('button', { name: 'Share this moment' }).click();
   const waiting = page.waitForEvent('download');
   await page.getByRole('dialog').getByRole('button', { name: 'Stage as SVG' }).click();

@@ -170,13 +170,13 @@ test('the arrow keys go from machine to machine', async ({ swarm }) => {
   await page.keyboard.press('t');
   await expect(swarm.terminal('node5').input).toBeFocused();
   await page.keyboard.press('Shift+Escape');
-  await expect(swarm.hostTab('node5')).toBeFocused();
+  await expect(swarm.hostButton).toBeFocused();
 });
 
 test("drain and promote type the docker command in a manager's terminal", async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
-  await swarm.hostTab('node4').click();
+  await swarm.openTerminal('node4');
   await swarm.clickOn('machine:node4');
   await swarm.actionButton('Drain').click();
   const terminal = swarm.terminal('node1');
@@ -309,7 +309,7 @@ test('the Raft lens shows the managers; a seat can be selected; the map can be z
   await swarm.open();
   const cluster = await swarm.pixels();
   await page.keyboard.press('2');
-  await expect(swarm.lens('Raft')).toHaveAttribute('aria-selected', 'true');
+  await expect(swarm.view('Raft')).toHaveAttribute('aria-selected', 'true');
   await swarm.painted();
   const calm = await swarm.pixels();
   expect(calm).not.toBe(cluster);
@@ -325,7 +325,7 @@ test('the Raft lens shows the managers; a seat can be selected; the map can be z
   await swarm.advanceUntil('a candidate', ({ machines }) => machines.some(({ raft }) => (raft?.term ?? 0) > 2));
   expect(await swarm.pixels()).not.toBe(calm);
 
-  await swarm.lens('Cluster').click();
+  await swarm.view('Overview').click();
   await swarm.painted();
   const whole = await swarm.pixels();
   const { spot } = await swarm.placeOf('machine:node4');
@@ -338,5 +338,5 @@ test('the Raft lens shows the managers; a seat can be selected; the map can be z
   await expect(all).toBeHidden();
   await expect.poll(() => swarm.pixels()).toBe(whole);
   await page.mouse.dblclick(spot.x, spot.y);
-  await expect(swarm.hostTab('node4')).toHaveAttribute('aria-selected', 'true');
+  await expect(swarm.hostButton).toHaveText('node4');
 });

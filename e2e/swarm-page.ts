@@ -274,21 +274,74 @@ export class SwarmPage {
 
   // --- panels -----------------------------------------------------------------------------------------------------------
 
-  /** A host's terminal. Its tab must be chosen for it to be seen. */
+  /** A host's terminal. It is visible only while that host is chosen. */
   terminal(host: string): TerminalPane {
     return new TerminalPane(this.page, host);
   }
 
-  hostTab(host: string): Locator {
-    return this.page.getByRole('tablist', { name: 'Host' }).getByRole('tab', { name: new RegExp(`^${host}\\b`) });
+  /** The button that names the terminal's host and opens the host menu. */
+  get hostButton(): Locator {
+    return this.page.getByRole('button', { name: /^Terminal host: / });
   }
 
-  /** Chooses a host's tab and returns its terminal. */
+  /** Chooses a host in the terminal's menu, which focuses its terminal and makes it taller. */
   async openTerminal(host: string): Promise<TerminalPane> {
-    await this.hostTab(host).click();
+    if ((await this.browserButton.getAttribute('aria-pressed')) === 'true') await this.hostButton.click();
+    await this.hostButton.click();
+    await this.page.getByRole('menuitemradio', { name: host, exact: true }).click();
     const terminal = this.terminal(host);
     await terminal.waitForPrompt();
+    await expect(terminal.input).toBeFocused();
     return terminal;
+  }
+
+  get browserButton(): Locator {
+    return this.page.getByRole('region', { name: 'Terminals' }).getByRole('button', { name: 'Browser', exact: true });
+  }
+
+  async openBrowser(): Promise<void> {
+    if ((await this.browserButton.getAttribute('aria-pressed')) !== 'true') await this.browserButton.click();
+  }
+
+  /** The region with the scrubber and the timeline. */
+  get timeBar(): Locator {
+    return this.page.getByRole('region', { name: 'Time', exact: true });
+  }
+
+  /** Shows the event log in `inspector`. This clears the selection. */
+  async openEvents(): Promise<void> {
+    await this.#expand(this.timeBar.getByRole('button', { name: 'Events', exact: true }));
+    await expect(this.inspector.getByRole('heading', { name: 'Events' })).toBeVisible();
+  }
+
+  /** Opens the lanes, with the buttons for stepping, bookmarks and branches. */
+  async openTimeline(): Promise<void> {
+    await this.#expand(this.timeBar.getByRole('button', { name: 'Timeline', exact: true }));
+    await expect(this.timeBar.getByRole('img', { name: /^Timeline of events/ })).toBeVisible();
+  }
+
+  async #expand(button: Locator): Promise<void> {
+    if ((await button.getAttribute('aria-expanded')) !== 'true') await button.click();
+  }
+
+  /** Chooses an item of the top bar's More menu. */
+  async more(item: string): Promise<void> {
+    await this.page.getByRole('banner').getByRole('button', { name: 'More', exact: true }).click();
+    await this.page.getByRole('menuitem', { name: item }).click();
+  }
+
+  /** The speed menu's button. Its text is the speed, or the reason why time runs at another one. */
+  get speedButton(): Locator {
+    return this.timeBar.getByRole('button', { name: /^Speed: / });
+  }
+
+  async chooseSpeed(speed: number): Promise<void> {
+    await this.speedButton.click();
+    await this.page.getByRole('menuitemradio', { name: `×${speed}`, exact: true }).click();
+  }
+
+  get scenarioButton(): Locator {
+    return this.page.getByRole('button', { name: /^Scenario: / });
   }
 
   /** A button of the selected thing. */
@@ -296,8 +349,9 @@ export class SwarmPage {
     return this.inspector.getByRole('group', { name: 'Do something to it' }).getByRole('button', { name });
   }
 
-  lens(name: 'Cluster' | 'Raft' | 'Network' | 'Orchestration'): Locator {
-    return this.page.getByRole('tablist', { name: 'Lens' }).getByRole('tab', { name });
+  /** The tab of a view. */
+  view(name: 'Overview' | 'Application' | 'Raft' | 'Network' | 'Scheduler'): Locator {
+    return this.page.getByRole('tablist', { name: 'View', exact: true }).getByRole('tab', { name });
   }
 
   /** Takes the focus away from whatever takes text, so that the page's keys act. */

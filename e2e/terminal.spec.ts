@@ -186,7 +186,7 @@ test('each host has a terminal of its own', async ({ swarm }) => {
   await worker.type('half a l');
   await swarm.openTerminal('node1');
   await first.expectText('node1 one');
-  await swarm.hostTab('node4').click();
+  await swarm.openTerminal('node4');
   await worker.expectLastLine(`${worker.prompt} half a l`);
 });
 

@@ -180,6 +180,8 @@ export type PageMessage =
   | { type: 'terminal-note'; host: string; text: string }
   /** Files that were dropped on a host's terminal; they are written where its shell is. */
   | { type: 'terminal-drop'; host: string; files: { name: string; text: string }[] }
+  /** The page shows this host in place of `from`, which is down. The unfinished line moves along. */
+  | { type: 'terminal-move'; host: string; from: string; note: string }
   /** An editor has been closed; its program ends with this status. */
   | { type: 'editor-close'; editor: number; exit: number }
   /** Gives up a request of the browser window, or a connection that it held. */

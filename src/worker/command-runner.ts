@@ -26,6 +26,7 @@ import { TextInput } from '../cli/shell/streams.ts';
 import { TerminalSession } from '../cli/shell/terminal-session.ts';
 import type { Fault } from '../protocol/faults.ts';
 import { type Snapshot, usualLink } from '../protocol/snapshot.ts';
+import { help } from './help-command.ts';
 import type { WorldDriver } from './world-driver.ts';
 
 /** Programs on top of the shell's own. */
@@ -33,6 +34,7 @@ export const programs: ReadonlyMap<string, Program> = new Map([
   ['docker', docker],
   ['docker-compose', dockerCompose],
   ['docker-machine', dockerMachine],
+  ['help', help],
   ...netTools,
   ...hostTools,
 ]);

@@ -1,6 +1,6 @@
 /**
- * The terminal of one machine: a session of a shell while there is power. Without it what ran is over, a line says why, and keys go
- * nowhere; with power again there is a new prompt.
+ * The terminal of one host. It runs a shell session while the host has power. A power cut ends the session, and the next
+ * one starts with the unfinished line.
  */
 import { t } from '@lingui/core/macro';
 import { isDestructive } from '../cli/docker/destructive.ts';
@@ -32,18 +32,25 @@ export interface TerminalEvents {
 const HIDE_CURSOR = '\x1b[?25l';
 const SHOW_CURSOR = '\x1b[?25h';
 
+/** Drops escape sequences and control characters, Enter among them. */
+const printable = (data: string): string => data.replace(/\p{Cc}(?:\[[\d;]*[A-Za-z~])?/gu, '');
+
 export class HostTerminal {
   readonly host: string;
   readonly #runner: CommandRunner;
   readonly #write: (bytes: string) => void;
   #size: TerminalSize;
-  /** Null while the machine has no power. */
+  /** Null while the machine is powered off. */
   #session: TerminalSession | null = null;
   /** Simplified: bash would lose what was typed since it began; here the arrow keys still find it after a power cut. */
   #history: string[];
 
   readonly #on: TerminalEvents;
   #isDestructive = false;
+  /** The unfinished line. Without power, typing adds to it until another terminal or a new shell takes it over. */
+  #draft = '';
+  /** Gets the keys that were already on their way when the page moved to another host. */
+  #successor: HostTerminal | null = null;
 
   constructor(
     host: string,
@@ -61,7 +68,7 @@ export class HostTerminal {
     this.#write = write;
     this.#size = size;
     if (power) this.#begin();
-    else this.#sayDark();
+    else this.#reportPowerOff();
   }
 
   /** The machine's power now. */
@@ -69,22 +76,44 @@ export class HostTerminal {
     if (on === (this.#session !== null)) return;
     if (on) {
       this.#write(SHOW_CURSOR);
+      const draft = this.#draft;
+      this.#successor = null;
       this.#begin();
+      this.#insert(draft);
       return;
     }
     this.#session?.close();
     this.#session = null;
-    this.#sayDark();
+    this.#reportPowerOff();
   }
 
   /** Keys and pastes. */
   input(data: string): void {
-    this.#session?.input(data);
+    if (this.#session) this.#session.input(data);
+    else if (this.#successor) this.#successor.#insert(data);
+    else {
+      if (this.#draft === '' || data.includes('\r')) this.#reportPowerOff();
+      this.#draft += printable(data);
+    }
+  }
+
+  /** Puts the unfinished line at the prompt of `successor`. It is not run there, because it was meant for this host. */
+  handOverTo(successor: HostTerminal): void {
+    if (this.#session) return;
+    successor.#insert(this.#draft);
+    this.#draft = '';
+    this.#successor = successor;
+  }
+
+  #insert(data: string): void {
+    const text = printable(data);
+    if (text !== '') this.#session?.input(text);
   }
 
   /** Types a command and presses Enter. */
   type(command: string): void {
-    this.#session?.type(command);
+    if (this.#session) this.#session.type(command);
+    else this.#reportPowerOff();
   }
 
   /** A line was run in another host's terminal. */
@@ -108,7 +137,7 @@ export class HostTerminal {
   /** A file that was dropped here is written where the shell is; a line says so. */
   drop(name: string, text: string): void {
     const shell = this.#session?.shell;
-    if (!shell) return this.note(t`${name} was not written: ${this.host} has no power`);
+    if (!shell) return this.note(t`${name} was not written: ${this.host} is powered off`);
     const { files } = shell.host;
     const path = resolvePath(shell.cwd, name);
     const why = whyNotWritable(files, path);
@@ -133,7 +162,11 @@ export class HostTerminal {
     this.#session = new TerminalSession(shell, completers, this.#write, this.#size.columns, this.#size.rows);
     this.#session.onCommand = (source) => this.#on.command(source);
     this.#session.openEditor = this.#on.edit;
-    this.#session.onLine = (line) => this.#noteLine(line ?? '');
+    this.#draft = '';
+    this.#session.onLine = (line) => {
+      this.#draft = line ?? '';
+      this.#noteLine(this.#draft);
+    };
     const { preview } = this.#on;
     if (preview) this.#session.onPreview = (source) => preview(source, shell);
   }
@@ -145,8 +178,8 @@ export class HostTerminal {
     this.#on.destructive?.(isDestructiveNow);
   }
 
-  #sayDark(): void {
+  #reportPowerOff(): void {
     this.#noteLine('');
-    this.#write(HIDE_CURSOR + noteLine(t`${this.host} has no power`));
+    this.#write(HIDE_CURSOR + noteLine(t`${this.host} is powered off`));
   }
 }

@@ -166,6 +166,7 @@ export class LoadedWorld {
       void this.commands();
       return;
     }
+    if (message.type === 'terminal-move') this.terminals.move(message.from, message.host, message.note);
     const isSized = message.type === 'terminal-open' || message.type === 'terminal-resize';
     actOn(this.terminals.open(message.host, isSized ? message : undefined), message);
   }

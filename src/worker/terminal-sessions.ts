@@ -92,6 +92,14 @@ export class TerminalSessions {
     for (const [host, terminal] of this.#terminals) if (host !== from) terminal.remember(line);
   }
 
+  /** Continues in the terminal of `to` what was being typed on `from`, which has lost power. */
+  move(from: string, to: string, note: string): void {
+    const target = this.open(to);
+    if (!target) return;
+    target.note(note);
+    this.#terminals.get(from)?.handOverTo(target);
+  }
+
   /** Machines may have lost their power or got it back. */
   powerMayHaveChanged(): void {
     for (const [host, terminal] of this.#terminals) terminal.setPower(this.#surroundings.hasPower(host));

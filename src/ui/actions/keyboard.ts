@@ -12,6 +12,7 @@ import { usePanels } from '../state/panels.ts';
 import { clearPreview } from '../state/preview-state.ts';
 import { containerWithId, machineNamed, splitRef, taskWithId } from '../state/rows.ts';
 import { toggleTool, useTools } from '../state/tools.ts';
+import { viewIds, viewName } from '../state/views.ts';
 import { useWorld } from '../state/world.ts';
 import { addBookmark } from './bookmarks.ts';
 import { changeSpeed, lookAt, lookNow, stepToNextEvent, togglePlaying } from './time-control.ts';
@@ -43,10 +44,11 @@ export const keyBindings: readonly KeyBinding[] = [
       return true;
     },
   },
-  { keys: ['1'], does: t`Lens: Cluster`, press: always(() => useWorld.getState().setLens('cluster')) },
-  { keys: ['2'], does: t`Lens: Raft`, press: always(() => useWorld.getState().setLens('raft')) },
-  { keys: ['3'], does: t`Lens: Network`, press: always(() => useWorld.getState().setLens('network')) },
-  { keys: ['4'], does: t`Lens: Orchestration`, press: always(() => useWorld.getState().setLens('orchestration')) },
+  ...viewIds.map((id, index) => ({
+    keys: [String(index + 1)],
+    does: viewName(id),
+    press: always(() => useWorld.getState().setLens(id)),
+  })),
   {
     keys: ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'],
     does: t`Select the machine before, after (with Shift: that one, too)`,
@@ -61,12 +63,14 @@ export const keyBindings: readonly KeyBinding[] = [
   },
   {
     keys: ['Escape'],
-    does: t`Select nothing`,
+    does: t`Close the inspector, the event log or the timeline`,
     press: () => {
       if (clearPreview()) return true;
       const { selection, select } = useWorld.getState();
-      select(null);
-      return selection !== null;
+      const { eventsOpen, timelineOpen, set } = usePanels.getState();
+      if (selection !== null) select(null);
+      else set(eventsOpen ? { eventsOpen: false } : { timelineOpen: false });
+      return selection !== null || eventsOpen || timelineOpen;
     },
   },
   { keys: ['k'], does: t`Power off or on; on a task: kill its container`, press: () => actOnSelection('K') },
@@ -152,7 +156,7 @@ export function listenToKeys(): () => void {
 
 /** Does the focused element need this key itself? */
 function takesKeys(target: EventTarget | null, key: string): boolean {
-  if (document.querySelector('dialog[open], [role="menu"]')) return true;
+  if (document.querySelector('dialog[open], [role="menu"], [data-overlay]')) return true;
   if (!(target instanceof HTMLElement)) return false;
   if (target.closest('input:not([type=range]):not([type=checkbox]), textarea, select, [contenteditable="true"]'))
     return true;
@@ -210,6 +214,12 @@ export function focusTerminal(): void {
   const { snapshot, selection } = useWorld.getState();
   const panels = usePanels.getState();
   const host = snapshot && selection ? hostOfRef(snapshot, selection) : null;
-  panels.set({ terminalFolded: false, sheet: 'terminal', sheetUp: true, ...(host ? { terminalHost: host } : {}) });
+  panels.set({
+    terminalFolded: false,
+    terminalInUse: true,
+    sheet: 'terminal',
+    sheetUp: true,
+    ...(host ? { terminalHost: host } : {}),
+  });
   document.dispatchEvent(new CustomEvent('swarmscope:focus-terminal'));
 }

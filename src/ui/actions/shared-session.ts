@@ -2,14 +2,13 @@
 import type { KeptOutcome, SessionSource } from '../../protocol/worker-messages.ts';
 import { usePanels } from '../state/panels.ts';
 import { addressWith, sessionInAddress } from '../state/requested-session.ts';
+import { viewNamed } from '../state/views.ts';
 import { call, onSession } from '../state/worker-client.ts';
-import { type Lens, useWorld } from '../state/world.ts';
+import { useWorld } from '../state/world.ts';
 import { marksNow, takeBookmarks } from './bookmarks.ts';
 
 /** Chats and mail cut longer addresses; browsers themselves take far longer ones. */
 export const longestLink = 16_000;
-
-const lenses: readonly string[] = ['cluster', 'raft', 'network', 'orchestration'] satisfies Lens[];
 
 /** Called once, before the page is on the line: the session of the address may have been opened already. */
 export function startSharing(): void {
@@ -17,7 +16,7 @@ export function startSharing(): void {
     if (marks) takeBookmarks(marks);
     if (kept) noteKept(kept);
     if (failure !== null) usePanels.getState().set({ dialog: 'share', sessionFailure: failure });
-    else if (lens !== null && lenses.includes(lens)) useWorld.getState().setLens(lens as Lens);
+    else useWorld.getState().setLens(viewNamed(lens) ?? useWorld.getState().lens);
   });
   addEventListener('hashchange', () => {
     const session = sessionInAddress(location.hash);

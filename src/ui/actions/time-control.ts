@@ -88,7 +88,7 @@ export async function stopAt(conditions: readonly string[]): Promise<void> {
   useWorld.getState().setStops(conditions);
 }
 
-/** The slider's stops: 1, 2, 5 in each decade. */
+/** The speeds that the [ and ] keys step through: 1, 2 and 5 in each decade. */
 const stops = [-3, -2, -1, 0, 1, 2]
   .flatMap((power) => [1, 2, 5].map((digit) => Number((digit * 10 ** power).toPrecision(1))))
   .concat(maxSpeed);
@@ -104,15 +104,6 @@ export function neighbourSpeed(speed: number, direction: 1 | -1): number {
   return direction > 0
     ? (stops.find((stop) => stop > speed + tolerance) ?? maxSpeed)
     : (stops.findLast((stop) => stop < speed - tolerance) ?? minSpeed);
-}
-
-/** The slider is logarithmic: position -3..3 is the power of ten. */
-export function speedAt(position: number): number {
-  return clampSpeed(Number((10 ** position).toPrecision(2)));
-}
-
-export function positionOf(speed: number): number {
-  return Math.log10(clampSpeed(speed));
 }
 
 export function clampSpeed(speed: number): number {

@@ -1,4 +1,4 @@
-/** The page in the frame: the other world's stage, and what is selected on it. Time, lens and theme are the outer page's. */
+/** The page inside a comparison's frame: the second cluster's view and inspector. Time, view and theme follow the outer page. */
 import { t } from '@lingui/core/macro';
 import { Suspense, useEffect, useMemo } from 'react';
 import { listenToKeys } from '../actions/keyboard.ts';
@@ -17,13 +17,13 @@ export default function BesideApp() {
   useEffect(() => window.parent.swarmscopeBeside?.attach(useWorld), []);
   useEffect(listenToKeys, []);
   const afterPicture = useAfterFirstPicture();
-  const selection = useWorld((state) => state.selection);
+  const isInspecting = useWorld((state) => state.isInspecting);
   const hasMenu = useWorld((state) => state.menu !== null);
   return (
     <main className="relative flex h-dvh flex-col overflow-hidden bg-stage">
       <StageView phone />
       <Marks />
-      {selection !== null && afterPicture && (
+      {isInspecting && afterPicture && (
         <aside
           aria-label={t`Inspector`}
           className="relative flex h-[46%] min-h-0 flex-none flex-col overflow-y-auto border-t border-line bg-chrome"

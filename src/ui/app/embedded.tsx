@@ -1,28 +1,29 @@
-/** The page within another one: the stage with its narrator, and of the rest what the address asks for. */
+/** The layout inside another page: the caption, the view, and the parts that the URL asks for. */
 import { t } from '@lingui/core/macro';
 import { ExternalLink } from 'lucide-react';
 import { Suspense } from 'react';
 import type { EmbeddedPart } from '../actions/requested-view.ts';
 import { part } from '../components/part.tsx';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
-import { BackButton, Clock, PlayButton, Rate, StepButton } from '../features/timeline/transport.tsx';
+import { Scrubber } from '../features/timeline/scrubber.tsx';
+import { StepButtons } from '../features/timeline/transport.tsx';
 import { useAfterFirstPicture } from '../state/first-picture.ts';
+import { useMedia } from '../state/hooks.ts';
 import { StageView } from './stage-view.tsx';
-import { LensTabs } from './top-bar/top-bar.tsx';
+import { ViewTabs } from './top-bar/view-tabs.tsx';
 
 const Inspector = part(() => import('../features/inspector/inspector.tsx'));
 
 export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
   const hasPicture = useAfterFirstPicture();
+  const isNarrow = useMedia('(max-width: 720px)');
   const has = (part: EmbeddedPart) => parts.includes(part);
   return (
     <div className="flex h-dvh flex-col overflow-hidden bg-stage">
-      <h1 className="sr-only">Swarmscope</h1>
-      {has('lenses') && (
-        <header className="flex h-10 flex-none border-b border-line bg-chrome px-2">
-          <LensTabs className="flex h-full" grow />
-        </header>
-      )}
+      <header className={has('lenses') ? 'flex h-10 flex-none justify-center border-b border-line bg-chrome' : ''}>
+        <h1 className="sr-only">Swarmscope</h1>
+        {has('lenses') && <ViewTabs />}
+      </header>
       <div className="flex min-h-0 flex-1">
         <main className="flex min-w-0 flex-1">
           <StageView />
@@ -37,28 +38,24 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
         )}
       </div>
       {has('terminal') && (
-        <div className="h-[38%] min-h-0 flex-none">
+        <div className="h-[30%] min-h-0 flex-none">
           <TerminalPanel />
         </div>
       )}
-      <footer className="flex h-10 flex-none items-center gap-1 border-t border-line bg-chrome px-2">
+      <footer className="flex flex-none items-center justify-end border-t border-line bg-chrome pr-2">
         {has('time') && (
-          <>
-            <BackButton className="size-8" />
-            <PlayButton className="h-8 w-10" />
-            <StepButton className="size-8" />
-            <Clock className="ml-2" />
-            <Rate className="ml-2" />
-          </>
+          <section aria-label={t`Time`} className="min-w-0 flex-1">
+            <Scrubber phone={isNarrow}>{!isNarrow && <StepButtons />}</Scrubber>
+          </section>
         )}
-        <WholePage />
+        <FullPageLink />
       </footer>
     </div>
   );
 }
 
-/** The same world with all that belongs to it, in a tab of its own. */
-function WholePage() {
+/** Opens the same scenario with the whole interface in a new tab. */
+function FullPageLink() {
   const address = new URL(location.href);
   address.searchParams.delete('embed');
   return (
@@ -66,10 +63,10 @@ function WholePage() {
       href={address.href}
       target="_blank"
       rel="noreferrer"
-      className="ml-auto inline-flex h-8 items-center gap-2 rounded-control px-2 text-small text-t2 hover:bg-raise hover:text-t1"
+      className="inline-flex h-8 flex-none items-center gap-2 rounded-control px-2 text-small text-t2 hover:bg-raise hover:text-t1"
     >
-      {t`Open in Swarmscope`}
-      <ExternalLink size={16} strokeWidth={1.75} aria-hidden="true" />
+      <span className="max-[720px]:sr-only">{t`Open in Swarmscope`}</span>
+      <ExternalLink size={16} aria-hidden="true" />
     </a>
   );
 }

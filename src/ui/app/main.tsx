@@ -1,4 +1,4 @@
-/** Where the page begins, on the line to the worker that `boot.ts` has started. */
+/** The page's entry point. It connects to the worker that `boot.ts` has started. */
 import { I18nProvider } from '@lingui/react';
 import { StrictMode, Suspense } from 'react';
 import { createRoot } from 'react-dom/client';
@@ -13,6 +13,7 @@ import { beginLessonOfAddress, startSharing } from '../actions/shared-session.ts
 import { part } from '../components/part.tsx';
 import { Rescue } from '../components/rescue.tsx';
 import { forgetEditors, startEditors } from '../features/terminal/editor/open-editors.ts';
+import { startFollowingLiveHost } from '../features/terminal/terminal-host.ts';
 import { usePanels } from '../state/panels.ts';
 import { forgetPreviews, startPreviews } from '../state/preview-state.ts';
 import { forgetTerminals, startTerminals } from '../state/terminal-sessions.ts';
@@ -43,6 +44,7 @@ function begin(): void {
     forgetPreviews();
     usePanels.getState().set({ terminalHost: null });
   });
+  if (!isBeside()) startFollowingLiveHost();
   onBroken((message) => useWorld.getState().crashed(message, ''));
   if (startFailure) usePanels.getState().set({ dialog: 'starts', startFailure });
   if (!isBeside()) startSharing();

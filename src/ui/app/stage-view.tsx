@@ -1,4 +1,4 @@
-/** The stage with the narrator above it. */
+/** The current view, with the caption above it. */
 import { t } from '@lingui/core/macro';
 import { Suspense, useEffect, useRef } from 'react';
 import { retrying } from '../../worker/retrying.ts';
@@ -6,21 +6,19 @@ import { part } from '../components/part.tsx';
 import { Caption } from '../features/stories/caption.tsx';
 import { useComparison } from '../state/comparison.ts';
 import { noteStage, useAfterFirstPicture } from '../state/first-picture.ts';
-import { usePanels } from '../state/panels.ts';
 import { useMissing } from '../state/still-missing.ts';
 import { useWatched } from '../state/watched.ts';
 import { useWorld } from '../state/world.ts';
 import Stage from '../views/canvas/stage.tsx';
 
-/** Only who compares needs it. */
+/** Loaded on demand. */
 const SideBySide = part(() => import('../features/comparison/side-by-side.tsx'));
-const NetworkStage = part(() => import('../views/network/network-view.tsx'));
+const NetworkView = part(() => import('../views/network/network-view.tsx'));
 const CutStrip = part(() => import('../views/canvas/hands/cut-strip.tsx'));
-const StageTools = part(() => import('../views/canvas/hands/stage-tools.tsx'));
 const GoalGhosts = part(() => import('../views/canvas/goal-ghosts.tsx'));
-const OrchestrationStage = part(() => import('../views/scheduler/scheduler-view.tsx'));
+const SchedulerView = part(() => import('../views/scheduler/scheduler-view.tsx'));
 
-/** One stage, or the stages of two worlds side by side. */
+/** Shows one cluster, or two side by side during a comparison. */
 export function StageOrStages({ phone = false }: { phone?: boolean }) {
   const isComparing = useComparison((state) => state.active !== null);
   if (!isComparing) return <StageView phone={phone} />;
@@ -34,11 +32,8 @@ export function StageOrStages({ phone = false }: { phone?: boolean }) {
 }
 
 export function StageView({ phone = false }: { phone?: boolean }) {
-  const lens = useWorld((state) => state.lens);
-  const watched = useWatched();
   const afterPicture = useAfterFirstPicture();
   const lacks = useMissing((state) => state.missing.length > 0);
-  const hasLesson = usePanels((state) => state.lesson !== null);
   const hasCuts = useWorld((state) => (state.snapshot?.links?.length ?? 0) > 0);
   const content = useRef<HTMLDivElement>(null);
   const over = useRef<HTMLCanvasElement>(null);
@@ -51,7 +46,7 @@ export function StageView({ phone = false }: { phone?: boolean }) {
       const lenses = new LensSwitch(over.current, content.current);
       leave = () => lenses.dispose();
     });
-    // Without it the lenses follow each other at once.
+    // The transition is optional: without it, views switch at once.
     fetched.catch(() => {});
     return () => {
       gone = true;
@@ -61,56 +56,68 @@ export function StageView({ phone = false }: { phone?: boolean }) {
   useEffect(noteStage, []);
   return (
     <div className="relative flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
-      <div className={`flex flex-none ${phone ? 'h-[58px]' : 'h-14'}`}>
-        <Caption
-          phone={phone}
-          className={phone ? 'min-w-0 flex-1 px-[14px] pt-[6px]' : 'min-w-0 flex-1 pt-3 pr-3 pl-5'}
-        />
-        {afterPicture && !phone && (
-          <Suspense fallback={null}>
-            <StageTools />
-          </Suspense>
-        )}
-      </div>
+      <Caption phone={phone} className="h-[72px] flex-none px-5 pt-3" />
       <Suspense fallback={null}>{hasCuts && <CutStrip />}</Suspense>
-      {hasLesson && <div className="h-7 flex-none" />}
-      <div id="stage" role="tabpanel" aria-label={t`The swarm`} className="relative min-h-0 flex-1">
-        <div ref={content} className="h-full">
-          {watched && (lens === 'raft' || lens === 'network') ? (
-            <NotTold lens={lens} />
-          ) : lens === 'network' || lens === 'orchestration' ? (
+      <div className="min-h-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none]">
+        <div
+          id="stage"
+          role="tabpanel"
+          aria-label={t`The swarm`}
+          className="relative isolate h-full min-h-(--least-picture)"
+        >
+          <div ref={content} className="h-full">
             <Suspense fallback={<div aria-busy="true" />}>
-              {lens === 'network' ? <NetworkStage /> : <OrchestrationStage />}
+              <CurrentView />
             </Suspense>
-          ) : (
-            <Stage />
-          )}
+          </div>
+          <Suspense fallback={null}>{lacks && <GoalGhosts />}</Suspense>
+          <canvas ref={over} className="pointer-events-none absolute inset-0 h-full w-full" width={0} />
         </div>
-        <Suspense fallback={null}>{lacks && <GoalGhosts />}</Suspense>
-        <canvas ref={over} className="pointer-events-none absolute inset-0 h-full w-full" width={0} />
       </div>
     </div>
   );
 }
 
-/** What a real swarm keeps to itself, said instead of drawn. */
-function NotTold({ lens }: { lens: 'raft' | 'network' }) {
-  const { what, instead } = notTold[lens];
+function CurrentView() {
+  const view = useWorld((state) => state.lens);
+  const watched = useWatched();
+  if (watched && (view === 'raft' || view === 'network')) return <Unavailable view={view} />;
+  switch (view) {
+    case 'cluster':
+      return <Stage />;
+
+    case 'application':
+      return <SchedulerView />;
+
+    case 'raft':
+      return <Stage />;
+
+    case 'network':
+      return <NetworkView />;
+
+    case 'orchestration':
+      return <SchedulerView />;
+  }
+}
+
+/** Explains why a view cannot show a real swarm. */
+function Unavailable({ view }: { view: 'raft' | 'network' }) {
+  const { reason, alternative } = unavailable[view];
   return (
     <div className="grid h-full place-content-center gap-2 px-6 text-center">
-      <p className="text-lens font-semibold text-balance">{what}</p>
-      <p className="max-w-[52ch] text-t2">{instead}</p>
+      <p className="text-large font-semibold text-balance">{reason}</p>
+      <p className="max-w-[52ch] text-t2">{alternative}</p>
     </div>
   );
 }
 
-const notTold = {
+const unavailable = {
   raft: {
-    what: t`A real swarm does not tell what its managers say to each other.`,
-    instead: t`Terms, votes and log entries stay between them. Who leads and which managers can be reached is in the Cluster lens and in the bar above.`,
+    reason: t`A real swarm does not expose its Raft messages.`,
+    alternative: t`The Engine API reports no terms, votes or log entries. The Overview shows the leader and which managers are reachable.`,
   },
   network: {
-    what: t`A real swarm does not tell where packets go.`,
-    instead: t`Its Engine API knows networks and published ports, but no traffic. A simulated swarm shows every hop.`,
+    reason: t`A real swarm does not expose its traffic.`,
+    alternative: t`The Engine API reports networks and published ports, but no packets. A simulated swarm shows every hop.`,
   },
 } as const;

@@ -3,7 +3,7 @@ import type { LucideIcon } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
 import { useTooltip } from './tooltip.tsx';
 
-export type ButtonVariant = 'primary' | 'default' | 'quiet' | 'danger';
+export type ButtonVariant = 'primary' | 'default' | 'quiet' | 'danger' | 'inverse';
 export type ButtonSize = 'small' | 'medium' | 'large';
 
 export interface ButtonProps extends Omit<ComponentProps<'button'>, 'title'> {
@@ -19,6 +19,7 @@ export interface ButtonProps extends Omit<ComponentProps<'button'>, 'title'> {
 
 const variants: Record<ButtonVariant, string> = {
   primary: 'bg-accent font-semibold text-on-inverse focus-visible:outline-offset-2 enabled:hover:brightness-110',
+  inverse: 'bg-inverse font-semibold text-on-inverse focus-visible:outline-offset-2',
   default: 'border border-line2 bg-stage text-t1 enabled:hover:bg-raise aria-pressed:bg-raise',
   quiet:
     'text-t2 enabled:hover:bg-raise enabled:hover:text-t1 aria-expanded:bg-raise aria-expanded:text-t1 aria-pressed:bg-raise aria-pressed:text-t1',

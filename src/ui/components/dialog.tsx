@@ -27,7 +27,7 @@ export function Dialog(props: { title: string; onClose?: () => void; children: R
       onClick={(event) => {
         if (event.target === ref.current) onClose?.();
       }}
-      className={`m-auto max-h-[calc(100dvh-32px)] max-w-[calc(100vw-24px)] ${width} overflow-auto border border-line2 bg-chrome p-0 text-t1 shadow-[0_8px_24px_#0006]`}
+      className={`m-auto max-h-[calc(100dvh-32px)] max-w-[calc(100vw-24px)] ${width} overflow-auto rounded-card border border-line2 bg-chrome p-0 text-t1 shadow-overlay`}
     >
       <div className="p-5">
         <div className="mb-3 flex items-start justify-between gap-4">

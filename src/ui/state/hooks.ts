@@ -1,5 +1,5 @@
 /** Hooks that several panels use. */
-import { useEffect, useState } from 'react';
+import { useEffect, useState, useSyncExternalStore } from 'react';
 import { throttled } from './throttle.ts';
 
 /** Whether a media query holds, now and later. */
@@ -13,6 +13,15 @@ export function useMedia(query: string): boolean {
     return () => list.removeEventListener('change', update);
   }, [query]);
   return matches;
+}
+
+function onResize(listener: () => void): () => void {
+  addEventListener('resize', listener);
+  return () => removeEventListener('resize', listener);
+}
+
+export function useWindowHeight(): number {
+  return useSyncExternalStore(onResize, () => innerHeight);
 }
 
 /**

@@ -16,6 +16,12 @@ export type KeptNotice = KeptOutcome | { is: 'failed'; why: string } | { is: 'be
 export interface PanelState {
   terminalHost: string | null;
   terminalFolded: boolean;
+  /** The terminal was used last, so it is taller. */
+  terminalInUse: boolean;
+  /** The event log is open in the side panel. */
+  eventsOpen: boolean;
+  /** The timeline's lanes are open below the scrubber. */
+  timelineOpen: boolean;
   /** The browser window shows in place of the terminals (on a phone: in place of the terminal, in the sheet). */
   browserOpen: boolean;
   /** The terminals keep their text where a screen reader finds it. */
@@ -66,6 +72,9 @@ function savedLevel(): NarratorLevel {
 export const usePanels = create<PanelState>()((set) => ({
   terminalHost: null,
   terminalFolded: false,
+  terminalInUse: false,
+  eventsOpen: false,
+  timelineOpen: false,
   browserOpen: false,
   readerMode: false,
   terminalHeight: null,

@@ -2,6 +2,7 @@
  * Terminals by host: opens a session in the worker when one is first needed, and keeps what it writes until an xterm is there
  * to show it (xterm is loaded after the first picture). Buttons type their commands here.
  */
+import { t } from '@lingui/core/macro';
 import { usePanels } from './panels.ts';
 import { onTerminalOutput, send } from './worker-client.ts';
 
@@ -71,6 +72,7 @@ export function ensureSession(host: string): Session {
     session = { sink: null, history: '', ...usualSize };
     sessions.set(host, session);
     send({ type: 'terminal-open', host, columns: session.columns, rows: session.rows });
+    if (sessions.size === 1) printNote(host, t`Type a docker command, or help for examples.`);
   }
   return session;
 }
@@ -113,6 +115,13 @@ export function resizeTerminal(host: string, columns: number, rows: number): voi
 export function typeCommand(host: string, command: string): void {
   ensureSession(host);
   send({ type: 'terminal-type', host, command });
+}
+
+/** Prints `note` in the terminal of `to`, and takes the unfinished line and the keyboard focus along from `from`. */
+export function moveTerminal(from: string, to: string, note: string): void {
+  ensureSession(to);
+  send({ type: 'terminal-move', host: to, from, note });
+  if (document.activeElement?.closest('.xterm')) focusWanted = true;
 }
 
 /** Prints what a button stands for when it is no command. */

@@ -23,10 +23,6 @@ export function noteOffer(): void {
   writeSetting(setting, 'offered');
 }
 
-export function declineTour(): void {
-  useTour.setState({ isOffered: false });
-}
-
 export function endTour(): void {
   useTour.setState({ stop: null });
 }

@@ -20,7 +20,7 @@ import {
 } from './event-log.ts';
 import { everyPace, noteTime, resetVirtualNow } from './virtual-now.ts';
 
-export type Lens = 'cluster' | 'raft' | 'network' | 'orchestration';
+export type Lens = 'cluster' | 'application' | 'raft' | 'network' | 'orchestration';
 
 /** The world has stopped: what went wrong, and the session to replay it with. */
 export interface Crash {
@@ -66,6 +66,8 @@ export interface WorldState {
 
   lens: Lens;
   selection: ObjectRef | null;
+  /** The inspector is open. A selection opens it, unless it was made for a context menu: that would move the picture under the menu. */
+  isInspecting: boolean;
   /** Several things selected at once, `selection` among them; empty while it is one or none. */
   picked: readonly ObjectRef[];
   hover: ObjectRef | null;
@@ -134,6 +136,7 @@ export const useWorld = create<WorldState>()((set, get) => ({
   crash: null,
   lens: 'cluster',
   selection: null,
+  isInspecting: false,
   picked: [],
   hover: null,
   theme: 'dark',
@@ -156,6 +159,7 @@ export const useWorld = create<WorldState>()((set, get) => ({
       worldNumber: state.worldNumber + 1,
       crash: null,
       selection: null,
+      isInspecting: false,
       picked: [],
       hover: null,
       menu: null,
@@ -189,7 +193,8 @@ export const useWorld = create<WorldState>()((set, get) => ({
     set((state) => ({ branches, branch, eventsVersion: state.eventsVersion + 1 }));
   },
   setStops: (stops) => set({ stops }),
-  stoppedAt: (condition, event) => set({ stopped: { condition, event }, selection: `event:${event.id}` }),
+  stoppedAt: (condition, event) =>
+    set({ stopped: { condition, event }, selection: `event:${event.id}`, isInspecting: true }),
   wishTime: (wish) => set((state) => ({ wish: { ...state.wish, ...wish } })),
   addOlderEvents(worldNumber, older) {
     const { events, worldNumber: current } = get();
@@ -208,13 +213,14 @@ export const useWorld = create<WorldState>()((set, get) => ({
     set({ crash: { message, session, seed: snapshot?.seed ?? 0, at: snapshot?.now ?? 0 } });
   },
   setLens: (lens) => set({ lens }),
-  select: (selection) => set({ selection, picked: [] }),
+  select: (selection) => set({ selection, picked: [], isInspecting: selection !== null }),
   togglePick: (ref) => {
     const { selection, picked } = get();
     const before = picked.length > 0 ? picked : selection === null ? [] : [selection];
     get().pick(before.includes(ref) ? before.filter((one) => one !== ref) : [...before, ref]);
   },
-  pick: (refs) => set({ selection: refs.at(-1) ?? null, picked: refs.length > 1 ? refs : [] }),
+  pick: (refs) =>
+    set({ selection: refs.at(-1) ?? null, picked: refs.length > 1 ? refs : [], isInspecting: refs.length > 0 }),
   setHover: (hover) => {
     if (get().hover !== hover) set({ hover });
   },

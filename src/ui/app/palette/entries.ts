@@ -1,4 +1,4 @@
-/** What the palette offers: things to go to, what can be done to them, commands, moments, conditions to stop at, lenses, worlds. */
+/** The entries of the search palette: objects, actions, commands, moments, breakpoints, views and scenarios. */
 import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -7,9 +7,9 @@ import { actionsFor, commandHost, subjectOf } from '../../actions/actions.ts';
 import { addBookmark, bookmarksOf, goToBookmark, useBookmarks } from '../../actions/bookmarks.ts';
 import { linkActs, mendActs, partitionActs } from '../../actions/link-acts.ts';
 import { carryOut, performAction } from '../../actions/perform.ts';
-import { suggestions } from '../../actions/suggestions.ts';
 import { lookAt, lookNow, setSpeed, stopAt, togglePlaying } from '../../actions/time-control.ts';
 import { comparisons } from '../../features/comparison/ready-made.ts';
+import { suggestions } from '../../features/terminal/suggestions.ts';
 import { namesOf } from '../../narration/facts.ts';
 import { weightOf } from '../../narration/headline.ts';
 import { sentenceText } from '../../narration/sentences.ts';
@@ -17,20 +17,16 @@ import { timeText } from '../../narration/time-text.ts';
 import { compare, compareBranch, endComparison, useComparison } from '../../state/comparison.ts';
 import { usePanels } from '../../state/panels.ts';
 import { splitRef, taskName } from '../../state/rows.ts';
-import { typeCommand } from '../../state/terminal-sessions.ts';
+import { sendInput, typeCommand } from '../../state/terminal-sessions.ts';
 import { chooseTheme } from '../../state/theme.ts';
 import { toggleTool, useTools } from '../../state/tools.ts';
 import { beginTour } from '../../state/tour-state.ts';
+import { viewIds, viewName } from '../../state/views.ts';
 import { loadStart } from '../../state/worker-client.ts';
-import { type Lens, useWorld } from '../../state/world.ts';
+import { useWorld } from '../../state/world.ts';
+import { type Entry, isReadOnly } from './rank.ts';
 
-export interface Entry {
-  group: string;
-  text: string;
-  run(): void;
-}
-
-/** Conditions that need no name. */
+/** Breakpoint conditions that name no object. They are commands to the worker, and are not translated. */
 const plainStops = [
   'leader changes',
   'election starts',
@@ -39,72 +35,86 @@ const plainStops = [
   'container exits',
   'message lost',
 ];
-/** Of events that weigh something, so many of the last. */
+/** How many of the latest important events are offered. */
 const MOMENTS = 60;
-/** Links of managers; others are reached over a machine's own entry. */
+/** Only links between managers are listed; the others are reached through a node's own entry. */
 const MOST_PAIRS = 21;
 
-/** All that can be offered now. */
+type Ref = `${string}:${string}`;
+
 export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): Entry[] {
+  const host = commandHost(snapshot, usePanels.getState().terminalHost) ?? snapshot.machines[0]?.name ?? null;
   return [
     ...showing(),
-    ...things(snapshot),
-    ...doing(snapshot),
-    ...cutting(snapshot),
-    ...suggestions(snapshot, useWorld.getState().selection).map((command) => typing(command)),
+    ...objects(snapshot),
+    ...actions(snapshot),
+    ...linkActions(snapshot),
+    ...suggestions(snapshot, host, useWorld.getState().selection).map(running),
     ...stops(snapshot),
     ...moments(snapshot, events),
     ...comparing(),
     ...bookmarks(),
     ...starts.map(
-      (start): Entry => ({ group: t`Begin`, text: t`World: ${start.title}`, run: () => void loadStart(start) }),
+      (start): Entry => ({
+        group: t`Scenario`,
+        text: start.title,
+        changes: true,
+        run: () => void loadStart(start),
+      }),
     ),
   ];
 }
 
-/** What was typed may itself be a command, a moment or a condition. */
+/** The query may itself be a command, a time or a breakpoint. */
 export function entriesOfQuery(query: string): Entry[] {
   const text = query.trim();
-  if (/^docker\s+\S/.test(text)) return [typing(text)];
+  if (/^docker\s+\S/.test(text)) return [running(text)];
   const moment = /^(?:(\d+):)?(?:(\d+):)?(\d+(?:\.\d+)?)\s*s?$/.exec(text);
   if (moment) {
     const [, first, second, seconds] = moment;
     const hours = second === undefined ? 0 : Number(first ?? 0);
     const minutes = Number(second ?? first ?? 0);
     const at = Math.round((hours * 3600 + minutes * 60 + Number(seconds)) * 1e6);
-    return [{ group: t`Moment`, text: t`Go to ${timeText(at, 1)}`, run: () => void lookAt({ at }) }];
+    const time = timeText(at, 1);
+    return [{ group: t`Moment`, text: t`Go to ${time}`, run: () => void lookAt({ at }) }];
   }
   const stop = /^stop (?:at |when )?(.+)$/i.exec(text);
   return stop ? [stopping(stop[1]!)] : [];
 }
 
-function showing(): Entry[] {
-  const lens = (id: Lens, name: string): Entry => ({
+/** A harmless entry for any query. It leads the list when nothing better does. */
+export function eventSearch(query: string): Entry {
+  return {
     group: t`Show`,
-    text: t`Lens: ${name}`,
-    run: () => useWorld.getState().setLens(id),
-  });
-  const time = (text: string, run: () => void): Entry => ({ group: t`Show`, text, run });
+    text: t`Search the events for "${query}"`,
+    run: () => {
+      useWorld.getState().select(null);
+      usePanels.getState().set({ eventsOpen: true, eventText: query, sheet: 'inspector' });
+    },
+  };
+}
+
+function showing(): Entry[] {
+  const { set } = usePanels.getState();
+  const show = (text: string, run: () => void): Entry => ({ group: t`Show`, text, run });
+  const time = (text: string, run: () => void): Entry => ({ group: t`Time`, text, run });
   return [
-    lens('cluster', t`Cluster`),
-    lens('raft', t`Raft`),
-    lens('network', t`Network`),
-    lens('orchestration', t`Orchestration`),
+    ...viewIds.map((id): Entry => ({ group: t`View`, text: viewName(id), run: () => useWorld.getState().setLens(id) })),
     time(t`Pause or play`, togglePlaying),
     time(t`Back to before the last command or fault`, () => void lookAt('command')),
     time(t`Back to before the last event`, () => void lookAt('back')),
-    time(t`To the newest moment`, () => void lookNow()),
+    time(t`Back to now`, () => void lookNow()),
     ...[0.001, 0.1, 1, 10, 100, 1000].map((speed) => time(t`Speed ×${speed}`, () => setSpeed(speed))),
-    time(t`Theme: dark`, () => chooseTheme('dark')),
-    time(t`Theme: light`, () => chooseTheme('light')),
-    time(t`Theme: projector (large, for a room), or back to the desk`, () =>
-      usePanels.getState().set({ projector: !usePanels.getState().projector }),
-    ),
-    time(t`Learn: all lessons`, () => usePanels.getState().set({ dialog: 'lessons' })),
-    time(t`Share this moment`, () => usePanels.getState().set({ dialog: 'share', sessionFailure: '' })),
-    time(t`Present: notes, clicker keys, rehearsed scenes`, () => void present()),
-    time(t`Show me around`, beginTour),
-    time(t`Help and keys`, () => usePanels.getState().set({ dialog: 'help' })),
+    show(t`Events`, eventSearch('').run),
+    show(t`Timeline`, () => set({ timelineOpen: true })),
+    show(t`Dark theme`, () => chooseTheme('dark')),
+    show(t`Light theme`, () => chooseTheme('light')),
+    show(t`Presentation mode`, () => set({ projector: !usePanels.getState().projector })),
+    show(t`Learn: all lessons`, () => set({ dialog: 'lessons' })),
+    show(t`Share this moment`, () => set({ dialog: 'share', sessionFailure: '' })),
+    show(t`Present: speaker notes, clicker keys, prepared scenes`, () => void present()),
+    show(t`Take the tour`, beginTour),
+    show(t`Help and shortcuts`, () => set({ dialog: 'help' })),
   ];
 }
 
@@ -113,27 +123,31 @@ async function present(): Promise<void> {
   startPresenting();
 }
 
-function things({ machines, services, tasks }: Snapshot): Entry[] {
-  const go = (text: string, ref: `${string}:${string}`): Entry => ({
-    group: t`Go to`,
-    text,
-    run: () => useWorld.getState().select(ref),
-  });
+function goTo(text: string, ref: Ref): Entry {
+  return { group: t`Go to`, text, run: () => useWorld.getState().select(ref) };
+}
+
+function objects({ machines, services, tasks }: Snapshot): Entry[] {
   return [
-    ...machines.map(({ name, role }) => go(`${name}${role ? `, ${role}` : ''}`, `machine:${name}`)),
-    ...services.map(({ id, name }) => go(t`${name}, service`, `service:${id}`)),
-    ...tasks.map((task) => go(t`${taskName(task)}, task ${task.state}`, `task:${task.id}`)),
-    ...machines.flatMap(({ name: machine, containers }) =>
+    ...machines.map(({ name, role }) =>
+      goTo(role === 'manager' ? t`${name}, manager` : role === 'worker' ? t`${name}, worker` : name, `machine:${name}`),
+    ),
+    ...services.map(({ id, name }) => goTo(t`${name}, service`, `service:${id}`)),
+    ...tasks.map((task) => {
+      const [name, state] = [taskName(task), task.state];
+      return goTo(t`${name}, task (${state})`, `task:${task.id}`);
+    }),
+    ...machines.flatMap(({ name: node, containers }) =>
       containers
         .filter(({ taskId }) => taskId === null)
-        .map(({ id, name }) => go(t`${name}, container on ${machine}`, `container:${id}`)),
+        .map(({ id, name }) => goTo(t`${name}, container on ${node}`, `container:${id}`)),
     ),
   ];
 }
 
-/** Buttons of machines and of running tasks. */
-function doing(snapshot: Snapshot): Entry[] {
-  const refs: { ref: `${string}:${string}`; name: string }[] = [
+/** The actions of nodes, services and running tasks. */
+function actions(snapshot: Snapshot): Entry[] {
+  const refs: { ref: Ref; name: string }[] = [
     ...snapshot.machines.map(({ name }) => ({ ref: `machine:${name}` as const, name })),
     ...snapshot.services.map(({ id, name }) => ({ ref: `service:${id}` as const, name })),
     ...snapshot.tasks
@@ -143,70 +157,76 @@ function doing(snapshot: Snapshot): Entry[] {
   return refs.flatMap(({ ref, name }) => {
     const subject = subjectOf(snapshot, ref);
     if (!subject) return [];
+    const harmless = goTo(name, ref);
     return actionsFor(subject)
       .filter((action) => action.disabled(subject) === null)
       .map(
         (action): Entry => ({
-          group: t`Do`,
+          group: t`Action`,
           text: `${action.label(subject)}: ${name}`,
+          changes: true,
+          harmless,
           run: () => performAction(action, ref),
         }),
       );
   });
 }
 
-/** What hands do on the stage with links, by words. */
-function cutting(snapshot: Snapshot): Entry[] {
-  const act = (text: string, run: () => void): Entry => ({ group: t`Do`, text, run });
+/** The keyboard's way to the gestures that cut and restore links. */
+function linkActions(snapshot: Snapshot): Entry[] {
+  const tool = (text: string, run: () => void): Entry => ({ group: t`Tool`, text, run });
+  const act = (text: string, run: () => void): Entry => ({ group: t`Action`, text, changes: true, run });
   const picked = useWorld
     .getState()
     .picked.map(splitRef)
-    .filter(({ kind }) => kind === 'machine');
-  const names = picked.map(({ id }) => id);
+    .filter(({ kind }) => kind === 'machine')
+    .map(({ id }) => id);
+  const nodes = picked.join(', ');
   const managers = snapshot.machines.filter(({ role }) => role === 'manager').map(({ name }) => name);
   const pairs = managers.flatMap((a, index) => managers.slice(index + 1).map((b) => [a, b] as const));
   const links = snapshot.links ?? [];
   return [
-    act(t`Scissors: draw a line that parts the machines`, () => toggleTool('scissors')),
-    act(t`Lasso: select several`, () => toggleTool('lasso')),
-    ...(links.length > 0 ? [act(t`Mend all links`, () => carryOut(mendActs(snapshot)))] : []),
-    ...(names.length > 1
-      ? [act(t`Cut off from the rest: ${names.join(', ')}`, () => carryOut(partitionActs(snapshot, names)))]
-      : []),
+    tool(t`Partition the network`, () => toggleTool('scissors')),
+    tool(t`Select several objects`, () => toggleTool('lasso')),
+    ...(links.length > 0 ? [act(t`Restore all links`, () => carryOut(mendActs(snapshot)))] : []),
+    ...(picked.length > 1 ? [act(t`Isolate ${nodes}`, () => carryOut(partitionActs(snapshot, picked)))] : []),
     ...pairs
       .slice(0, MOST_PAIRS)
-      .flatMap(([a, b]) => [
-        act(t`Cut the link: ${a} – ${b}`, () => carryOut(linkActs(links, [a, b], true))),
-        act(t`Link: ${a} – ${b}: delay, jitter, loss`, () => useTools.getState().set({ link: { from: a, to: b } })),
+      .flatMap(([from, to]) => [
+        act(t`Cut the link between ${from} and ${to}`, () => carryOut(linkActs(links, [from, to], true))),
+        tool(t`Delay, jitter and loss of the link between ${from} and ${to}`, () =>
+          useTools.getState().set({ link: { from, to } }),
+        ),
       ]),
   ];
 }
 
-function typing(command: string): Entry {
-  return {
-    group: t`Type`,
-    text: command,
-    run: () => {
-      const { snapshot } = useWorld.getState();
-      const panels = usePanels.getState();
-      const host = snapshot && (commandHost(snapshot, panels.terminalHost) ?? snapshot.machines[0]?.name);
-      if (!host) return;
-      panels.set({ terminalHost: host });
-      typeCommand(host, command);
-    },
+/** Runs a command in a manager's terminal. Its harmless form only puts it at the prompt. */
+function running(command: string): Entry {
+  const onManager = (act: (host: string, command: string) => void) => () => {
+    const { snapshot } = useWorld.getState();
+    const panels = usePanels.getState();
+    const host = snapshot && (commandHost(snapshot, panels.terminalHost) ?? snapshot.machines[0]?.name);
+    if (!host) return;
+    panels.set({ terminalHost: host, terminalFolded: false, terminalInUse: true, sheet: 'terminal' });
+    act(host, command);
+    // The palette holds the focus until it has closed.
+    setTimeout(() => document.dispatchEvent(new CustomEvent('swarmscope:focus-terminal')));
   };
+  const harmless = { group: t`Type`, text: command, isCommand: true, run: onManager(sendInput) };
+  return { ...harmless, group: t`Run`, changes: !isReadOnly(command), harmless, run: onManager(typeCommand) };
 }
 
 function comparing(): Entry[] {
   const { branches, branch } = useWorld.getState();
-  const entry = (text: string, run: () => void): Entry => ({ group: t`Compare`, text, run });
-  if (useComparison.getState().active) return [entry(t`End the comparison`, () => void endComparison())];
+  const entry = (text: string, run: () => void, changes = false): Entry => ({ group: t`Compare`, text, changes, run });
+  if (useComparison.getState().active) return [entry(t`End the comparison`, () => void endComparison(), true)];
   return [
-    ...comparisons.map((one) => entry(t`Side by side: ${one.title}`, () => void compare(one))),
+    ...comparisons.map((one) => entry(one.title, () => void compare(one), true)),
     ...branches
       .filter(({ id }) => id !== branch)
-      .map(({ id }) => entry(t`Side by side: this branch and branch ${id}`, () => void compareBranch(id))),
-    entry(t`Side by side: another seed or setting ...`, () => usePanels.getState().set({ dialog: 'compare' })),
+      .map(({ id }) => entry(t`Compare with branch ${id}`, () => void compareBranch(id))),
+    entry(t`Compare side by side`, () => usePanels.getState().set({ dialog: 'compare' })),
   ];
 }
 
@@ -214,13 +234,10 @@ function bookmarks(): Entry[] {
   const list = bookmarksOf(useBookmarks.getState(), useWorld.getState().worldNumber);
   return [
     { group: t`Moment`, text: t`Bookmark this moment`, run: () => void addBookmark() },
-    ...list.map(
-      (mark): Entry => ({
-        group: t`Moment`,
-        text: t`Bookmark: ${mark.name} at ${timeText(mark.at, 1)}`,
-        run: () => void goToBookmark(mark),
-      }),
-    ),
+    ...list.map((bookmark): Entry => {
+      const [name, time] = [bookmark.name, timeText(bookmark.at, 1)];
+      return { group: t`Moment`, text: t`Bookmark: ${name} at ${time}`, run: () => void goToBookmark(bookmark) };
+    }),
   ];
 }
 
@@ -234,7 +251,7 @@ function stops({ machines, services }: Snapshot): Entry[] {
 
 function stopping(condition: string): Entry {
   return {
-    group: t`Stop at`,
+    group: t`Breakpoint`,
     text: t`Stop when ${condition}`,
     run: () => void stopAt([...new Set([...useWorld.getState().stops, condition])]),
   };

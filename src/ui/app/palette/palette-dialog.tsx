@@ -1,28 +1,23 @@
-/** Ctrl-K: one line to find everything by, and the keyboard's way to all of it. */
+/** The search palette (Ctrl-K): the keyboard's way to every object and action. */
 import { t } from '@lingui/core/macro';
 import { type KeyboardEvent, useId, useMemo, useState } from 'react';
 import { Dialog } from '../../components/dialog.tsx';
 import { usePanels } from '../../state/panels.ts';
 import { eventsShown, useWorld } from '../../state/world.ts';
-import { type Entry, entriesOf, entriesOfQuery } from './entries.ts';
-import { bestFits } from './match.ts';
-
-const SHOWN = 40;
+import { entriesOf, entriesOfQuery, eventSearch } from './entries.ts';
+import { type Entry, rank } from './rank.ts';
 
 export default function PaletteDialog() {
   const [query, setQuery] = useState('');
   const [active, setActive] = useState(0);
   const list = useId();
   const close = () => usePanels.getState().set({ dialog: null });
-  // As the world was when the palette opened: what is offered does not move under the hand.
+  // The entries are collected once, so that the list does not move under the pointer.
   const all = useMemo((): Entry[] => {
     const state = useWorld.getState();
     return state.snapshot ? entriesOf(state.snapshot, eventsShown(state)) : [];
   }, []);
-  const found = useMemo(
-    () => [...entriesOfQuery(query), ...bestFits(all, ({ group, text }) => `${group} ${text}`, query, SHOWN)],
-    [all, query],
-  );
+  const found = useMemo(() => rank(entriesOfQuery(query), all, query, eventSearch(query.trim())), [all, query]);
   const choose = (entry: Entry | undefined) => {
     if (!entry) return;
     close();
@@ -42,7 +37,7 @@ export default function PaletteDialog() {
     }
   };
   return (
-    <Dialog title={t`Find and do`} onClose={close} width="w-[620px]">
+    <Dialog title={t`Search`} onClose={close} width="w-[620px]">
       <input
         data-begin-here
         type="text"
@@ -50,21 +45,22 @@ export default function PaletteDialog() {
         aria-expanded="true"
         aria-controls={list}
         aria-activedescendant={found.length > 0 ? `${list}-${active}` : undefined}
-        aria-label={t`What to find or do`}
-        placeholder={t`node3, power off, docker service ls, 0:17, stop when task web.* failed`}
+        aria-label={t`Search for an object, action or command`}
+        placeholder={t`node3, kill, docker service ls, 0:17, stop when task web.* failed`}
         value={query}
         onChange={(event) => {
           setQuery(event.target.value);
           setActive(0);
         }}
         onKeyDown={onKeyDown}
-        className="h-10 w-full border border-line2 bg-stage px-3 text-body text-t1 placeholder:text-t3"
+        className="h-10 w-full rounded-control border border-line2 bg-stage px-3 text-body text-t1 placeholder:text-t3"
       />
-      <div id={list} role="listbox" aria-label={t`Found`} className="mt-2 h-[min(420px,50dvh)] overflow-y-auto">
+      <div id={list} role="listbox" aria-label={t`Results`} className="mt-2 h-[min(420px,50dvh)] overflow-y-auto">
         {found.map((entry, index) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the keys are the input's.
           <div
-            key={`${entry.group} ${entry.text}`}
+            // biome-ignore lint/suspicious/noArrayIndexKey: two tasks of one slot have the same text.
+            key={index}
             id={`${list}-${index}`}
             role="option"
             tabIndex={-1}
@@ -73,11 +69,11 @@ export default function PaletteDialog() {
             onPointerMove={() => setActive(index)}
             className="flex min-h-9 cursor-default items-baseline gap-3 px-3 py-[7px] aria-selected:bg-raise aria-selected:shadow-[inset_3px_0_0_var(--t1)]"
           >
-            <span className="w-16 flex-none text-caption text-t3">{entry.group}</span>
-            <span className={entry.group === t`Type` ? 'font-mono text-small' : ''}>{entry.text}</span>
+            <span className="w-20 flex-none text-caption text-t3">{entry.group}</span>
+            <span className={entry.isCommand ? 'font-mono text-small' : ''}>{entry.text}</span>
           </div>
         ))}
-        {found.length === 0 && <p className="px-3 py-2 text-t2">{t`Nothing fits.`}</p>}
+        {found.length === 0 && <p className="px-3 py-2 text-t2">{t`No results`}</p>}
       </div>
     </Dialog>
   );

@@ -1,13 +1,11 @@
-/** What this is, and the keys. */
+/** A short description of the page, and its keyboard shortcuts. */
 import { t } from '@lingui/core/macro';
 import { keyBindings } from '../../actions/keyboard.ts';
+import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
-import { LevelChoice } from '../../features/stories/level-choice.tsx';
-import { PaceChoices } from '../../features/timeline/pace-choices.tsx';
 import { usePanels } from '../../state/panels.ts';
 import { beginTour } from '../../state/tour-state.ts';
-import { LanguageLink } from './language-link.tsx';
-import { ThemeButton } from './top-bar.tsx';
+import { useWatched } from '../../state/watched.ts';
 
 const keyNames: Readonly<Record<string, string>> = {
   ' ': t`Space`,
@@ -24,50 +22,23 @@ const spokenKeys: Readonly<Record<string, string>> = { '←': t`left`, '→': t`
 export default function HelpDialog() {
   const singleKeys = usePanels((state) => state.singleKeys);
   const set = usePanels((state) => state.set);
+  const watched = useWatched();
   return (
-    <Dialog title={t`A Docker Swarm in this tab`} onClose={() => set({ dialog: null })}>
+    <Dialog title={t`Help and shortcuts`} onClose={() => set({ dialog: null })} width="w-[760px]">
       <div className="space-y-2 text-t2">
-        <p>
-          {t`Every machine on the stage is simulated down to its daemon: the managers really run Raft, the scheduler really decides, the agents really report. The terminals take docker commands. Nothing leaves this browser.`}
-        </p>
-        <p>
-          {t`Click a machine or a task: the panel at the side says what it is and why it is so. The buttons there, the menu (right click, long press, Shift+F10) and the keys do the same things, and print the command or the fault they stand for.`}
-        </p>
-        <p>
-          {t`Time is virtual: pause it, step from event to event, run it a thousand times slower or faster, and go back: pull the timeline to any earlier moment and act there, which begins another course of the same world.`}
-        </p>
-        <p className="flex flex-wrap gap-2">
-          <button
-            type="button"
-            onClick={beginTour}
-            className="inline-flex h-8 items-center rounded-control border border-line2 px-3 text-t1 hover:bg-raise max-[720px]:h-11"
-          >
-            {t`Show me around`}
-          </button>
-          <button
-            type="button"
-            onClick={() => set({ dialog: 'palette' })}
-            className="inline-flex h-8 items-center rounded-control border border-line2 px-3 text-t1 hover:bg-raise max-[720px]:h-11"
-          >
-            {t`Find and do anything`}
-          </button>
-          <button
-            type="button"
-            onClick={() => set({ dialog: 'share', sessionFailure: '' })}
-            className="inline-flex h-8 items-center rounded-control border border-line2 px-3 text-t1 hover:bg-raise max-[720px]:h-11"
-          >
-            {t`Share this moment`}
-          </button>
+        <p>{t`Swarmscope simulates a whole Docker Swarm in this tab. The managers run Raft, the scheduler places tasks, and requests travel through the routing mesh. Nothing leaves your browser.`}</p>
+        <ul className="list-disc space-y-1 pl-5">
+          <li>{t`Use the buttons in the picture to kill a node or a task, or to scale a service. Each one prints its command in the terminal.`}</li>
+          <li>{t`Click a node, task or service to see its details and why it is in that state. Right-click it for more actions.`}</li>
+          <li>{t`Type docker commands in the terminal. Enter help there for examples.`}</li>
+          <li>{t`Drag the scrubber to go back in time. Timeline has stepping, bookmarks and branches; Events lists everything that happened.`}</li>
+        </ul>
+        <p className="flex flex-wrap gap-2 pt-1">
+          {!watched && <Button onClick={beginTour}>{t`Take the tour`}</Button>}
+          <Button onClick={() => set({ dialog: 'palette' })}>{t`Search`}</Button>
         </p>
       </div>
-      <div className="mt-5">
-        <LevelChoice />
-      </div>
-      <h3 className="mt-5 mb-1 font-[650]">{t`The pace changes by itself`}</h3>
-      <div className="sm:columns-2">
-        <PaceChoices />
-      </div>
-      <h3 className="mt-5 mb-2 font-[650]">{t`Keys`}</h3>
+      <h3 className="mt-5 mb-2 font-[650]">{t`Keyboard shortcuts`}</h3>
       <dl className="grid grid-cols-[auto_1fr] gap-x-4 gap-y-[6px] sm:grid-cols-[auto_1fr_auto_1fr]">
         {keyBindings.map((binding) => (
           <div key={binding.does} className="contents">
@@ -89,12 +60,6 @@ export default function HelpDialog() {
           </div>
         ))}
       </dl>
-      <p className="mt-4 flex items-center gap-2">
-        <ThemeButton className="size-11 border border-line2" /> {t`Dark or light: the system decides until you do.`}
-        <span className="ml-auto">
-          <LanguageLink />
-        </span>
-      </p>
       <label className="mt-4 flex items-center gap-2">
         <input
           type="checkbox"
@@ -102,10 +67,10 @@ export default function HelpDialog() {
           onChange={(event) => set({ singleKeys: event.target.checked })}
           className="size-4 accent-(--t1)"
         />
-        {t`Keys act (turn off for speech input)`}
+        {t`Single-key shortcuts (turn them off for speech input)`}
       </label>
       <p className="mt-3 text-small text-t3">
-        {t`Keys rest while you type in a terminal or a field. Shift+Esc leaves a terminal.`}
+        {t`Shortcuts are off while you type in a terminal or a field. Shift+Esc leaves the terminal.`}
       </p>
     </Dialog>
   );

@@ -31,6 +31,7 @@ export function marksOnStage(lens: Lens, marked: ReadonlySet<Marked>): Mark[] {
 }
 
 const marksOf: Record<Lens, (marked: ReadonlySet<Marked>) => Mark[]> = {
+  application: () => [],
   cluster: clusterMarks,
   raft: raftMarks,
   network: networkMarks,

@@ -37,7 +37,7 @@ export function markSelected(terminal: Terminal): () => void {
   };
   const stops = [terminal.onWriteParsed(later), terminal.onScroll(later), terminal.onResize(later)];
   const forget = useWorld.subscribe((state, before) => {
-    if (state.selection !== before.selection || state.theme !== before.theme) later();
+    if (state.selection !== before.selection) later();
   });
   later();
   return () => {
@@ -50,7 +50,7 @@ export function markSelected(terminal: Terminal): () => void {
 function markRow(terminal: Terminal, row: number): IDecoration[] {
   const { viewportY, baseY, cursorY } = terminal.buffer.active;
   const marker = terminal.registerMarker(viewportY + row - baseY - cursorY);
-  const backgroundColor = palettes[useWorld.getState().theme].raise;
+  const backgroundColor = palettes.dark.line;
   const mark = terminal.registerDecoration({ marker, width: terminal.cols, backgroundColor });
   return mark ? [mark] : [];
 }

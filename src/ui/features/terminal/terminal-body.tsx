@@ -10,7 +10,6 @@ export default function TerminalBody({ host }: { host: string }) {
   const parent = useRef<HTMLDivElement>(null);
   const views = useRef(new Map<string, Promise<TerminalView>>());
   const worldNumber = useWorld((state) => state.worldNumber);
-  const theme = useWorld((state) => state.theme);
   const readerMode = usePanels((state) => state.readerMode);
 
   // A new world has new terminals.
@@ -44,10 +43,6 @@ export default function TerminalBody({ host }: { host: string }) {
     };
   }, [host, worldNumber]);
 
-  useEffect(() => {
-    for (const view of views.current.values()) void view.then((done) => done.setTheme(theme));
-  }, [theme]);
-
   // biome-ignore lint/correctness/useExhaustiveDependencies: a newly shown host's terminal needs the mode too.
   useEffect(() => {
     for (const view of views.current.values()) void view.then((done) => done.setScreenReaderMode(readerMode));
@@ -65,7 +60,7 @@ function viewOf(
   if (!view) {
     view = retrying(() => import('./xterm-view.ts')).then((module) => {
       if (!parent) throw new Error('the terminal panel is gone');
-      return module.createTerminalView(host, parent, useWorld.getState().theme);
+      return module.createTerminalView(host, parent);
     });
     views.set(host, view);
   }

@@ -9,8 +9,9 @@ import { Terminal } from '@xterm/xterm';
 import { themeOf } from '../../look/terminal-theme.ts';
 import '@xterm/xterm/css/xterm.css';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import { fontMono, type Theme } from '../../look/palette.ts';
+import { fontMono } from '../../look/palette.ts';
 import { fontsThere } from '../../state/fonts.ts';
+import { usePanels } from '../../state/panels.ts';
 import { clearPreview } from '../../state/preview-state.ts';
 import { attachSink, PREVIEW_KEY, resizeTerminal, sendInput } from '../../state/terminal-sessions.ts';
 import { useWorld } from '../../state/world.ts';
@@ -22,18 +23,17 @@ export interface TerminalView {
   element: HTMLElement;
   fit(): void;
   focus(): void;
-  setTheme(theme: Theme): void;
   /** What a screen reader needs costs time, so it is made only when asked for. */
   setScreenReaderMode(on: boolean): void;
   dispose(): void;
 }
 
 /** Makes the terminal of a host inside `parent`. The mono font must be there first: xterm measures its cells once. */
-export async function createTerminalView(host: string, parent: HTMLElement, theme: Theme): Promise<TerminalView> {
+export async function createTerminalView(host: string, parent: HTMLElement): Promise<TerminalView> {
   await fontIsThere();
   const element = document.createElement('div');
   element.className =
-    'absolute inset-0 px-4 py-1 data-dropping:outline-2 data-dropping:-outline-offset-4 data-dropping:outline-t1';
+    'absolute inset-0 px-4 pb-0.5 data-dropping:outline-2 data-dropping:-outline-offset-4 data-dropping:outline-t1';
   parent.append(element);
   const terminal = new Terminal({
     fontFamily: fontMono,
@@ -45,7 +45,7 @@ export async function createTerminalView(host: string, parent: HTMLElement, them
     cursorBlink: false,
     cursorInactiveStyle: 'outline',
     scrollback: 2000,
-    theme: themeOf(theme),
+    theme: themeOf('dark'),
     minimumContrastRatio: 4.5,
     // For the marks of rows that name what is selected.
     allowProposedApi: true,
@@ -70,9 +70,6 @@ export async function createTerminalView(host: string, parent: HTMLElement, them
     element,
     fit: fitNow,
     focus: () => terminal.focus(),
-    setTheme: (wanted) => {
-      terminal.options.theme = themeOf(wanted);
-    },
     setScreenReaderMode: (on) => {
       terminal.options.screenReaderMode = on;
     },
@@ -95,7 +92,8 @@ export async function createTerminalView(host: string, parent: HTMLElement, them
 function keepForTerminal(event: KeyboardEvent, terminal: Terminal): boolean {
   if (event.type !== 'keydown') return true;
   if (event.key === 'Escape' && event.shiftKey) {
-    document.getElementById('terminal-tabs')?.querySelector<HTMLElement>('[aria-selected=true]')?.focus();
+    document.getElementById('terminal-tabs')?.querySelector('button')?.focus();
+    usePanels.getState().set({ terminalInUse: false });
     return false;
   }
   if (!event.ctrlKey || event.altKey || event.metaKey) return true;

@@ -1,88 +1,73 @@
-/** The world's courses as a tree: each a line from where it began to its newest moment. A click shows that one. */
+/** The session's branches as a tree. Each is a line from where it began to its newest moment; a click shows it. */
 import { t } from '@lingui/core/macro';
 import { Columns2, GitBranch } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
 import type { BranchView } from '../../../protocol/worker-messages.ts';
 import { showBranch } from '../../actions/time-control.ts';
-import { IconButton } from '../../components/icon-button.tsx';
+import { Button } from '../../components/button.tsx';
+import { Popover } from '../../components/popover.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { compareBranch } from '../../state/comparison.ts';
 import { useWorld } from '../../state/world.ts';
 
-const WIDTH = 300;
+const WIDTH = 200;
 const ROW = 30;
 const LEFT = 10;
 const RIGHT = 8;
 
-/** Not there while there is only one course. */
+/** Hidden while there is only one branch. */
 export function BranchPicker() {
-  const known = useWorld((state) => state.branches);
+  const count = useWorld((state) => state.branches.length);
   const current = useWorld((state) => state.branch);
-  const [isOpen, setOpen] = useState(false);
-  const box = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    if (!isOpen) return;
-    const close = (event: Event) => {
-      if (event instanceof KeyboardEvent ? event.key === 'Escape' : !box.current?.contains(event.target as Node))
-        setOpen(false);
-    };
-    addEventListener('pointerdown', close);
-    addEventListener('keydown', close);
-    return () => {
-      removeEventListener('pointerdown', close);
-      removeEventListener('keydown', close);
-    };
-  }, [isOpen]);
-  if (known.length < 2) return null;
-  const { snapshot, time } = useWorld.getState();
-  const now = time.newest ?? snapshot?.now ?? 0;
-  // The one that is shown has gone on since the tree was last told.
-  const branches = known.map((branch) => (branch.id === current ? { ...branch, end: now } : branch));
+  if (count < 2) return null;
   return (
-    <div ref={box} className="relative flex-none pl-3">
-      <button
-        type="button"
-        aria-expanded={isOpen}
-        onClick={() => setOpen(!isOpen)}
-        className="inline-flex h-8 items-center gap-2 rounded-control border border-line2 px-[10px] text-small font-semibold text-t1 hover:bg-raise"
-      >
-        <GitBranch size={16} strokeWidth={1.75} aria-hidden="true" />
-        {t`Branch`} {current} {t`of`} {branches.length}
-      </button>
-      {isOpen && (
-        <div className="absolute right-0 bottom-full z-30 mb-2 w-[min(440px,calc(100vw-24px))] border border-line2 bg-chrome p-4 shadow-[0_8px_24px_#0006]">
-          <p className="mb-2 text-small text-t2">
-            {t`Acting at an earlier moment began another course of the same world. None is lost.`}
-          </p>
-          <ul className="max-h-[240px] overflow-y-auto">
-            {branches.map((branch, index) => (
-              <li key={branch.id} className="flex items-center">
-                <BranchRow
-                  branch={branch}
-                  branches={branches}
-                  index={index}
-                  isCurrent={branch.id === current}
-                  onPick={() => {
-                    setOpen(false);
-                    void showBranch(branch.id);
-                  }}
+    <Popover
+      variant="quiet"
+      icon={GitBranch}
+      title={t`Branches`}
+      placement="top end"
+      content={(close) => <BranchTree close={close} />}
+    >
+      <span data-label="">{t`Branch ${current} of ${count}`}</span>
+    </Popover>
+  );
+}
+
+function BranchTree({ close }: { close: () => void }) {
+  const { branches: known, branch: current, snapshot, time } = useWorld.getState();
+  const now = time.newest ?? snapshot?.now ?? 0;
+  // The current branch has grown since the worker last sent the tree.
+  const branches = known.map((branch) => (branch.id === current ? { ...branch, end: now } : branch));
+  const choose = (act: (id: number) => Promise<unknown>, id: number) => {
+    close();
+    void act(id);
+  };
+  return (
+    <div className="w-[340px] max-w-full">
+      <p className="mb-2 text-small text-t2">{t`An action at an earlier moment starts a new branch. Every branch is kept.`}</p>
+      <ul className="max-h-[240px] overflow-y-auto">
+        {branches.map((branch, index) => {
+          const { id } = branch;
+          return (
+            <li key={id} className="flex items-center">
+              <BranchRow
+                branch={branch}
+                branches={branches}
+                index={index}
+                isCurrent={id === current}
+                onPick={() => choose(showBranch, id)}
+              />
+              {id !== current && (
+                <Button
+                  variant="quiet"
+                  icon={Columns2}
+                  aria-label={t`Compare with branch ${id}`}
+                  onClick={() => choose(compareBranch, id)}
                 />
-                {branch.id !== current && (
-                  <IconButton
-                    icon={Columns2}
-                    name={t`Branch ${branch.id} beside this one`}
-                    onClick={() => {
-                      setOpen(false);
-                      void compareBranch(branch.id);
-                    }}
-                    className="size-8 flex-none max-[720px]:size-11"
-                  />
-                )}
-              </li>
-            ))}
-          </ul>
-        </div>
-      )}
+              )}
+            </li>
+          );
+        })}
+      </ul>
     </div>
   );
 }
@@ -136,7 +121,7 @@ function BranchRow(props: {
       <span className="text-small">
         {branch.id}
         <span className="block text-caption font-normal text-t2">
-          {branch.from ? t`from ${timeText(branch.from.at, 1)}` : t`the first`}
+          {branch.from ? t`from ${timeText(branch.from.at, 1)}` : t`original`}
         </span>
       </span>
     </button>

@@ -12,7 +12,7 @@ import { lossesIn, lossText, placeLossLabels } from './losses.ts';
 import { shortLabel } from './short-label.ts';
 import { foldedScale } from './time-scale.ts';
 
-const view = { width: 1440, height: 132, now: 60e6, end: 60e6, span: 30e6, compact: false };
+const view = { width: 1440, height: 132, now: 60e6, end: 60e6, span: 30e6 };
 const event = (id: number, at: number, kind: string, data = {}): TraceEvent => ({
   id,
   at,

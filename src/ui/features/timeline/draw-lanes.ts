@@ -13,7 +13,7 @@ import { firstEventAt } from '../../state/event-log.ts';
 import type { Pulse } from '../../state/pulse.ts';
 import { axisStep } from '../../views/canvas/time-axis.ts';
 import { drawBeats, drawTraffic } from './draw-pulse.ts';
-import { endX, laneStep, laneY, layoutOf, type Place, startOf, timeToX, wholeLayout } from './lane-places.ts';
+import { axisHeight, endX, laneNameWidth, laneStep, laneY, type Place, startOf, timeToX } from './lane-places.ts';
 import { isLoss, type Losses, lossesIn, lossText, placeLossLabels } from './losses.ts';
 import type { TimeScale } from './time-scale.ts';
 
@@ -21,8 +21,6 @@ export interface LanesView {
   width: number;
   height: number;
   theme: Theme;
-  /** All lanes on one line. */
-  compact: boolean;
   now: Micros;
   /** Time at the right edge: now, unless an earlier moment is shown or the lanes have been moved. */
   end: Micros;
@@ -55,63 +53,53 @@ const nodeLane = laneIndex('nodes');
 export function drawLanes(context: CanvasRenderingContext2D, events: readonly TraceEvent[], view: LanesView): void {
   const colours = palettes[view.theme];
   const right = endX(view);
-  const { labels } = layoutOf(view);
   context.fillStyle = colours.chrome;
   context.fillRect(0, 0, view.width, view.height);
-  if (view.compact) {
-    context.fillStyle = colours.line2;
-    context.fillRect(labels, view.height / 2 - 0.5, right - labels, 1);
-  } else {
-    context.fillStyle = colours.stage;
-    context.fillRect(labels, 0, right - labels, view.height);
-    drawAxis(context, view);
-    drawLaneLines(context, view);
-  }
+  context.fillStyle = colours.stage;
+  context.fillRect(laneNameWidth, 0, right - laneNameWidth, view.height);
+  drawAxis(context, view);
+  drawLaneLines(context, view);
   context.save();
   context.beginPath();
-  context.rect(labels, 0, right - labels + 8, view.height);
+  context.rect(laneNameWidth, 0, right - laneNameWidth + 8, view.height);
   context.clip();
-  if (!view.compact) {
-    drawFolds(context, view);
-    if (view.pulse) {
-      const row = (lane: DockLane) => ({ y: laneY(laneIndex(lane), view), height: laneStep(view) });
-      drawTraffic(context, view.pulse.counts, view, row('traffic'));
-      drawBeats(context, view.pulse.beats, view, row('heartbeats'));
-    }
+  drawFolds(context, view);
+  if (view.pulse) {
+    const row = (lane: DockLane) => ({ y: laneY(laneIndex(lane), view), height: laneStep(view) });
+    drawTraffic(context, view.pulse.counts, view, row('traffic'));
+    drawBeats(context, view.pulse.beats, view, row('heartbeats'));
   }
   drawEvents(context, events, view);
   context.restore();
 }
 
 function drawLaneLines(context: CanvasRenderingContext2D, view: LanesView): void {
-  const { labels, axis } = wholeLayout;
   const step = laneStep(view);
   context.fillStyle = palettes[view.theme].line;
   for (let index = 1; index <= dockLanes.length; index++) {
-    context.fillRect(labels, Math.round(axis + step * index), endX(view) - labels, 1);
+    context.fillRect(laneNameWidth, Math.round(axisHeight + step * index), endX(view) - laneNameWidth, 1);
   }
 }
 
 function drawAxis(context: CanvasRenderingContext2D, view: LanesView): void {
   const { line2, t2 } = palettes[view.theme];
   const right = endX(view);
-  const { labels, axis } = wholeLayout;
-  const { step, decimals } = axisStep(view.span, right - labels);
+  const { step, decimals } = axisStep(view.span, right - laneNameWidth);
   const minor = step / 5;
   context.font = `400 12px ${fontMono}`;
   context.textAlign = 'center';
   context.textBaseline = 'middle';
-  let taken = labels;
+  let taken = laneNameWidth;
   for (const [from, to] of unfolded(view)) {
     // Numbers keep clear of the folds' own.
-    const least = from > startOf(view) ? timeToX(from, view) + 22 : labels + 24;
+    const least = from > startOf(view) ? timeToX(from, view) + 22 : laneNameWidth + 24;
     const most = to < view.end ? timeToX(to, view) - 22 : right - 70;
     for (let tick = Math.ceil(from / minor); tick * minor <= to; tick++) {
       const at = tick * minor;
       const x = Math.round(timeToX(at, view));
       const major = tick % 5 === 0;
       context.fillStyle = line2;
-      context.fillRect(x, major ? axis - 8 : axis - 4, 1, major ? 8 : 4);
+      context.fillRect(x, major ? axisHeight - 8 : axisHeight - 4, 1, major ? 8 : 4);
       if (!major || x > most || x < least || x < taken) continue;
       context.fillStyle = t2;
       context.fillText(timeText(at, decimals), x, 9);
@@ -137,10 +125,9 @@ function unfolded(view: LanesView): [from: Micros, to: Micros][] {
 /** A folded stretch: a band without lanes, and how long it is. */
 function drawFolds(context: CanvasRenderingContext2D, view: LanesView): void {
   const { chrome, line2, t2 } = palettes[view.theme];
-  const { axis } = wholeLayout;
   for (const fold of view.scale?.folds ?? []) {
     const [left, right] = [timeToX(fold.from, view), timeToX(fold.to, view)];
-    if (right < wholeLayout.labels || left > endX(view)) continue;
+    if (right < laneNameWidth || left > endX(view)) continue;
     context.fillStyle = chrome;
     context.fillRect(left, 0, right - left, view.height);
     context.strokeStyle = line2;
@@ -148,7 +135,7 @@ function drawFolds(context: CanvasRenderingContext2D, view: LanesView): void {
     for (const x of [left, right]) {
       context.beginPath();
       // Torn edges.
-      for (let y = axis - 6, step = 0; y <= view.height; y += 6, step++)
+      for (let y = axisHeight - 6, step = 0; y <= view.height; y += 6, step++)
         context.lineTo(Math.round(x) + (step % 2 === 0 ? -1.5 : 1.5), y);
       context.stroke();
     }
@@ -203,7 +190,7 @@ function drawEvents(context: CanvasRenderingContext2D, events: readonly TraceEve
     drawMark(context, event, x, laneY(lane, view), lane, false, view);
   }
   context.globalAlpha = 1;
-  if (!view.compact) drawLosses(context, lossesIn(events, first, view.end, view.end - startOf(view)), view);
+  drawLosses(context, lossesIn(events, first, view.end, view.end - startOf(view)), view);
   for (const [event, x, lane] of near) drawMark(context, event, x, laneY(lane, view), lane, false, view);
   heavy.forEach((row, lane) => {
     drawHeavy(context, row, lane, view);
@@ -214,7 +201,7 @@ function drawEvents(context: CanvasRenderingContext2D, events: readonly TraceEve
 function drawLosses(context: CanvasRenderingContext2D, found: readonly Losses[], view: LanesView): void {
   const { t1, t2, line2, stage } = palettes[view.theme];
   const y = laneY(lossLane, view);
-  const least = layoutOf(view).labels + 6;
+  const least = laneNameWidth + 6;
   context.font = `400 12px ${fontUi}`;
   const stretches = found.map((losses) => {
     const text = losses.count === 1 ? '' : lossText(losses);
@@ -263,9 +250,9 @@ function drawHeavy(context: CanvasRenderingContext2D, row: readonly TraceEvent[]
     drawnX = x;
     context.font = `650 12px ${fontUi}`;
     const roomRight = taken - x - 14;
-    const roomLeft = x - 22 - (xs[index - 1] ?? layoutOf(view).labels);
+    const roomLeft = x - 22 - (xs[index - 1] ?? laneNameWidth);
     const faint = isFaint(event, view);
-    const whole = view.compact || faint ? '' : view.labelOf(event);
+    const whole = faint ? '' : view.labelOf(event);
     const isRight = roomRight >= roomLeft || labelWidth(context, whole) <= roomRight;
     const label = fitText(context, whole, isRight ? roomRight : roomLeft);
     if (label) {
@@ -335,7 +322,7 @@ function drawMark(
   const hue = lane === taskLane ? view.hueOf(event) : null;
   if (inputLanes.includes(lane)) {
     context.fillStyle = t1;
-    diamond(context, x, y, view.compact ? 6 : 5.5);
+    diamond(context, x, y, 5.5);
   } else if (isLoss(event) || event.kind === 'packet.failed') {
     context.strokeStyle = t2;
     context.lineWidth = 1.25;
@@ -389,14 +376,13 @@ function ring(context: CanvasRenderingContext2D, x: number, y: number, colour: s
 
 /** The event under the pointer: the nearest within 8 px in the lane it is over. */
 export function eventAtPoint(events: readonly TraceEvent[], view: Place, x: number, y: number): TraceEvent | null {
-  const { axis, lanes, labels } = layoutOf(view);
-  const lane = Math.floor((y - axis) / laneStep(view));
-  if (lane < 0 || lane >= lanes || x < labels) return null;
+  const lane = Math.floor((y - axisHeight) / laneStep(view));
+  if (lane < 0 || lane >= dockLanes.length || x < laneNameWidth) return null;
   let best: TraceEvent | null = null;
   let bestScore = 8;
   for (let index = firstEventAt(events, startOf(view)); index < events.length; index++) {
     const event = events[index] as TraceEvent;
-    if (!view.compact && laneIndex(dockLaneOf(event.kind)) !== lane) continue;
+    if (laneIndex(dockLaneOf(event.kind)) !== lane) continue;
     // A heavy event is as good as a light one three pixels nearer: it is what one aims at.
     const score = Math.abs(timeToX(event.at, view) - x) - Math.min(weightOf(event), 3);
     if (score < bestScore) [best, bestScore] = [event, score];

@@ -1,7 +1,6 @@
 /** The canvas of the lanes: drawn when time or events have moved; hovering says an event's sentence, a click selects it. */
 
 import { t } from '@lingui/core/macro';
-import { FoldHorizontal } from 'lucide-react';
 import { type MouseEvent, type PointerEvent, type Ref, useEffect, useRef, useState } from 'react';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import { bookmarksOf, goToBookmark, useBookmarks } from '../../actions/bookmarks.ts';
@@ -12,13 +11,12 @@ import { dockLanes } from '../../narration/lanes.ts';
 import { sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { onBeat } from '../../state/frames.ts';
-import { pulse, startPulse } from '../../state/pulse.ts';
+import { pulse } from '../../state/pulse.ts';
 import { serviceWithId, splitRef, taskWithId } from '../../state/rows.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { isPast, useWorld } from '../../state/world.ts';
 import { spanFor } from '../../views/canvas/time-axis.ts';
 import { aboutSelection } from './about.ts';
-import { BookmarkMenu } from './bookmark-menu.tsx';
 import { drawLanes, eventAtPoint, forgetWidths, type LanesView } from './draw-lanes.ts';
 import { axisHeight, endX, laneNameWidth, timeToX, xToTime } from './lane-places.ts';
 import { shortLabel } from './short-label.ts';
@@ -31,7 +29,7 @@ interface Hint {
   text: string;
 }
 
-export function Lanes({ compact = false }: { compact?: boolean }) {
+export function Lanes() {
   const canvas = useRef<HTMLCanvasElement>(null);
   const playhead = useRef<HTMLDivElement>(null);
   const view = useRef<LanesView | null>(null);
@@ -39,9 +37,8 @@ export function Lanes({ compact = false }: { compact?: boolean }) {
   const [hint, setHint] = useState<Hint | null>(null);
 
   useEffect(
-    () =>
-      canvas.current && playhead.current ? runLanes(canvas.current, playhead.current, view, wish, compact) : undefined,
-    [compact],
+    () => (canvas.current && playhead.current ? runLanes(canvas.current, playhead.current, view, wish) : undefined),
+    [],
   );
 
   const placeOf = (event: MouseEvent): { x: number; y: number } => {
@@ -75,7 +72,7 @@ export function Lanes({ compact = false }: { compact?: boolean }) {
     canvas.current?.setPointerCapture(event.pointerId);
     drag.current = { from: x, moved: false };
     setHint(null);
-    if (!compact && y < axisHeight) startScrubbing(x);
+    if (y < axisHeight) startScrubbing(x);
   };
   const startScrubbing = (x: number) => {
     if (!drag.current || !view.current) return;
@@ -108,7 +105,7 @@ export function Lanes({ compact = false }: { compact?: boolean }) {
         : zoomed(shown, 1.002 ** event.deltaY, xToTime(placeOf(event as unknown as MouseEvent).x, shown), shown.scale);
   });
   return (
-    <div className={`relative min-h-0 flex-1 ${compact ? '' : 'mb-[6px] border-t border-line'}`}>
+    <div className="relative min-h-0 min-w-0 flex-1">
       {/* What the lanes show is also the list of events in the inspector, which a keyboard and a reader can use. */}
       <canvas
         ref={canvas}
@@ -121,10 +118,9 @@ export function Lanes({ compact = false }: { compact?: boolean }) {
         onPointerLeave={() => setHint(null)}
         onDoubleClick={onDoubleClick}
       />
-      {!compact && <LaneNames />}
-      {!compact && <Flags />}
+      <LaneNames />
+      <Flags />
       <Playhead ref={playhead} />
-      {!compact && <LaneTools />}
       {hint && (
         <div
           className="pointer-events-none absolute bottom-full z-20 mb-1 max-w-[520px] border border-line2 bg-chrome px-2 py-1 text-small whitespace-pre-wrap text-t1"
@@ -205,26 +201,6 @@ function placeFlags(playhead: HTMLElement, view: LanesView): void {
   }
 }
 
-/** Over the lanes' names: fold, bookmark. */
-function LaneTools() {
-  const folded = useTimeline((state) => state.folded);
-  return (
-    <div className="absolute top-0 left-2 flex h-6 items-center gap-[2px]" style={{ width: laneNameWidth - 8 }}>
-      <button
-        type="button"
-        aria-pressed={folded}
-        aria-label={t`Fold quiet stretches`}
-        title={t`Fold quiet stretches`}
-        onClick={() => useTimeline.setState({ folded: !folded })}
-        className="inline-flex h-[22px] w-7 items-center justify-center rounded-[3px] text-t2 hover:bg-raise hover:text-t1 aria-pressed:bg-inverse aria-pressed:text-on-inverse"
-      >
-        <FoldHorizontal size={15} strokeWidth={1.75} aria-hidden="true" />
-      </button>
-      <BookmarkMenu />
-    </div>
-  );
-}
-
 /** The moment that is shown. While it is the newest it stands still, and the events move. */
 function Playhead({ ref }: { ref: Ref<HTMLDivElement> }) {
   return (
@@ -246,11 +222,9 @@ function runLanes(
   playhead: HTMLElement,
   current: { current: LanesView | null },
   wish: { current: TimeWindow },
-  compact: boolean,
 ): () => void {
   const context = canvas.getContext('2d');
   if (!context) return () => {};
-  startPulse();
   let size = { width: 0, height: 0 };
   let span = spanFor(useWorld.getState().time.rate);
   let lastDrawn = '';
@@ -290,12 +264,12 @@ function runLanes(
         : span * (wanted.span / span) ** easing(performance.now() - drawnAt);
     drawnAt = performance.now();
     const { end } = wanted;
-    const perPixel = span / endX({ width: size.width, compact });
+    const perPixel = span / endX({ width: size.width });
     const marks = bookmarksOf(useBookmarks.getState(), state.worldNumber).length;
     const drawn = `${Math.floor(now / perPixel)} ${end - now} ${span} ${state.eventsVersion} ${state.theme} ${state.selection} ${state.worldNumber} ${scale.folds.length} ${marks}`;
     if (drawn === lastDrawn) return;
     lastDrawn = drawn;
-    const view = viewOf({ ...size, compact }, now, end, span, scale);
+    const view = viewOf(size, now, end, span, scale);
     current.current = view;
     playhead.style.transform = `translateX(${timeToX(now, view)}px)`;
     drawLanes(context, state.events.list, view);
@@ -322,7 +296,7 @@ function runLanes(
 }
 
 function viewOf(
-  size: { width: number; height: number; compact: boolean },
+  size: { width: number; height: number },
   now: Micros,
   end: Micros,
   span: Micros,

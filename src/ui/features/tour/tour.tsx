@@ -1,55 +1,49 @@
-/** A walk over the page: one real thing after the other, framed, with a card that says what it is for. The page stays as usable as ever. */
+/** The tour: frames one part of the page after another, with a card that explains it. The page stays usable. */
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
-import { IconButton } from '../../components/icon-button.tsx';
-import { useMedia } from '../../state/hooks.ts';
+import { Button } from '../../components/button.tsx';
 import { usePanels } from '../../state/panels.ts';
 import { endTour, useTour } from '../../state/tour-state.ts';
 import { placeOfCard, type Rectangle } from './place.ts';
 
 interface Stop {
-  /** What it is about: a selector. */
+  /** The selector of the element to frame. */
   at: string;
   title: string;
   text: string;
-  /** On a phone, where it stands in other words. */
-  phone?: string;
 }
 
 const stops: readonly Stop[] = [
   {
     at: '#stage',
     title: t`The swarm`,
-    text: t`Machines, and the tasks that run on them. Click a machine and cut its power: the others have to cope.`,
-    phone: t`Machines, and the tasks that run on them. Tap a machine and cut its power: the others have to cope.`,
+    text: t`Each card is a node, and the boxes in it are its tasks. Press Kill on one and watch the swarm recover. Select anything to see why it is there.`,
   },
   {
     at: '[data-tour="terminal"]',
-    title: t`A terminal on each machine`,
-    text: t`Type docker commands as on a real host. What the buttons do is typed here, too.`,
-    phone: t`Tap a docker command to run it. The first button shows the terminal.`,
+    title: t`The terminal`,
+    text: t`Type docker commands as on a real host, or choose a suggested one. Every button prints its command here.`,
   },
   {
     at: '[data-tour="time"]',
-    title: t`Time, and back`,
-    text: t`Pause, go faster, or pull the line to an earlier moment. What you do there begins another course.`,
-    phone: t`Pause, or pull the line to an earlier moment. What you do there begins another course.`,
-  },
-  {
-    at: '[data-tour="why"]',
-    title: t`Why is it so?`,
-    text: t`Select anything, and this panel leads from what you see back to the command or the fault behind it.`,
+    title: t`Time`,
+    text: t`Pause, change the speed, or drag back to an earlier moment. Timeline and Events show what happened in detail.`,
   },
   {
     at: '[role="tablist"]:has(> #stage-tab-cluster)',
-    title: t`Four ways to look`,
-    text: t`The same swarm at the same moment: its machines, its votes, its packets, its decisions.`,
+    title: t`Five views`,
+    text: t`They show the same swarm at the same moment: its nodes, its services, its elections, its packets and its scheduling decisions.`,
   },
   {
     at: '[data-tour="learn"]',
     title: t`Learn`,
-    text: t`Lessons begin with what a manager is, and look at what you do. Help has this tour again.`,
+    text: t`Lessons take you from your first service to quorum and networking, and check what you do.`,
+  },
+  {
+    at: '[data-tour="more"]',
+    title: t`More`,
+    text: t`Search, comparisons, presentation mode, help and this tour are in this menu.`,
   },
 ];
 
@@ -58,7 +52,7 @@ export default function Tour() {
   const stop = stops[index]!;
   useReturnOfFocus();
   useEffect(() => {
-    // On a phone the sheet may be showing something else, or lie over the stage.
+    // On a phone, open panels would leave little of the picture.
     usePanels.getState().set({ browserOpen: false, sheetUp: false, sheet: 'inspector' });
     const onKey = (event: KeyboardEvent) => {
       if (event.key !== 'Escape') return;
@@ -72,9 +66,8 @@ export default function Tour() {
   return <StopView key={stop.at} stop={stop} index={index} />;
 }
 
-/** The thing in its frame, and the card. */
+/** Draws the frame and the card. */
 function StopView({ stop, index }: { stop: Stop; index: number }) {
-  const isNarrow = useMedia('(max-width: 720px)');
   const [place, setPlace] = useState<{ thing: Rectangle; left: number; top: number } | null>(null);
   const card = useRef<HTMLDivElement>(null);
   const next = useRef<HTMLButtonElement>(null);
@@ -88,7 +81,7 @@ function StopView({ stop, index }: { stop: Stop; index: number }) {
       setPlace({ thing, ...placeOfCard(thing, { width, height }, { width: innerWidth, height: innerHeight }) });
     };
     lay();
-    // What it stands beside may move: a panel opens, the window is turned.
+    // The element moves when a panel opens or the window is resized.
     const watch = new ResizeObserver(lay);
     const thing = document.querySelector(stop.at);
     if (thing) watch.observe(thing);
@@ -100,13 +93,14 @@ function StopView({ stop, index }: { stop: Stop; index: number }) {
   }, [stop]);
   useEffect(() => next.current?.focus(), []);
   const go = (to: number) => (to < stops.length ? useTour.setState({ stop: to }) : endTour());
-  const button = 'h-9 rounded-control px-3 max-[720px]:h-11';
+  const position = index + 1;
+  const count = stops.length;
   return (
     <>
       {place && (
         <div
           aria-hidden="true"
-          className="pointer-events-none fixed z-30 outline-[2.5px] -outline-offset-[3px] outline-t1 outline-solid"
+          className="pointer-events-none fixed z-30 outline-[2.5px] -outline-offset-[3px] outline-accent outline-solid"
           style={{
             left: place.thing.left,
             top: place.thing.top,
@@ -120,48 +114,38 @@ function StopView({ stop, index }: { stop: Stop; index: number }) {
         role="dialog"
         aria-labelledby={titleId}
         aria-describedby={textId}
-        className="fixed z-40 w-80 max-w-[calc(100vw-24px)] border border-line2 bg-chrome p-4 text-t1 shadow-[0_8px_24px_#0006]"
+        className="fixed z-40 w-80 max-w-[calc(100vw-24px)] rounded-card border border-line2 bg-stage p-4 text-t1 shadow-overlay"
         style={{ left: place?.left ?? 12, top: place?.top ?? 12, opacity: place ? 1 : 0 }}
       >
         <div className="flex items-start gap-2">
           <h2 id={titleId} className="min-w-0 flex-1 font-[650]">
             {stop.title}
           </h2>
-          <IconButton
+          <Button
+            variant="quiet"
             icon={X}
-            name={t`End the tour`}
+            aria-label={t`End the tour`}
             shortcut="Escape"
             onClick={endTour}
-            className="-mt-2 -mr-2 size-8 max-[720px]:size-11"
+            className="-mt-2 -mr-2"
           />
         </div>
         <p id={textId} className="mt-1 mb-3 text-t2">
-          {(isNarrow && stop.phone) || stop.text}
+          {stop.text}
         </p>
         <div className="flex items-center gap-2">
-          <button
-            ref={next}
-            type="button"
-            onClick={() => go(index + 1)}
-            className={`${button} bg-inverse font-semibold text-on-inverse focus-visible:outline-offset-2`}
-          >
-            {index + 1 < stops.length ? t`Next` : t`Done`}
-          </button>
-          {index > 0 && (
-            <button type="button" onClick={() => go(index - 1)} className={`${button} text-t2 hover:bg-raise`}>
-              {t`Back`}
-            </button>
-          )}
-          <span className="ml-auto text-caption text-t3">
-            {index + 1} {t`of`} {stops.length}
-          </span>
+          <Button ref={next} variant="primary" onClick={() => go(index + 1)}>
+            {position < count ? t`Next` : t`Done`}
+          </Button>
+          {index > 0 && <Button variant="quiet" onClick={() => go(index - 1)}>{t`Back`}</Button>}
+          <span className="ml-auto text-caption text-t3">{t`${position} of ${count}`}</span>
         </div>
       </div>
     </>
   );
 }
 
-/** Whoever ends the tour goes on where it was begun. */
+/** Returns the focus to where it was before the tour. */
 function useReturnOfFocus(): void {
   useEffect(() => {
     const before = document.activeElement;

@@ -1,0 +1,128 @@
+/** The layout for a wide window. The picture gets all the room that the panels which are open leave. */
+import { t } from '@lingui/core/macro';
+import { type CSSProperties, Suspense, useEffect } from 'react';
+import { Splitter } from '../components/splitter.tsx';
+import { useEditorOf } from '../features/terminal/editor/open-editors.ts';
+import { useTerminalHost } from '../features/terminal/terminal-host.ts';
+import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
+import { watchTerminalUse } from '../features/terminal/terminal-use.ts';
+import { TimeBar } from '../features/timeline/scrubber.tsx';
+import { useComparison } from '../state/comparison.ts';
+import { useWindowHeight } from '../state/hooks.ts';
+import { usePanels } from '../state/panels.ts';
+import { useWorld } from '../state/world.ts';
+import { ComparePanel, LessonPanel, SidePanel } from './lazy-parts.ts';
+import { StageOrStages } from './stage-view.tsx';
+import { SHORT_WINDOW, terminalHeight } from './terminal-height.ts';
+import { TopBar } from './top-bar/top-bar.tsx';
+
+/** Views are designed for this height. Under a tall terminal the picture scrolls instead of shrinking further. */
+const pictureLimit = { '--least-picture': '330px' } as CSSProperties;
+
+export function Desktop() {
+  return (
+    <div className="flex h-dvh flex-col overflow-hidden">
+      <TopBar />
+      <div className="flex min-h-0 flex-1">
+        <GuideColumn />
+        <div className="flex min-w-0 flex-1 flex-col">
+          <main className="flex min-h-0 flex-1" style={pictureLimit}>
+            <StageOrStages />
+          </main>
+          <Dock />
+        </div>
+        <InspectorColumn />
+      </div>
+    </div>
+  );
+}
+
+/** The full-height column of a lesson or a comparison. */
+function GuideColumn() {
+  const hasLesson = usePanels((state) => state.lesson !== null || state.makingLesson);
+  const isComparing = useComparison((state) => state.active !== null);
+  if (!hasLesson && !isComparing) return null;
+  return (
+    <aside
+      aria-label={t`Guide`}
+      className="flex w-[clamp(280px,27.25vw,440px)] flex-none flex-col border-r border-line bg-chrome"
+    >
+      <Suspense fallback={null}>{isComparing && <ComparePanel />}</Suspense>
+      <Suspense fallback={null}>{hasLesson && <LessonPanel />}</Suspense>
+    </aside>
+  );
+}
+
+function InspectorColumn() {
+  const isInspecting = useWorld((state) => state.isInspecting);
+  const eventsOpen = usePanels((state) => state.eventsOpen);
+  const width = usePanels((state) => state.inspectorWidth) ?? (innerWidth >= 1800 ? 440 : 360);
+  if (!isInspecting && !eventsOpen) return null;
+  return (
+    <aside
+      aria-label={t`Inspector`}
+      style={{ width }}
+      className="relative flex max-w-[42vw] flex-none flex-col border-l border-line bg-chrome"
+    >
+      <Splitter
+        name={t`Width of the inspector`}
+        orientation="vertical"
+        value={width}
+        min={300}
+        max={720}
+        onChange={(inspectorWidth) => usePanels.getState().set({ inspectorWidth })}
+        className="left-0"
+      />
+      <Suspense fallback={null}>
+        <SidePanel />
+      </Suspense>
+    </aside>
+  );
+}
+
+/** The time bar and the terminal. */
+function Dock() {
+  const windowHeight = useWindowHeight();
+  const set = usePanels((state) => state.set);
+  const hasEditor = useEditorOf(useTerminalHost()) !== null;
+  const browserOpen = usePanels((state) => state.browserOpen);
+  const inUse = usePanels((state) => state.terminalInUse);
+  const timelineOpen = usePanels((state) => state.timelineOpen);
+  const chosen = usePanels((state) => state.terminalHeight);
+  // A short window has room for the timeline or the terminal, not both: the one that was asked for last wins.
+  const isShort = windowHeight < SHORT_WINDOW;
+  const folded = usePanels((state) => state.terminalFolded) || (isShort && timelineOpen);
+  useEffect(watchTerminalUse, []);
+  useEffect(() => {
+    if (!isShort) return;
+    return usePanels.subscribe((state, before) => {
+      const isWanted = (state.terminalInUse && !before.terminalInUse) || (state.browserOpen && !before.browserOpen);
+      if (isWanted && state.timelineOpen) state.set({ timelineOpen: false });
+      else if (state.timelineOpen && !before.timelineOpen) state.set({ terminalInUse: false });
+    });
+  }, [isShort]);
+  const content = folded ? 'folded' : browserOpen ? 'browser' : hasEditor ? 'editor' : inUse ? 'in use' : 'at rest';
+  const height = terminalHeight(content, windowHeight, chosen);
+  const onFold = (terminalFolded: boolean) =>
+    set({ terminalFolded, terminalInUse: false, ...(isShort && { timelineOpen: false }) });
+  return (
+    <div data-dock="" className="flex-none">
+      <TimeBar />
+      <div style={{ height }}>
+        <TerminalPanel folded={folded} onFold={onFold}>
+          {!folded && (
+            <Splitter
+              name={t`Height of the terminal`}
+              orientation="horizontal"
+              value={height}
+              min={80}
+              max={Math.round(windowHeight * 0.65)}
+              onChange={(value) => set({ terminalHeight: value, terminalInUse: false })}
+              className="top-0"
+            />
+          )}
+        </TerminalPanel>
+      </div>
+    </div>
+  );
+}

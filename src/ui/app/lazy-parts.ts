@@ -1,0 +1,52 @@
+/** The parts of the page that the first picture does not need, and their prefetching. */
+import { retrying } from '../../worker/retrying.ts';
+import { loadOverlays } from '../components/lazy-overlays.ts';
+import { part } from '../components/part.tsx';
+import { besideTerminals, terminalModules } from '../features/terminal/terminal-panel.tsx';
+import { loadTimeline } from '../features/timeline/scrubber.tsx';
+import { servedSession } from '../state/served-link.ts';
+
+const loaders = {
+  sidePanel: () => import('./side-panel.tsx'),
+  menu: () => import('../actions/action-menu.tsx'),
+  starts: () => import('./top-bar/starts-dialog.tsx'),
+  help: () => import('./top-bar/help-dialog.tsx'),
+  palette: () => import('./palette/palette-dialog.tsx'),
+  share: () => import('../features/sharing/share-dialog.tsx'),
+  lessons: () => import('../features/lessons/chooser-dialog.tsx'),
+  lesson: () => import('./lesson-column.tsx'),
+  crash: () => import('./crash-dialog.tsx'),
+  compare: () => import('../features/comparison/compare-dialog.tsx'),
+  comparison: () => import('../features/comparison/compare-panel.tsx'),
+  kept: () => import('../features/sharing/autosave/kept-notice.tsx'),
+  presenter: () => import('../features/lessons/presenter/presenter.tsx'),
+  tour: () => import('../features/tour/tour.tsx'),
+};
+
+export const SidePanel = part(loaders.sidePanel);
+export const ActionMenu = part(loaders.menu);
+export const StartsDialog = part(loaders.starts);
+export const HelpDialog = part(loaders.help);
+export const PaletteDialog = part(loaders.palette);
+export const ShareDialog = part(loaders.share);
+export const LessonsDialog = part(loaders.lessons);
+export const LessonPanel = part(loaders.lesson);
+export const CrashDialog = part(loaders.crash);
+export const CompareDialog = part(loaders.compare);
+export const ComparePanel = part(loaders.comparison);
+export const KeptNotice = part(loaders.kept);
+export const Presenter = part(loaders.presenter);
+export const Tour = part(loaders.tour);
+export const CastPlayer = part(() => import('../features/sharing/cast-player.tsx'));
+
+/** Loads the remaining code, the terminal first, and starts the background services. */
+export async function loadRemainingParts({ autosave }: { autosave: boolean }): Promise<void> {
+  await retrying(terminalModules);
+  await retrying(() => import('../state/pulse.ts')).then(({ startPulse }) => startPulse());
+  await retrying(() => import('../features/sharing/cast.ts')).then(({ startCasts }) => startCasts());
+  if (autosave) await retrying(() => import('./autosave.ts')).then(({ startKeeping }) => startKeeping());
+  const rest = [loadOverlays, besideTerminals, loadTimeline, ...Object.values(loaders)];
+  await Promise.all(rest.map((load) => retrying<unknown>(load)));
+  if (servedSession() === null)
+    await retrying(() => import('../features/sharing/offline/offline.ts')).then(({ startOffline }) => startOffline());
+}

@@ -1,0 +1,29 @@
+/** The content of the side panel: the inspector of the selected object, or else the event log. */
+import { t } from '@lingui/core/macro';
+import { X } from 'lucide-react';
+import { Button } from '../components/button.tsx';
+import { LiveEvents } from '../features/inspector/event-list.tsx';
+import Inspector from '../features/inspector/inspector.tsx';
+import { usePanels } from '../state/panels.ts';
+import { useWorld } from '../state/world.ts';
+
+export default function SidePanel() {
+  if (useWorld((state) => state.isInspecting)) return <Inspector />;
+  const close = () => {
+    usePanels.getState().set({ eventsOpen: false });
+    document.getElementById('events-button')?.focus();
+  };
+  return (
+    <>
+      <Button
+        variant="quiet"
+        icon={X}
+        aria-label={t`Close the event log`}
+        shortcut="Escape"
+        onClick={close}
+        className="absolute top-3 right-3 max-[720px]:top-0"
+      />
+      <LiveEvents />
+    </>
+  );
+}

@@ -1,0 +1,90 @@
+/** The menu of everything that is needed less often. */
+import { t } from '@lingui/core/macro';
+import {
+  CircleQuestionMark,
+  Columns2,
+  Ellipsis,
+  Info,
+  Languages,
+  Moon,
+  Presentation,
+  Search,
+  Signpost,
+  Sun,
+} from 'lucide-react';
+import { Menu, type MenuItem, type MenuSection } from '../../components/menu.tsx';
+import { usePanels } from '../../state/panels.ts';
+import { servedSession } from '../../state/served-link.ts';
+import { chooseTheme } from '../../state/theme.ts';
+import { beginTour } from '../../state/tour-state.ts';
+import { watchedNow } from '../../state/watched.ts';
+import { useWorld } from '../../state/world.ts';
+
+export function MoreMenu({ iconOnly }: { iconOnly: boolean }) {
+  return (
+    <Menu
+      variant="quiet"
+      data-tour="more"
+      placement="bottom end"
+      sections={sections}
+      {...(iconOnly ? { icon: Ellipsis, 'aria-label': t`More` } : { children: t`More` })}
+    />
+  );
+}
+
+function sections(): MenuSection[] {
+  const { set } = usePanels.getState();
+  const { theme, snapshot, select } = useWorld.getState();
+  const ifSimulated = (item: MenuItem): MenuItem[] => (watchedNow() ? [] : [item]);
+  const isNarrow = matchMedia('(max-width: 720px)').matches;
+  return [
+    {
+      items: [
+        { label: t`Search`, icon: Search, shortcut: 'Ctrl+K', onAction: () => set({ dialog: 'palette' }) },
+        {
+          label: t`Quorum and swarm settings`,
+          icon: Info,
+          disabled: !snapshot?.quorum,
+          onAction: () => select('swarm:quorum'),
+        },
+        ...ifSimulated({ label: t`Compare side by side`, icon: Columns2, onAction: () => set({ dialog: 'compare' }) }),
+      ],
+    },
+    {
+      items: [
+        ...(isNarrow
+          ? []
+          : [
+              {
+                label: t`Presentation mode`,
+                icon: Presentation,
+                shortcut: 'V',
+                onAction: () => set({ projector: true }),
+              },
+            ]),
+        theme === 'dark'
+          ? { label: t`Light theme`, icon: Sun, onAction: () => chooseTheme('light') }
+          : { label: t`Dark theme`, icon: Moon, onAction: () => chooseTheme('dark') },
+        ...otherLanguage(),
+      ],
+    },
+    {
+      items: [
+        ...ifSimulated({ label: t`Take the tour`, icon: Signpost, onAction: beginTour }),
+        {
+          label: t`Help and shortcuts`,
+          icon: CircleQuestionMark,
+          shortcut: '?',
+          onAction: () => set({ dialog: 'help' }),
+        },
+      ],
+    },
+  ];
+}
+
+/** Each language is a build in its own folder. The development server, a served cluster and the single file have only one. */
+function otherLanguage(): MenuItem[] {
+  if (!import.meta.env.PROD || servedSession() !== null || !location.protocol.startsWith('http')) return [];
+  const [folder, label] = document.documentElement.lang === 'de' ? ['../', 'English'] : ['./de/', 'Deutsch'];
+  return [{ label, icon: Languages, href: `${folder}${location.search}` }];
+}

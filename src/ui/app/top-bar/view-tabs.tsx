@@ -1,0 +1,24 @@
+/** The tabs that choose the view. */
+import { t } from '@lingui/core/macro';
+import { TabList } from '../../components/tabs.tsx';
+import { viewIds, viewName } from '../../state/views.ts';
+import { useWorld } from '../../state/world.ts';
+
+export function ViewTabs() {
+  const view = useWorld((state) => state.lens);
+  return (
+    <TabList
+      name={t`View`}
+      controls="stage"
+      className="flex h-full max-[720px]:w-full"
+      tabs={viewIds.map((id, index) => ({ id, label: viewName(id), shortcut: String(index + 1) }))}
+      active={view}
+      onChange={(id) => useWorld.getState().setLens(id)}
+      tabClass={(active) =>
+        `h-full px-3.5 text-lens max-[1000px]:px-2 max-[720px]:flex-auto max-[720px]:px-0 max-[720px]:text-body ${
+          active ? 'text-t1 shadow-[inset_0_-3px_0_var(--accent)] [-webkit-text-stroke:0.5px]' : 'text-t2 hover:text-t1'
+        }`
+      }
+    />
+  );
+}

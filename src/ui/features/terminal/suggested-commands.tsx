@@ -1,0 +1,53 @@
+/** Commands to run with one click: as many as fit on the line. */
+import { t } from '@lingui/core/macro';
+import { useRef } from 'react';
+import { useWidth } from '../../components/use-width.ts';
+import { usePanels } from '../../state/panels.ts';
+import { typeCommand } from '../../state/terminal-sessions.ts';
+import { useWorld } from '../../state/world.ts';
+import { suggestions } from './suggestions.ts';
+
+/** The width of a character of the 12 px monospaced font, and a chip's padding, border and gap. */
+const CHARACTER_WIDTH = 7.25;
+const CHIP_EXTRA = 28;
+const MOST_SHOWN = 3;
+
+export function SuggestedCommands({ host }: { host: string }) {
+  const row = useRef<HTMLFieldSetElement>(null);
+  let room = useWidth(row);
+  const lines = useWorld(({ snapshot, selection }) =>
+    snapshot ? suggestions(snapshot, host, selection).join('\n') : '',
+  );
+  const shown = lines
+    .split('\n')
+    .slice(0, MOST_SHOWN)
+    .filter((command) => {
+      const width = command.length * CHARACTER_WIDTH + CHIP_EXTRA;
+      if (command === '' || width > room) return false;
+      room -= width;
+      return true;
+    });
+  const run = (command: string) => {
+    usePanels.getState().set({ sheet: 'terminal', terminalFolded: false, terminalInUse: true });
+    typeCommand(host, command);
+  };
+  return (
+    <fieldset
+      ref={row}
+      aria-label={t`Suggested commands`}
+      className="flex min-w-0 flex-1 items-center justify-end gap-1.5"
+    >
+      {shown.map((command, position) => (
+        <button
+          // biome-ignore lint/suspicious/noArrayIndexKey: a chip keeps the focus when running it changes its command.
+          key={position}
+          type="button"
+          onClick={() => run(command)}
+          className="h-6 flex-none rounded-full border border-line2 px-2.5 font-mono text-caption whitespace-nowrap text-t2 hover:bg-raise hover:text-t1 max-[720px]:h-11"
+        >
+          {command}
+        </button>
+      ))}
+    </fieldset>
+  );
+}

@@ -1,0 +1,61 @@
+/** Suggests the commands that are most useful on a host in the cluster's current state. */
+import type { ObjectRef } from '../../../protocol/events.ts';
+import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import { machineNamed, serviceWithId, splitRef, taskWithId } from '../../state/rows.ts';
+
+/** Returns commands for the terminal of `hostName`, the most useful first. None of them removes anything. */
+export function suggestions(snapshot: Snapshot, hostName: string | null, selection: ObjectRef | null): string[] {
+  const host = machineNamed(snapshot, hostName);
+  const service = serviceOfInterest(snapshot, selection);
+  const inspect = service ? `docker service ps ${service.name}` : 'docker service ls';
+  // The terminal of a watched swarm is not one of its nodes.
+  if (!host || host.known === 'node') return [...new Set(['docker node ls', 'docker service ls', inspect])];
+  if (!host.power) return [];
+  if (host.daemon === 'stopped') return ['sudo systemctl start docker'];
+  if (host.swarm === 'locked') return ['docker swarm unlock', 'docker info'];
+  if (host.swarm === 'inactive')
+    return [
+      snapshot.quorum ? 'docker-machine ls' : `docker swarm init --advertise-addr ${host.address}`,
+      'docker info',
+    ];
+  const dead = snapshot.machines.find((machine) => !machine.power);
+  const restore = dead ? [`docker-machine start ${dead.name}`] : [];
+  const request = requestTo(service);
+  if (host.role !== 'manager') return ['docker ps', ...request, ...restore, 'docker info'];
+  if (!snapshot.quorum?.leader) return ['docker node ls', ...request, ...restore, 'docker ps'];
+  if (dead) return ['docker node ls', inspect, ...restore];
+  if (!service) return ['docker node ls', 'docker service create --name web --replicas 4 -p 80:80 nginx:1.26'];
+  if (service.updateStatus?.state === 'paused') return [inspect, `docker service rollback ${service.name}`];
+  if (service.running < service.desired) return ['docker service ls', `docker service ps --no-trunc ${service.name}`];
+  const node = selectedNode(snapshot, selection);
+  const first = node
+    ? `docker node ps ${node.name}`
+    : selection
+      ? inspect
+      : snapshot.services.length > 1
+        ? 'docker service ls'
+        : 'docker node ls';
+  const scale = service.mode === 'replicated' ? `docker service scale ${service.name}=${service.desired + 4}` : inspect;
+  return [...new Set([first, scale, ...request])];
+}
+
+/** The selected service; otherwise one in trouble; otherwise the first that publishes a port. */
+function serviceOfInterest(snapshot: Snapshot, selection: ObjectRef | null): ServiceView | undefined {
+  const { kind, id } = selection ? splitRef(selection) : { kind: '', id: '' };
+  const { services } = snapshot;
+  return (
+    serviceWithId(snapshot, kind === 'task' ? (taskWithId(snapshot, id)?.serviceId ?? null) : id) ??
+    services.find(({ updateStatus, running, desired }) => updateStatus?.state === 'paused' || running < desired) ??
+    services.find(({ ports }) => ports.length > 0) ??
+    services[0]
+  );
+}
+
+function selectedNode(snapshot: Snapshot, selection: ObjectRef | null): MachineView | undefined {
+  return snapshot.machines.find(({ name, nodeId }) => nodeId !== null && selection === `machine:${name}`);
+}
+
+function requestTo(service: ServiceView | undefined): string[] {
+  const port = service?.ports.find(({ protocol, mode }) => protocol === 'tcp' && mode === 'ingress')?.published;
+  return port === undefined ? [] : [port === 80 ? 'curl localhost' : `curl localhost:${port}`];
+}

@@ -1,0 +1,48 @@
+/** Decides which host's terminal is shown, and moves it off a node that has died. */
+import { t } from '@lingui/core/macro';
+import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import { usePanels } from '../../state/panels.ts';
+import { moveTerminal } from '../../state/terminal-sessions.ts';
+import { isPast, useWorld } from '../../state/world.ts';
+
+/** Returns the chosen host while it exists, otherwise the first one. */
+export function useTerminalHost(): string | null {
+  const chosen = usePanels((state) => state.terminalHost);
+  return useWorld(({ start, snapshot }) => start?.watched?.terminal ?? hostOf(snapshot, chosen)?.name ?? null);
+}
+
+function hostOf(snapshot: Snapshot | null, chosen: string | null): MachineView | undefined {
+  return snapshot?.machines.find(({ name }) => name === chosen) ?? snapshot?.machines[0];
+}
+
+/** Picks a host that is on: a connected manager if there is one, since only managers take swarm commands. */
+export function liveHost(machines: readonly MachineView[]): MachineView | undefined {
+  const live = machines.filter(({ power }) => power);
+  const managers = live.filter(({ role, daemon }) => role === 'manager' && daemon === 'running');
+  return managers.find(({ cable }) => cable) ?? managers[0] ?? live[0];
+}
+
+/** Starts to keep the terminal on a live host. Called once. */
+export function startFollowingLiveHost(): void {
+  const follow = (): void => {
+    const world = useWorld.getState();
+    const { snapshot } = world;
+    // Reviewing an earlier failure does not move the terminal.
+    if (!snapshot || world.start?.watched || isPast(world)) return;
+    const current = hostOf(snapshot, usePanels.getState().terminalHost);
+    if (!current || current.power) return;
+    const target = liveHost(snapshot.machines);
+    if (!target) return;
+    const from = current.name;
+    const to = target.name;
+    // Unlike `set`, this leaves an open Browser tab in front.
+    usePanels.setState({ terminalHost: to });
+    moveTerminal(from, to, t`${from} is down, so this terminal moved to ${to}.`);
+  };
+  useWorld.subscribe((state, before) => {
+    if (state.snapshot?.machines !== before.snapshot?.machines || isPast(state) !== isPast(before)) follow();
+  });
+  usePanels.subscribe((state, before) => {
+    if (state.terminalHost !== before.terminalHost) follow();
+  });
+}

@@ -1,0 +1,140 @@
+/** The one-line time bar: play, clock, speed, the track, and the buttons that open the timeline and the event log. */
+import { t } from '@lingui/core/macro';
+import { ChartNoAxesGantt, ChevronsRight, List, OctagonPause, X } from 'lucide-react';
+import { type ReactNode, Suspense, useRef, useState } from 'react';
+import { lookNow, stopAt } from '../../actions/time-control.ts';
+import { Button } from '../../components/button.tsx';
+import { Menu } from '../../components/menu.tsx';
+import { part } from '../../components/part.tsx';
+import { usePanels } from '../../state/panels.ts';
+import { useWatched } from '../../state/watched.ts';
+import { isPast, useWorld, type WorldState } from '../../state/world.ts';
+import { SpeedMenu } from './speed-menu.tsx';
+import { Track } from './track.tsx';
+import { Clock, PlayButton } from './transport.tsx';
+
+export const loadTimeline = () => import('./timeline-panel.tsx');
+const TimelinePanel = part(loadTimeline);
+
+/** The scrubber with the timeline's lanes below it, when they are open. */
+export function TimeBar({ phone = false }: { phone?: boolean }) {
+  const timelineOpen = usePanels((state) => state.timelineOpen);
+  return (
+    <section aria-label={t`Time`} data-tour="time" className="flex-none border-t border-line bg-chrome">
+      <Scrubber phone={phone}>
+        <PanelButtons phone={phone} />
+      </Scrubber>
+      {timelineOpen && (
+        <div className="h-[clamp(160px,22dvh,200px)] border-t border-line max-[720px]:h-[210px]">
+          <Suspense fallback={null}>
+            <TimelinePanel />
+          </Suspense>
+        </div>
+      )}
+    </section>
+  );
+}
+
+function paceNote({ isRecorded, time: { slowed, skipping } }: WorldState): string | null {
+  if (isRecorded) return t`Loading the simulator`;
+  if (slowed) return t`Slow motion: ${slowed}`;
+  return skipping ? t`Skipping a wait` : null;
+}
+
+/** `children` are placed after the track. */
+export function Scrubber({ phone = false, children }: { phone?: boolean; children?: ReactNode }) {
+  const watched = useWatched();
+  const [isDragging, setDragging] = useState(false);
+  // The track must keep its width under the pointer.
+  const showsPast = useHeld(useWorld(isPast), isDragging);
+  const note = useHeld(useWorld(paceNote), isDragging);
+  return (
+    <div className={`flex items-center ${phone ? 'h-12 px-1' : 'h-9 gap-1 pr-2 pl-4'}`}>
+      {!watched && <PlayButton />}
+      <Clock mostDecimals={phone ? 2 : 6} className={phone ? 'text-small!' : 'ml-1'} />
+      {watched ? <LiveNote showsPast={showsPast} /> : !(phone && showsPast) && <SpeedMenu note={note} />}
+      <Breakpoints phone={phone} />
+      <Track onDragging={setDragging} />
+      {showsPast && (
+        <Button
+          icon={ChevronsRight}
+          aria-label={t`Back to now`}
+          shortcut="n"
+          tooltip={watched ? t`Back to now` : t`You are viewing the past. Any action here starts a new branch.`}
+          onClick={() => void lookNow()}
+        >
+          {phone ? undefined : t`Back to now`}
+        </Button>
+      )}
+      {children}
+    </div>
+  );
+}
+
+/** Returns `value`, or the last one from before `isHeld` became true. */
+function useHeld<Value>(value: Value, isHeld: boolean): Value {
+  const held = useRef(value);
+  if (!isHeld) held.current = value;
+  return held.current;
+}
+
+function LiveNote({ showsPast }: { showsPast: boolean }) {
+  const isStale = useWorld((state) => Boolean(state.snapshot?.stale));
+  const text = showsPast ? t`Recorded` : isStale ? t`Reconnecting` : t`Live`;
+  return <span className="flex-none px-2 text-small text-t2">{text}</span>;
+}
+
+function PanelButtons({ phone }: { phone: boolean }) {
+  const timelineOpen = usePanels((state) => state.timelineOpen);
+  const eventsOpen = usePanels((state) => state.eventsOpen);
+  const isInspecting = useWorld((state) => state.isInspecting);
+  const showsEvents = eventsOpen && !isInspecting;
+  const set = usePanels((state) => state.set);
+  const toggleEvents = () => {
+    if (!showsEvents) useWorld.getState().select(null);
+    set({ eventsOpen: !showsEvents, ...(!showsEvents && { sheet: 'inspector' }) });
+  };
+  const [timeline, events] = [t`Timeline`, t`Events`];
+  return (
+    <>
+      <Button
+        variant="quiet"
+        aria-expanded={timelineOpen}
+        onClick={() => set({ timelineOpen: !timelineOpen })}
+        {...(phone ? { icon: ChartNoAxesGantt, 'aria-label': timeline } : { children: timeline })}
+      />
+      <Button
+        variant="quiet"
+        id="events-button"
+        aria-expanded={showsEvents}
+        onClick={toggleEvents}
+        {...(phone ? { icon: List, 'aria-label': events } : { children: events })}
+      />
+    </>
+  );
+}
+
+/** The conditions that pause time, and the one that has just done so. */
+function Breakpoints({ phone }: { phone: boolean }) {
+  const stops = useWorld((state) => state.stops);
+  const condition = useWorld((state) => state.stopped?.condition);
+  const count = stops.length;
+  if (count === 0) return null;
+  const label = condition ? t`Stopped: ${condition}` : t`Breakpoints: ${count}`;
+  const items = stops.map((stop) => ({
+    label: stop,
+    icon: X,
+    onAction: () => void stopAt(stops.filter((other) => other !== stop)),
+  }));
+  return (
+    <Menu
+      icon={OctagonPause}
+      aria-label={label}
+      placement="top start"
+      sections={[{ title: t`Remove a breakpoint`, items }]}
+      className="max-w-64"
+    >
+      {phone ? undefined : <span className="truncate">{label}</span>}
+    </Menu>
+  );
+}

@@ -1,0 +1,31 @@
+/** The expert view of time: events in lanes, with stepping, bookmarks and branches. */
+import { t } from '@lingui/core/macro';
+import { FoldHorizontal } from 'lucide-react';
+import { Button } from '../../components/button.tsx';
+import { BookmarkMenu } from './bookmark-menu.tsx';
+import { BranchPicker } from './branches.tsx';
+import { Lanes } from './lanes.tsx';
+import { StepButtons } from './transport.tsx';
+import { useTimeline } from './window.ts';
+
+export default function TimelinePanel() {
+  const folded = useTimeline((state) => state.folded);
+  return (
+    <div className="flex h-full max-[720px]:flex-col-reverse">
+      <Lanes />
+      <div className="flex flex-none flex-col items-start gap-0.5 border-l border-line p-2 max-[720px]:flex-row max-[720px]:border-0 max-[720px]:px-1 max-[720px]:py-0 max-[720px]:[&_[data-label]]:sr-only">
+        <StepButtons />
+        <BookmarkMenu />
+        <BranchPicker />
+        <Button
+          variant="quiet"
+          icon={FoldHorizontal}
+          aria-pressed={folded}
+          onClick={() => useTimeline.setState({ folded: !folded })}
+        >
+          <span data-label="">{t`Collapse idle time`}</span>
+        </Button>
+      </div>
+    </div>
+  );
+}

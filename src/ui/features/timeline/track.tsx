@@ -1,0 +1,143 @@
+/** The scrubber's track: the whole session from its start to the newest moment, with milestones and a draggable playhead. */
+import { t } from '@lingui/core/macro';
+import { type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react';
+import type { Micros } from '../../../protocol/events.ts';
+import { lookAt, lookNow, scrubTo } from '../../actions/time-control.ts';
+import { useWidth } from '../../components/use-width.ts';
+import { timeText } from '../../narration/time-text.ts';
+import { onBeat } from '../../state/frames.ts';
+import { useThrottled } from '../../state/hooks.ts';
+import { subscribeToEvents, useWorld, type WorldState } from '../../state/world.ts';
+import { type Milestone, milestonesOf, placeMilestones } from './milestones.ts';
+
+const SECOND: Micros = 1_000_000;
+/** A pointer that moves less than this many pixels has clicked, not dragged. */
+const CLICK_SLACK = 4;
+
+const shownOf = ({ snapshot }: WorldState): Micros => snapshot?.now ?? 0;
+const endOf = (state: WorldState): Micros => Math.max(1, state.time.newest ?? shownOf(state));
+const readMilestones = (): Milestone[] => milestonesOf(useWorld.getState().events.list);
+
+export function Track({ onDragging }: { onDragging: (isDragging: boolean) => void }) {
+  const slider = useRef<HTMLDivElement>(null);
+  const width = useWidth(slider);
+  const milestones = useThrottled(subscribeToEvents, readMilestones, 500);
+  // Labels are placed again whenever the session has grown by 3 %; in between only their CSS position follows.
+  useWorld((state) => Math.round(Math.log(endOf(state)) * 32));
+  const placed = placeMilestones(milestones, endOf(useWorld.getState()), width);
+  useEffect(() => (slider.current ? followTime(slider.current) : undefined), []);
+
+  const drag = useRef<{ from: number; milestone: EventTarget; hasMoved: boolean } | null>(null);
+  const scrub = ({ clientX, currentTarget }: PointerEvent) => {
+    const { left, width } = currentTarget.getBoundingClientRect();
+    const share = (clientX - left) / width;
+    void scrubTo(share > 0.995 ? Number.MAX_SAFE_INTEGER : share * endOf(useWorld.getState()));
+  };
+  const onPointerUp = (event: PointerEvent) => {
+    if (!drag.current || drag.current.hasMoved) return;
+    const id = (drag.current.milestone as HTMLElement).closest<HTMLElement>('[data-event]')?.dataset.event;
+    if (id) void lookAt({ event: Number(id) });
+    else scrub(event);
+  };
+  return (
+    <div
+      ref={slider}
+      role="slider"
+      tabIndex={0}
+      aria-label={t`Playhead`}
+      aria-valuemin={0}
+      aria-valuenow={0}
+      className="relative mx-3 h-8 min-w-10 flex-1 cursor-pointer touch-none rounded-control outline-offset-2 contain-layout contain-size select-none max-[720px]:h-11"
+      onKeyDown={(event) => onKey(event, milestones)}
+      onPointerDown={(event) => {
+        if (event.button !== 0) return;
+        event.currentTarget.setPointerCapture(event.pointerId);
+        drag.current = { from: event.clientX, milestone: event.target, hasMoved: false };
+        onDragging(true);
+      }}
+      onPointerMove={(event) => {
+        if (!drag.current) return;
+        drag.current.hasMoved ||= Math.abs(event.clientX - drag.current.from) > CLICK_SLACK;
+        if (drag.current.hasMoved) scrub(event);
+      }}
+      onPointerUp={onPointerUp}
+      onLostPointerCapture={() => {
+        drag.current = null;
+        onDragging(false);
+      }}
+    >
+      <div className="absolute inset-x-0 top-1/2 h-[3px] -translate-y-1/2 rounded-full bg-line2" />
+      {placed.map(({ id, at, label, isFailure, side }) => (
+        <span
+          key={id}
+          data-event={id}
+          title={`${timeText(at, 0)} ${label}`}
+          style={{ left: `min(100%, ${at} / var(--end, 1) * 100%)` }}
+          className={`absolute top-1/2 flex h-6 -translate-y-1/2 items-center gap-1.5 text-small whitespace-nowrap hover:text-t1 ${
+            isFailure ? 'text-danger' : 'text-t2'
+          } ${side === null ? '-translate-x-1/2' : 'bg-chrome px-1'} ${
+            side === 'left' ? 'ml-[9px] -translate-x-full flex-row-reverse' : side === 'right' ? '-ml-[9px]' : ''
+          }`}
+        >
+          <span className="size-2.5 flex-none rounded-full bg-current" />
+          {side && label}
+        </span>
+      ))}
+      <div
+        data-transient=""
+        style={{ left: 'calc(var(--shown, 1) * 100%)' }}
+        className="absolute top-1/2 size-4 -translate-1/2 rounded-full border-2 border-chrome bg-t1"
+      />
+    </div>
+  );
+}
+
+/** Writes the shown moment and the session's length into the slider on every beat. Returns a function that stops it. */
+function followTime(slider: HTMLElement): () => void {
+  let written = '';
+  const write = () => {
+    const state = useWorld.getState();
+    const [shown, end] = [shownOf(state), endOf(state)];
+    // The milestones move only in steps of about a pixel, which spares most beats a layout.
+    const key = `${Math.round(Math.log(end) * 400)} ${(shown / end).toFixed(3)} ${Math.floor(shown / SECOND)}`;
+    if (key === written) return;
+    written = key;
+    slider.style.setProperty('--end', String(end));
+    slider.style.setProperty('--shown', String(Math.min(1, shown / end)));
+    slider.ariaValueMax = String(Math.floor(end / SECOND));
+    slider.ariaValueNow = String(Math.floor(shown / SECOND));
+    slider.ariaValueText = timeText(shown, 0);
+  };
+  write();
+  return onBeat(write);
+}
+
+/** Arrows move by a second (ten with Shift), Page Up and Page Down by a milestone, Home and End to the ends. */
+function onKey(event: KeyboardEvent, milestones: readonly Milestone[]): void {
+  const shown = shownOf(useWorld.getState());
+  const stride = event.shiftKey ? 10 * SECOND : SECOND;
+  const goTo = (milestone: Milestone | undefined, otherwise: Micros) =>
+    milestone ? lookAt({ event: milestone.id }) : scrubTo(otherwise);
+  const moves: Record<string, () => Promise<unknown>> = {
+    ArrowLeft: () => scrubTo(shown - stride),
+    ArrowDown: () => scrubTo(shown - stride),
+    ArrowRight: () => scrubTo(shown + stride),
+    ArrowUp: () => scrubTo(shown + stride),
+    PageDown: () =>
+      goTo(
+        milestones.findLast(({ at }) => at < shown),
+        0,
+      ),
+    PageUp: () =>
+      goTo(
+        milestones.find(({ at }) => at > shown),
+        Number.MAX_SAFE_INTEGER,
+      ),
+    Home: () => scrubTo(0),
+    End: lookNow,
+  };
+  const move = moves[event.key];
+  if (!move) return;
+  event.preventDefault();
+  void move();
+}
