@@ -37,11 +37,14 @@ export function orderedZones({ boxes, arrows }: GraphGroup): Zone[] {
   const whole = (members: readonly Zone[]): Zone[] => [...withRole('caller'), ...members, ...withRole('outsider')];
   let best = withRole('member');
   if (best.length > MOST_ZONES_SEARCHED) return whole(best);
-  let bestCost = orderCost(whole(best), arrows);
+  const [oldest] = best;
+  // Of two mirror images, the one that begins with the oldest service wins.
+  const costOf = (order: readonly Zone[]): number => orderCost(whole(order), arrows) + order.indexOf(oldest!) / 100;
+  let bestCost = costOf(best);
   for (let improved = true; improved; ) {
     improved = false;
     for (const order of neighbourOrders(best)) {
-      const cost = orderCost(whole(order), arrows);
+      const cost = costOf(order);
       if (cost < bestCost) [best, bestCost, improved] = [order, cost, true];
     }
   }
