@@ -48,7 +48,7 @@ export class HostListeners {
       this.#follow(message.snapshot.machines);
     } else if (message.type === 'delta') this.#follow(message.delta.machines ?? []);
     else if (message.type === 'crashed') {
-      console.error(`The world has stopped; the page offers its session for a report.\n${message.message}`);
+      console.error(`The simulation has stopped; the page offers its session for a report.\n${message.message}`);
       for (const host of [...this.#open.keys()]) this.#shut(host);
     }
   }

@@ -22,7 +22,7 @@ export async function share(
   { lens, marks = [] }: ShareCall,
 ): Promise<Extract<PageCallResult, { call: 'share' }>> {
   const { recording } = travel.branch;
-  if (!recording.complete) throw new Refusal(t`so much has been done in this world that it cannot be handed on`);
+  if (!recording.complete) throw new Refusal(t`this cluster's history is too long to share`);
   const { at, executed, inputs } = travel.position;
   const hash = travel.shown.eventHash;
   const past = marks.filter((mark) => mark.at <= at);
@@ -154,6 +154,6 @@ function outcome(kept: KeptOutcome, hash = ''): Opened {
 /** A session that was being played again is not wanted any more. */
 class NobodyWaits extends BadSession {
   constructor() {
-    super(t`nobody waits for it`);
+    super(t`opening was cancelled`);
   }
 }

@@ -174,7 +174,7 @@ export class LoadedWorld {
   /** What a world that is gone can no longer answer is refused. */
   whileHere<T>(answer: Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
-      const gone = (): void => reject(new Refusal(t`another world has been loaded`));
+      const gone = (): void => reject(new Refusal(t`another cluster has been loaded`));
       this.#onGone.add(gone);
       const settled = answer.finally(() => this.#onGone.delete(gone));
       settled.then((value) => (this.isGone ? gone() : resolve(value)), reject);

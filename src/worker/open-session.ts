@@ -33,7 +33,9 @@ export async function playMoment(
   const startedAt = platform.wallNow();
   const opened = await played(moment, platform, (share) => {
     if (platform.wallNow() - startedAt > maxMs)
-      throw new BadSession(t`This session is too long: after ${maxMs / 1000} s of playing it was not at its moment.`);
+      throw new BadSession(
+        t`This session is too long: after ${maxMs / 1000} s of replay it had not reached the saved time.`,
+      );
     onProgress(share);
   });
   if (opened.world.eventHash !== moment.hash) throw new BadSession(otherCourse);
@@ -71,4 +73,4 @@ async function played(
   }
 }
 
-const otherCourse = t`This session was made with another version of Swarmscope: the same inputs lead to another course here, so its moment cannot be shown.`;
+const otherCourse = t`This session was made with another version of Swarmscope: the same inputs give a different result here, so it cannot be shown.`;

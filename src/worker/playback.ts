@@ -300,7 +300,7 @@ export class Playback {
     const { id, world } = travel.fork();
     driver.rebind(world);
     terminals?.powerMayHaveChanged();
-    terminals?.noteAll(t`time was turned back to ${(world.now / 1e6).toFixed(1)} s: from here on this is branch ${id}`);
+    terminals?.noteAll(t`rewound to ${(world.now / 1e6).toFixed(1)} s; this is now branch ${id}`);
     this.#movedInTime();
     this.#host.post(branches(travel, lastEventId));
   }
@@ -314,7 +314,7 @@ export class Playback {
     if (branch === before) return this.#movedInTime();
     driver.rebind(branch.world);
     terminals?.powerMayHaveChanged();
-    terminals?.noteAll(t`this is branch ${id} again, at ${(branch.world.now / 1e6).toFixed(1)} s`);
+    terminals?.noteAll(t`back on branch ${id}, at ${(branch.world.now / 1e6).toFixed(1)} s`);
     this.#host.pacer.playing = false;
     this.#movedInTime();
     this.#host.post(branches(travel, travel.lastCommonEvent(before, branch)));

@@ -60,8 +60,8 @@ export async function decodeLink(link: string): Promise<SharedMoment> {
     const isOther = /^\d+\./.test(link);
     throw new BadSession(
       isOther
-        ? t`This link was made by another version of Swarmscope, in a form that this one does not know.`
-        : t`This link holds no session: it has been cut short or changed.`,
+        ? t`This link was made by another version of Swarmscope, in a format that this version does not know.`
+        : t`This link contains no session: it was truncated or changed.`,
     );
   }
   let text: string;
@@ -72,7 +72,7 @@ export async function decodeLink(link: string): Promise<SharedMoment> {
   } catch (error) {
     if (error instanceof BadSession) throw error;
     // Whatever the decoders say, the reader is told the same: the letters are not those that were sent.
-    throw new BadSession(t`This link is broken: it has been cut short or changed on its way.`);
+    throw new BadSession(t`This link is broken: it was truncated or changed.`);
   }
   return isFirst ? readMoment(text) : momentOf(fromColumns(parsed(text)));
 }
@@ -87,14 +87,16 @@ function parsed(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new BadSession(t`This is no session: it cannot be read as JSON.`);
+    throw new BadSession(t`This is not a session file: it cannot be read as JSON.`);
   }
 }
 
 function momentOf(value: unknown): SharedMoment {
-  if (!isRecord(value) || !('swarmscope' in value)) throw new BadSession(t`This is no session of Swarmscope.`);
+  if (!isRecord(value) || !('swarmscope' in value)) throw new BadSession(t`This is not a Swarmscope session file.`);
   if (value.swarmscope !== 1)
-    throw new BadSession(t`This session is of another version of Swarmscope, in a form that this one does not know.`);
+    throw new BadSession(
+      t`This session was made by another version of Swarmscope, in a format that this version does not know.`,
+    );
   const isWhole =
     isStart(value.start) &&
     isNumber(value.at, MAX_TIME) &&
@@ -110,7 +112,7 @@ function momentOf(value: unknown): SharedMoment {
   let before = 0;
   for (const input of inputs) {
     if (!isInput(input) || input.at < before || input.at > (value.at as number))
-      throw new BadSession(t`This session is broken: one of its inputs makes no sense.`);
+      throw new BadSession(t`This session is broken: one of its inputs is invalid.`);
     before = input.at;
   }
   return value as unknown as SharedMoment;

@@ -530,7 +530,7 @@ describe('worlds', () => {
   test('take the place of one another; what the old one owed is refused', async () => {
     const page = await Page.open();
     const owed = page.call({ call: 'run', host: 'node1', command: 'sleep 1000' });
-    const refused = expect(owed).rejects.toThrow('another world has been loaded');
+    const refused = expect(owed).rejects.toThrow('another cluster has been loaded');
     await page.call({ call: 'load', start: { ...start, seed: 8 } });
     await refused;
     expect(page.snapshot!.seed).toBe(8);
@@ -545,7 +545,7 @@ describe('worlds', () => {
     const [crash] = page.of('crashed');
     expect(crash!.message).toContain('assertion failed');
     expect(JSON.parse(crash!.session)).toMatchObject({ version: 1, start: { seed: 7 } });
-    await expect(page.call({ call: 'snapshot' })).rejects.toThrow('the world has stopped');
+    await expect(page.call({ call: 'snapshot' })).rejects.toThrow('the simulation has stopped');
   });
 
   test('played again from their session have the same events', async () => {

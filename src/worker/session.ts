@@ -171,7 +171,7 @@ export class Session {
 
   #receive(page: PageView, message: PageMessage): void {
     if (this.#crashed && !(message.type === 'call' && ['load', 'open'].includes(message.call.call))) {
-      if (message.type === 'call') fail(page, message.id, t`the world has stopped`);
+      if (message.type === 'call') fail(page, message.id, t`the simulation has stopped`);
       return;
     }
     if (message.type === 'call') void this.#answer(page, message.id, message.call);
@@ -326,7 +326,7 @@ export class Session {
   }
 
   get #current(): Playback {
-    if (!this.#playback) throw new Refusal(t`no world has been loaded yet`);
+    if (!this.#playback) throw new Refusal(t`no cluster has been loaded yet`);
     return this.#playback;
   }
 
@@ -460,7 +460,7 @@ export class Session {
   /** Time that stands still stands still for the browser window, too: its request goes on with the clock. */
   #browse({ network }: PageView, channel: number, connect: ConnectCall): Promise<CallResult | null> {
     const loaded = this.#loaded;
-    if (!network) throw new Refusal(t`no world has been loaded yet`);
+    if (!network) throw new Refusal(t`no cluster has been loaded yet`);
     const answer = network.browse(channel, connect);
     this.#wake();
     return loaded.whileHere(answer);
@@ -555,7 +555,7 @@ export class Session {
   // --- beside one another -------------------------------------------------------------------------------------------------------
 
   async #compare(wanted: CompareWith): Promise<void> {
-    if (this.#leader) throw new Refusal(t`this is one side of a comparison already`);
+    if (this.#leader) throw new Refusal(t`this cluster is already part of a comparison`);
     if ('branch' in wanted) {
       const { travel, start } = this.#loaded;
       const beside = wanted.branch === travel.branch.id ? null : travel.beside(wanted.branch);

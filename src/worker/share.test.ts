@@ -154,7 +154,7 @@ const whole: SharedMoment = { swarmscope: 1, start, inputs: [], at: 5_000_000, e
 describe('what is no session', () => {
   test.each<[string, unknown, string]>([
     ['no JSON', 'hello', 'cannot be read'],
-    ['something else', { a: 1 }, 'no session of Swarmscope'],
+    ['something else', { a: 1 }, 'not a Swarmscope session'],
     ['a later form', { ...whole, swarmscope: 2 }, 'another version'],
     ['a part of one', { swarmscope: 1, start }, 'parts of it are missing'],
     ['no hosts', { ...whole, start: { ...start, hosts: [] } }, 'parts of it are missing'],
@@ -169,8 +169,8 @@ describe('what is no session', () => {
       { ...whole, inputs: Array.from({ length: 60 }, () => ({ at: 1, after: 1, kind: 'load-start', order: {} })) },
       'load generators',
     ],
-    ['inputs of no kind', { ...whole, inputs: [{ at: 1, after: 1, kind: 'eval' }] }, 'makes no sense'],
-    ['inputs after its end', { ...whole, inputs: [{ at: 9e6, after: 1, kind: 'abandon' }] }, 'makes no sense'],
+    ['inputs of no kind', { ...whole, inputs: [{ at: 1, after: 1, kind: 'eval' }] }, 'is invalid'],
+    ['inputs after its end', { ...whole, inputs: [{ at: 9e6, after: 1, kind: 'abandon' }] }, 'is invalid'],
   ])('%s', (_, value, words) => {
     const text = typeof value === 'string' ? value : JSON.stringify(value);
     expect(() => readMoment(text)).toThrow(BadSession);
@@ -178,8 +178,8 @@ describe('what is no session', () => {
   });
 
   test.each([
-    ['', 'holds no session'],
-    ['x'.repeat(50), 'holds no session'],
+    ['', 'contains no session'],
+    ['x'.repeat(50), 'contains no session'],
     ['3.AAAA', 'another version'],
     ['2.AAAA', 'broken'],
     ['1.', 'broken'],

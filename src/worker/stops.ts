@@ -18,7 +18,8 @@ export class Stops {
   set(texts: readonly string[]): void {
     this.#conditions = texts.map((condition) => {
       const fits = parseStopCondition(condition);
-      if (!fits) throw new Refusal(t`"${condition}" is no condition; there are: ${stopConditionForms.join(', ')}`);
+      if (!fits)
+        throw new Refusal(t`"${condition}" is not a stop condition; valid forms are: ${stopConditionForms.join(', ')}`);
       return { condition, fits };
     });
   }

@@ -101,7 +101,7 @@ export class WorldDriver {
     for (const timer of this.#timers) timer.at += later;
     const waiting = [...this.#waiting.values()];
     this.#waiting.clear();
-    for (const one of waiting) this.#refuse(one, t`time has been turned back`);
+    for (const one of waiting) this.#refuse(one, t`time was rewound`);
     const listening = [...this.#listening.values()];
     this.#listening.clear();
     for (const one of listening) {

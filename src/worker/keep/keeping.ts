@@ -122,7 +122,7 @@ class Keeping implements KeepingDoor {
     const { start, travel } = world;
     const { branch, shown, isPast } = travel;
     const { recording } = branch;
-    if (!recording.complete) return this.#giveUp(t`so much has been done in this world that it cannot be played again`);
+    if (!recording.complete) return this.#giveUp(t`this cluster's history is too long to replay`);
     const { now: at, executed, eventHash: hash } = branch.world;
     const view = this.#view;
     const stamp = stampOf(world);

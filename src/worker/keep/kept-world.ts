@@ -64,7 +64,7 @@ export function joinBatches(batches: readonly KeptBatch[]): RecordedInput[] {
 /** The moment to be played again. Throws `BadSession` in words when it is not whole. */
 export function momentOf(head: KeptHead, batches: readonly KeptBatch[]): SharedMoment {
   const inputs = joinBatches(batches);
-  if (head.form !== 1) throw new BadSession(t`It was kept by a newer version of Swarmscope.`);
+  if (head.form !== 1) throw new BadSession(t`It was saved by a newer version of Swarmscope.`);
   if (inputs.length < head.inputs) throw new BadSession(t`Some of its inputs are missing.`);
   const { at, executed, hash, view } = head;
   return readMoment(

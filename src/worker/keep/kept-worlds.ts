@@ -53,7 +53,7 @@ export class KeptWorlds {
   /** A copy of what another tab may have open; throws `BadSession` when it is gone. */
   async copyOf(id: string): Promise<SharedMoment> {
     const returned = await (await this.open())?.copy(id);
-    if (!returned) throw new BadSession(t`That world is no longer kept here.`);
+    if (!returned) throw new BadSession(t`That cluster is no longer saved in this browser.`);
     return returned.moment;
   }
 
