@@ -196,16 +196,22 @@ const folder = {
   },
 };
 
-/** These keep their state in worlds, none in modules: one process loads and compiles the engine for all their files. */
-const SIMULATOR_TESTS = 'src/{engine,cli,clients,go-template,go-types,testing}/**/*.test.ts';
+/** These tests keep no state in modules, so one process can load and compile the engine for all their files. */
+const ENGINE_TESTS = 'src/{engine,cli,clients,go-template,go-types}/**/*.test.ts';
+/** Simulations, recordings and whole scenarios, also without module state. `npm run test:fast` leaves them out. */
+const SIMULATION_TESTS = 'src/testing/**/*.test.ts';
 
 export default defineConfig({
   base: './',
   ...(isSingle ? single : folder),
   test: {
     projects: [
-      { extends: true, test: { name: 'simulator', include: [SIMULATOR_TESTS], isolate: false } },
-      { extends: true, test: { name: 'around it', include: ['src/**/*.test.{ts,tsx}'], exclude: [SIMULATOR_TESTS] } },
+      { extends: true, test: { name: 'engine', include: [ENGINE_TESTS], isolate: false } },
+      { extends: true, test: { name: 'simulations', include: [SIMULATION_TESTS], isolate: false } },
+      {
+        extends: true,
+        test: { name: 'page', include: ['src/**/*.test.{ts,tsx}'], exclude: [ENGINE_TESTS, SIMULATION_TESTS] },
+      },
     ],
     css: { include: [/tokens\.css/] },
     // Both cores of a small machine: vitest would leave one to itself.

@@ -46,14 +46,14 @@ const RECORDINGS = 3;
 const RECORDING_SECONDS = 10;
 /** A frame counts as in time within this: the display's 16.7 ms and a little for the clock. */
 const IN_TIME = 17;
-const VIEWPORT = { width: 1440, height: 900 };
+const VIEWPORT = { width: 1366, height: 650 };
 /** With workers so far from their managers an update of 1,000 tasks, 100 at a time, has some 200 messages in flight. */
 const FAR = { delayMs: 1400, jitterMs: 280 };
 const PARALLELISM = 100;
 
 export const browser: Section = {
   name: 'browser',
-  title: 'The built page in Chromium (1440x900, no GPU)',
+  title: 'The built page in Chromium (1366x650, no GPU)',
   async run() {
     const root = resolve(dirname(process.argv[1]!), '../..');
     const outDir = join(root, 'node_modules', '.cache', 'swarmscope', 'bench-page');
@@ -68,7 +68,7 @@ export const browser: Section = {
     try {
       return [
         ...(await openings(chrome, address, outDir)),
-        ...(await frames(chrome, `${address}`, '3 managers, 2 workers, speed 1')),
+        ...(await aimed(frames(chrome, address, 'first screen with client traffic'))),
         ...(await aimed(frames(chrome, `${address}?start=5%2B5`, '5 managers, 5 workers, speed 1'))),
         ...(await frames(chrome, `${address}?start=5%2B5`, '5 managers, 5 workers, speed 1/100', 0.01)),
         ...(await crowd(chrome, `${address}?start=50x1000`)),
@@ -259,7 +259,7 @@ async function frames(chrome: Browser, address: string, what: string, speed = 1)
   return measurements;
 }
 
-/** The aims for five managers. */
+/** Adds the aims for frame rate and main thread time. */
 async function aimed(measuring: Promise<Measurement[]>): Promise<Measurement[]> {
   const measurements = await measuring;
   const [rate, work] = [measurements[0]!, measurements.at(-1)!];

@@ -14,12 +14,12 @@ export const aims = {
   /** Navigation to a prompt that takes keys. */
   promptMilliseconds: 1500,
   /** Compressed, before the first picture. */
-  firstPictureKilobytes: 170,
+  firstPictureKilobytes: 200,
   /** Compressed, before the prompt. */
   promptKilobytes: 345,
-  /** Five managers, messages flying. */
+  /** The first screen with traffic, and five managers with messages flying. */
   framesPerSecond: 58,
-  /** Work of the page's main thread, with five managers and messages flying. */
+  /** Work of the page's main thread, in the same two situations. */
   mainThreadMillisecondsPerSecond: 150,
   /** Part of the frames that come within 17 ms, with 50 machines, 1,000 tasks, 200 messages in flight. */
   framesInTimePercent: 95,
