@@ -22,6 +22,7 @@ import type {
   TaskView,
   VolumeView,
 } from '../protocol/snapshot.ts';
+import { labelFields } from '../protocol/snapshot.ts';
 import { wallTime } from './hardware/clock.ts';
 import { SYNC_TIME } from './hardware/disk.ts';
 import type { Envelope, Hardware } from './hardware/hardware.ts';
@@ -318,7 +319,6 @@ export class SnapshotBuilder {
       const tasks = store
         .tasksOfService(service.id)
         .filter((task) => !job || task.jobIteration === service.jobIteration);
-      const { labels } = service.spec.annotations;
       const left = slotsLeft(tasks);
       const unfit = tasks.filter(fitsNowhere).length;
       yield {
@@ -326,7 +326,7 @@ export class SnapshotBuilder {
         name: service.spec.annotations.name,
         mode: service.spec.mode.kind,
         image: service.spec.task.container.image.replace(/@sha256:.*$/, ''),
-        ...(Object.keys(labels).length > 0 && { labels }),
+        ...labelFields(service.spec.annotations.labels),
         desired: desiredTasks(service, tasks),
         running: tasks.filter(
           (task) =>

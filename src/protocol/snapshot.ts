@@ -159,8 +159,10 @@ export interface ServiceView {
   name: string;
   mode: 'replicated' | 'global' | 'replicated-job' | 'global-job';
   image: string;
-  /** The service's labels; `com.docker.stack.namespace` names its stack. Absent if it has none. */
+  /** Absent if it has none. */
   labels?: Readonly<Record<string, string>>;
+  /** The stack that it was deployed with, if any. */
+  stack?: string;
   /** Tasks wanted and running, as `docker service ls` counts them. */
   desired: number;
   running: number;
@@ -191,6 +193,12 @@ export interface SwarmNetworkView {
   internal: boolean;
   /** The stack that created it. */
   stack: string | null;
+}
+
+/** Returns the fields of a `ServiceView` that come from the service's labels. */
+export function labelFields(labels: Readonly<Record<string, string>>): Pick<ServiceView, 'labels' | 'stack'> {
+  const stack = labels['com.docker.stack.namespace'];
+  return { ...(Object.keys(labels).length > 0 && { labels }), ...(stack && { stack }) };
 }
 
 /** A task as the managers' store has it. */

@@ -176,8 +176,8 @@ export type PageMessage =
   | { type: 'terminal-resize'; host: string; columns: number; rows: number }
   /** Types a command into the host's prompt and presses Enter (buttons print what they stand for). */
   | { type: 'terminal-type'; host: string; command: string }
-  /** Prints a line that is no command: the fault a button stands for. */
-  | { type: 'terminal-note'; host: string; text: string }
+  /** Prints a remark; with `isCommand`, the command that a button stands for, after a prompt and without running it. */
+  | { type: 'terminal-note'; host: string; text: string; isCommand?: boolean }
   /** Files that were dropped on a host's terminal; they are written where its shell is. */
   | { type: 'terminal-drop'; host: string; files: { name: string; text: string }[] }
   /** The page shows this host in place of `from`, which is down. The unfinished line moves along. */

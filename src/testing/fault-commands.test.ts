@@ -3,7 +3,7 @@ import type { Fault } from '../protocol/faults.ts';
 import { faultCommand } from '../ui/actions/fault-command.ts';
 import { ShellWorld } from './shell-world.ts';
 
-/** What a button says that it stands for does the same when it is typed. */
+/** The command that a button prints causes the same fault when it is typed. */
 test.each<Fault>([
   { kind: 'power-off', machine: 'node3' },
   { kind: 'daemon-stop', machine: 'node3' },
@@ -14,10 +14,9 @@ test.each<Fault>([
   { kind: 'link-cut', from: 'node2', to: 'node3' },
 ])('$kind', async (fault) => {
   const [clicked, typed] = [new ShellWorld(), new ShellWorld()];
-  const line = faultCommand(fault, clicked.cluster.snapshot())!;
-  const [host = '', command = ''] = line.split(/\$ (.*)/);
+  const command = faultCommand(fault, clicked.cluster.snapshot(), 'node1')!;
   clicked.cluster.fault(fault);
-  await typed.all(host || 'node1', command);
+  await typed.all('node1', command);
   const faults = ({ cluster }: ShellWorld) =>
     [...cluster.events()].filter(({ kind }) => kind === 'input.fault').map(({ data, machine }) => [machine, data]);
   expect(faults(typed)).toHaveLength(1);

@@ -3,6 +3,7 @@
  * a machine, too, whose power, cable and containers nobody can tell from here (`known: 'node'`).
  * Source: Engine API 1.41, `GET /nodes`, `/services`, `/tasks`.
  */
+
 import type { Micros } from '../protocol/events.ts';
 import type {
   MachineView,
@@ -12,6 +13,7 @@ import type {
   TaskStateName,
   TaskView,
 } from '../protocol/snapshot.ts';
+import { labelFields } from '../protocol/snapshot.ts';
 import {
   type Fields,
   fieldsOf,
@@ -144,7 +146,6 @@ export function readService(value: unknown): ServiceRow | null {
   const spec = inner(fields, 'Spec');
   const container = inner(inner(spec, 'TaskTemplate'), 'ContainerSpec');
   const update = inner(fields, 'UpdateStatus');
-  const serviceLabels = labels(spec, 'Labels');
   const { mode, replicas } = readMode(inner(spec, 'Mode'));
   return {
     id,
@@ -158,7 +159,7 @@ export function readService(value: unknown): ServiceRow | null {
       name: text(spec, 'Name', id.slice(0, 12)),
       mode,
       image: withoutDigest(text(container, 'Image')),
-      ...(Object.keys(serviceLabels).length > 0 && { labels: serviceLabels }),
+      ...labelFields(labels(spec, 'Labels')),
       ports: list(inner(fields, 'Endpoint'), 'Ports').map((port) => ({
         published: number(port, 'PublishedPort'),
         target: number(port, 'TargetPort'),

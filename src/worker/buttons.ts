@@ -5,7 +5,6 @@
 
 import { CancelSource } from '../cli/shell/cancel.ts';
 import { Capture, TextInput } from '../cli/shell/streams.ts';
-import { promptOf } from '../cli/shell/terminal-session.ts';
 import type { ButtonRequest, ButtonResult } from '../protocol/buttons.ts';
 import type { MachineView } from '../protocol/snapshot.ts';
 import type { CommandRunner } from './command-runner.ts';
@@ -128,9 +127,7 @@ export class Buttons {
   }
 
   #echo(terminal: string, line: string): void {
-    const shown = this.#terminals.open(terminal);
-    shown?.report(promptOf(terminal, '~') + line);
-    shown?.remember(line);
+    this.#terminals.open(terminal)?.echo(line);
   }
 
   #fail(terminal: string, output: string): ButtonResult {

@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '../engine/cluster.ts';
 import { unpackEvents } from '../protocol/first-world.ts';
+import { ambientOrder, DEFAULT_CLIENT_RATE } from '../protocol/network-call.ts';
 import { defaultStart, startNamed } from '../scenarios/starts.ts';
 import { makeFirstWorld } from './first-world.ts';
 
 test('the first picture, as the page carries it, is that of the world that the engine makes of the usual start', async () => {
   const carried = JSON.parse(JSON.stringify(await makeFirstWorld()));
   const world = Cluster.create(startNamed(defaultStart)!);
+  world.startLoad(ambientOrder(DEFAULT_CLIENT_RATE));
   expect(carried.world.snapshot).toEqual(JSON.parse(JSON.stringify(world.snapshot())));
   expect(unpackEvents(carried.events)).toEqual(JSON.parse(JSON.stringify([...world.events()])));
   expect(carried.world.time).toMatchObject({ now: world.now, playing: true, rate: 1 });

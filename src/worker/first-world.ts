@@ -18,7 +18,7 @@ export function makeFirstWorld(): Promise<FirstWorld> {
       else if (message.result.call === 'events' && world) resolve({ world, events: packEvents(message.result.events) });
       else page.receive({ type: 'call', id: 2, call: { call: 'events', from: 0, limit: ALL } });
     });
-    page.receive({ type: 'call', id: 1, call: { call: 'load', start: defaultStart } });
+    page.receive({ type: 'call', id: 1, call: { call: 'load', start: defaultStart, clients: true } });
   });
 }
 

@@ -8,7 +8,7 @@ import type { InputStream } from '../cli/process.ts';
 import { whyNotWritable } from '../cli/shell/memory-files.ts';
 import { resolvePath } from '../cli/shell/paths.ts';
 import type { Shell } from '../cli/shell/shell.ts';
-import { noteLine, TerminalSession, terminalLines } from '../cli/shell/terminal-session.ts';
+import { noteLine, promptOf, TerminalSession, terminalLines } from '../cli/shell/terminal-session.ts';
 import { utf8Bytes } from '../protocol/base64.ts';
 import { type CommandRunner, completers } from './command-runner.ts';
 
@@ -128,7 +128,13 @@ export class HostTerminal {
     else this.#write(noteLine(text));
   }
 
-  /** Prints a button's command or its output. */
+  /** Prints the command that a button stands for, and adds it to the history. */
+  echo(command: string): void {
+    this.report(promptOf(this.host, this.#session?.shell.promptDirectory ?? '~') + command);
+    this.remember(command);
+  }
+
+  /** Prints the output of a button's command. */
   report(text: string): void {
     if (this.#session) this.#session.report(text);
     else this.#write(terminalLines(text));

@@ -1,47 +1,48 @@
-/** The actions of the selected thing as buttons, with their keys. */
+/** The common actions of an object as buttons, with their keys. */
 import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
 import type { ObjectRef } from '../../protocol/events.ts';
-import { useWorld } from '../state/world.ts';
+import { Button } from '../components/button.tsx';
+import { useWorld, type WorldState } from '../state/world.ts';
 import { actionsFor, subjectOf } from './actions.ts';
 import { performAction } from './perform.ts';
 
-export function ActionButtons({ reference }: { reference: ObjectRef }) {
-  // One string of what the buttons say: pictures that change nothing here do not draw them again.
-  const shown = useWorld((state) => {
-    const subject = subjectOf(state.snapshot, reference);
-    return subject
-      ? actionsFor(subject)
-          .filter(({ isRare }) => !isRare)
-          .map((action) => `${action.id}\t${action.label(subject)}\t${action.disabled(subject) ?? ''}`)
-          .join('\n')
-      : '';
-  });
-  if (!shown) return null;
-  const offered = actionsFor(subjectOf(useWorld.getState().snapshot, reference)).filter(({ isRare }) => !isRare);
+function buttonsFor({ snapshot }: WorldState, reference: ObjectRef) {
+  const subject = subjectOf(snapshot, reference);
+  if (!subject) return [];
+  return actionsFor(subject)
+    .filter(({ isRare }) => !isRare)
+    .map((action) => ({ action, label: action.label(subject), disabled: action.disabled(subject) }));
+}
+
+interface Props {
+  reference: ObjectRef;
+  className?: string;
+}
+
+export function ActionButtons({ reference, className = 'px-5 pt-3 max-[720px]:px-[14px]' }: Props): JSX.Element | null {
+  // Subscribing to the texts alone avoids a render for every snapshot.
+  useWorld((state) =>
+    buttonsFor(state, reference)
+      .map(({ label, disabled }) => `${label} ${disabled}`)
+      .join(),
+  );
+  const buttons = buttonsFor(useWorld.getState(), reference);
+  if (buttons.length === 0) return null;
   return (
-    <fieldset className="flex flex-wrap gap-2 px-5 pt-3 max-[720px]:px-[14px]" aria-label={t`Do something to it`}>
-      {shown.split('\n').map((line, index) => {
-        const [id, label, disabled] = line.split('\t');
-        const action = offered[index];
-        return (
-          <button
-            key={id}
-            type="button"
-            aria-disabled={disabled ? true : undefined}
-            aria-keyshortcuts={action?.key}
-            title={disabled || undefined}
-            onClick={() => action && performAction(action, reference)}
-            className="inline-flex h-7 items-center gap-[6px] rounded-control border border-line2 px-[10px] text-small hover:bg-raise aria-disabled:border-line aria-disabled:text-t3 aria-disabled:hover:bg-transparent max-[720px]:h-11"
-          >
-            {label}
-            {action?.key && (
-              <span className="font-mono text-[11px] text-t3 max-[720px]:hidden" aria-hidden="true">
-                {action.key}
-              </span>
-            )}
-          </button>
-        );
-      })}
+    <fieldset className={`flex flex-wrap gap-2 ${className}`} aria-label={t`Actions`}>
+      {buttons.map(({ action, label, disabled }) => (
+        <Button
+          key={action.id}
+          aria-disabled={disabled ? true : undefined}
+          shortcut={action.key}
+          tooltip={disabled ?? (action.key && label)}
+          onClick={() => performAction(action, reference)}
+          className="aria-disabled:border-line aria-disabled:text-t3"
+        >
+          {label}
+        </Button>
+      ))}
     </fieldset>
   );
 }

@@ -36,7 +36,7 @@ const world = (change: Partial<Snapshot> = {}) =>
     ...change,
   }) as unknown as Snapshot;
 
-/** What an action does to a thing, as one line. */
+/** Describes an action's effects in one line. */
 function effectOf(id: string, ref: `${string}:${string}`, snapshot = world()): string {
   const subject = subjectOf(snapshot, ref);
   const action = actions.find((row) => row.id === id);
@@ -59,28 +59,28 @@ describe('actions', () => {
     ['power', 'machine:node2', '{"kind":"power-on","machine":"node2"}'],
     ['cable', 'machine:node1', '{"kind":"cable-cut","machine":"node1"}'],
     ['daemon', 'machine:node1', '{"kind":"daemon-restart","machine":"node1"}'],
-    ['daemon', 'machine:node2', '(node2 has no power)'],
+    ['daemon', 'machine:node2', '(node2 is powered off)'],
     ['drain', 'machine:node1', 'any$ docker node update --availability drain node1'],
     ['drain', 'node:id-node2', 'any$ docker node update --availability active node2'],
-    ['drain', 'machine:node4', '(node4 is in no swarm)'],
+    ['drain', 'machine:node4', '(node4 is not in a swarm)'],
     ['promote', 'machine:node3', 'any$ docker node promote node3'],
     ['promote', 'machine:node1', 'any$ docker node demote node1'],
-    ['kill', 'task:t1', 'node3$ docker kill c0ffee000000'],
-    ['kill', `container:${container.id}`, 'node3$ docker kill c0ffee000000'],
+    ['kill', 'task:t1', 'node3$ docker kill web.1.t1'],
+    ['kill', `container:${container.id}`, 'node3$ docker kill web.1.t1'],
     ['stop-daemon', 'machine:node1', '{"kind":"daemon-stop","machine":"node1"}'],
-    ['stop-daemon', 'machine:node2', '(node2 has no power)'],
+    ['stop-daemon', 'machine:node2', '(node2 is powered off)'],
     ['cut-off', 'machine:node3', '{"kind":"partition","machines":["node3"]}'],
     ['crash', 'task:t1', `{"kind":"container-crash","machine":"node3","container":"${container.id}","exitCode":1}`],
-    ['scale-up', 'service:s1', 'any$ docker service scale web=4'],
-    ['scale-down', 'service:s1', 'any$ docker service scale web=2'],
-    ['scale-up', 'service:s2', '(a global service has one task per node)'],
-    ['replace', 'service:s2', 'any$ docker service update --force agent'],
+    ['scale-up', 'service:s1', '{"type":"scale","service":"s1","by":1}'],
+    ['scale-down', 'service:s1', '{"type":"scale","service":"s1","by":-1}'],
+    ['scale-up', 'service:s2', '(A global service has one task per node)'],
+    ['replace', 'service:s2', 'any$ docker service update -d --force agent'],
     ['power', 'machine:gone', 'nothing'],
   ] as const)('%s on %s: %s', (id, ref, expected) => {
     expect(effectOf(id, ref)).toBe(expected);
   });
 
-  it('starts a stopped daemon and mends a cut cable', () => {
+  it('starts a stopped daemon and reconnects a node', () => {
     const snapshot = world({ machines: [machine('node1', { daemon: 'stopped', cable: false })] });
     expect(effectOf('daemon', 'machine:node1', snapshot)).toContain('daemon-start');
     expect(effectOf('cable', 'machine:node1', snapshot)).toContain('cable-mend');
@@ -99,7 +99,7 @@ describe('actions', () => {
     expect(effectOf(id, 'machine:node1', snapshot)).toContain(kind);
   });
 
-  it('closes all that gossip uses', () => {
+  it('blocks both protocols that gossip uses', () => {
     const subject = subjectOf(world({ machines: [machine('node1', { closedPorts: [] })] }), 'machine:node1')!;
     const close = actions.find(({ id }) => id === 'close-7946')!;
     expect(close.effects(subject)).toHaveLength(2);
@@ -112,7 +112,7 @@ describe('actions', () => {
 
   it('cannot kill a container that does not run', () => {
     const snapshot = world({ machines: [machine('node3')] });
-    expect(effectOf('kill', 'task:t1', snapshot)).toBe('(no container is running)');
+    expect(effectOf('kill', 'task:t1', snapshot)).toBe('(The container is not running)');
   });
 
   it('K means power on a machine and kill on a task', () => {
@@ -121,11 +121,11 @@ describe('actions', () => {
     expect(actionForKey(null, 'k')).toBeUndefined();
   });
 
-  it('offers nothing for what cannot be acted upon', () => {
+  it('offers no actions for an event', () => {
     expect(actionsFor(subjectOf(world(), 'event:5'))).toEqual([]);
   });
 
-  it('gives no key twice to one kind of thing', () => {
+  it('uses no key twice for one kind of object', () => {
     for (const kind of ['machine', 'container'] as const) {
       const keys = actions.filter((action) => action.appliesTo === kind && action.key).map((action) => action.key);
       expect(new Set(keys).size).toBe(keys.length);
@@ -143,6 +143,15 @@ describe('actions', () => {
 describe('the terminal for a command', () => {
   it.each([
     ['the one on screen, if it manages', 'node1', world(), 'node1'],
+    [
+      'but not one that is cut off from the leader',
+      'node2',
+      world({
+        machines: [machine('node1'), machine('node2')],
+        quorum: { leader: 'node1', members: [{ machine: 'node2', reachable: false }] } as Snapshot['quorum'],
+      }),
+      'node1',
+    ],
     ['else the leader', 'node3', world(), 'node1'],
     ['else any manager that runs', null, world({ quorum: null }), 'node1'],
     ['nobody, when no manager runs', null, world({ machines: [machine('node2', { power: false })] }), null],

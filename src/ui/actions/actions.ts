@@ -1,6 +1,6 @@
 /**
- * Everything that can be done to a machine or a container with a button, the context menu or a key: one list of data. What an action
- * does is a list of effects: a docker command for a terminal, or a fault; so each click can print what it stands for.
+ * The table of everything that a button, the context menu, the palette or a key can do to a node, container or service.
+ * An action yields effects (`effects.ts`), so that each click can print the command that it stands for.
  */
 import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../protocol/events.ts';
@@ -18,16 +18,13 @@ import {
   taskWithId,
 } from '../state/rows.ts';
 import { watchedNow } from '../state/watched.ts';
+import { commandHost, type Effect } from './effects.ts';
 import { partitionActs } from './link-acts.ts';
+import { killEffect } from './quick-actions.ts';
 
-/** What an action does to the world. `host` null: the terminal of any manager that can be reached. */
-export type Effect =
-  | { type: 'command'; host: string | null; command: string }
-  | { type: 'fault'; fault: Fault; note: string }
-  /** Opens the panel of the machine's links. */
-  | { type: 'links'; machine: string };
+export { commandHost };
 
-/** The thing acted upon, with the rows that belong to it. */
+/** The object of an action, with its related rows. */
 export interface Subject {
   snapshot: Snapshot;
   machine?: MachineView;
@@ -42,293 +39,280 @@ export type SubjectKind = 'machine' | 'container' | 'service';
 export interface Action {
   id: string;
   label(subject: Subject): string;
-  /** Single key, upper case as printed; pressed without modifiers. */
+  /** A single key in upper case, pressed without modifiers. */
   key?: string;
   appliesTo: SubjectKind;
-  /** Seldom wanted: in the menu and the palette, not among the buttons. */
+  /** Restricts the action to some objects of its kind. */
+  isOffered?(subject: Subject): boolean;
+  /** A rare action appears in the menu and the palette, but gets no button. */
   isRare?: true;
-  /** Why it cannot be done now, in words; null when it can. */
+  /** Returns why the action is not possible now, or null. */
   disabled(subject: Subject): string | null;
   effects(subject: Subject): Effect[];
 }
 
-const hostOf = (subject: Subject) => subject.machine?.name ?? '';
-const noPower = (subject: Subject) => (subject.machine?.power ? null : t`${hostOf(subject)} has no power`);
-const notInSwarm = (subject: Subject) => (subject.node ? null : t`${hostOf(subject)} is in no swarm`);
-/** Docker wants an id where two node objects carry the same host name. */
-function nodeArgument(subject: Subject): string {
-  const same = subject.snapshot.nodes.filter((node) => node.machine === subject.node?.machine);
-  return same.length > 1 ? (subject.node?.id ?? '') : (subject.node?.machine ?? '');
+const hostOf = (subject: Subject): string => subject.machine?.name ?? subject.node?.machine ?? '';
+const fault = (fault: Fault, note?: string): Effect[] => [{ type: 'fault', fault, note }];
+const onManager = (command: string): Effect[] => [{ type: 'command', host: null, command }];
+
+function poweredOff(subject: Subject): string | null {
+  const node = hostOf(subject);
+  return subject.machine?.power ? null : t`${node} is powered off`;
 }
-const nodeUpdate = (subject: Subject, flags: string): Effect[] => [
-  { type: 'command', host: null, command: `docker node update ${flags} ${nodeArgument(subject)}` },
-];
-const fault = (fault: Fault, note: string): Effect[] => [{ type: 'fault', fault, note }];
 
-const power: Action = {
-  id: 'power',
-  key: 'K',
-  appliesTo: 'machine',
-  label: (subject) => (subject.machine?.power ? t`Power off` : t`Power on`),
-  disabled: () => null,
-  effects: (subject) =>
-    subject.machine?.power
-      ? fault({ kind: 'power-off', machine: hostOf(subject) }, t`power off: ${hostOf(subject)}`)
-      : fault({ kind: 'power-on', machine: hostOf(subject) }, t`power on: ${hostOf(subject)}`),
-};
+function daemonDown(subject: Subject): string | null {
+  const node = hostOf(subject);
+  return (
+    poweredOff(subject) ?? (subject.machine?.daemon === 'stopped' ? t`The daemon on ${node} is not running` : null)
+  );
+}
 
-const cable: Action = {
-  id: 'cable',
-  key: 'C',
-  appliesTo: 'machine',
-  label: (subject) => (subject.machine?.cable ? t`Cut cable` : t`Mend cable`),
-  disabled: () => null,
-  effects: (subject) =>
-    subject.machine?.cable
-      ? fault({ kind: 'cable-cut', machine: hostOf(subject) }, t`cable cut: ${hostOf(subject)}`)
-      : fault({ kind: 'cable-mend', machine: hostOf(subject) }, t`cable mended: ${hostOf(subject)}`),
-};
+function notInSwarm(subject: Subject): string | null {
+  const node = hostOf(subject);
+  return subject.node ? null : t`${node} is not in a swarm`;
+}
 
-const daemon: Action = {
-  id: 'daemon',
-  key: 'R',
-  appliesTo: 'machine',
-  label: (subject) => (subject.machine?.daemon === 'stopped' ? t`Start daemon` : t`Restart daemon`),
-  disabled: noPower,
-  effects: (subject) =>
-    subject.machine?.daemon === 'stopped'
-      ? fault({ kind: 'daemon-start', machine: hostOf(subject) }, t`daemon start: ${hostOf(subject)}`)
-      : fault({ kind: 'daemon-restart', machine: hostOf(subject) }, t`daemon restart: ${hostOf(subject)}`),
-};
+/** Docker needs the id where two nodes have the same host name. */
+function nodeArgument({ snapshot, node }: Subject): string {
+  const namesakes = snapshot.nodes.filter(({ machine }) => machine === node?.machine);
+  return (namesakes.length > 1 ? node?.id : node?.machine) ?? '';
+}
 
-const drain: Action = {
-  id: 'drain',
-  key: 'D',
+const join = (role: 'manager' | 'worker', label: string): Action => ({
+  id: `join-${role}`,
   appliesTo: 'machine',
-  label: (subject) => (subject.node?.availability === 'active' || !subject.node ? 'Drain' : t`Activate`),
-  disabled: notInSwarm,
-  effects: (subject) =>
-    nodeUpdate(subject, `--availability ${subject.node?.availability === 'active' ? 'drain' : 'active'}`),
-};
+  isOffered: ({ machine }) => machine?.swarm === 'inactive',
+  label: () => label,
+  disabled: daemonDown,
+  effects: (subject) => [{ type: 'join', role, machine: hostOf(subject) }],
+});
 
-const promote: Action = {
-  id: 'promote',
-  key: 'P',
-  appliesTo: 'machine',
-  label: (subject) => (subject.node?.role === 'manager' ? t`Demote` : t`Promote`),
-  disabled: notInSwarm,
-  effects: (subject) => [
-    {
-      type: 'command',
-      host: null,
-      command: `docker node ${subject.node?.role === 'manager' ? 'demote' : 'promote'} ${nodeArgument(subject)}`,
+const nodeActions: readonly Action[] = [
+  {
+    id: 'power',
+    key: 'K',
+    appliesTo: 'machine',
+    label: ({ machine }) => (machine?.power ? t`Kill node` : t`Start node`),
+    disabled: () => null,
+    effects: (subject) => fault({ kind: subject.machine?.power ? 'power-off' : 'power-on', machine: hostOf(subject) }),
+  },
+  {
+    id: 'cable',
+    key: 'C',
+    appliesTo: 'machine',
+    label: ({ machine }) => (machine?.cable ? t`Disconnect` : t`Reconnect`),
+    disabled: () => null,
+    effects: (subject) =>
+      fault({ kind: subject.machine?.cable ? 'cable-cut' : 'cable-mend', machine: hostOf(subject) }),
+  },
+  {
+    id: 'daemon',
+    key: 'R',
+    appliesTo: 'machine',
+    label: ({ machine }) => (machine?.daemon === 'stopped' ? t`Start daemon` : t`Restart daemon`),
+    disabled: poweredOff,
+    effects: (subject) =>
+      fault({
+        kind: subject.machine?.daemon === 'stopped' ? 'daemon-start' : 'daemon-restart',
+        machine: hostOf(subject),
+      }),
+  },
+  {
+    id: 'drain',
+    key: 'D',
+    appliesTo: 'machine',
+    label: ({ node }) => (!node || node.availability === 'active' ? t`Drain` : t`Activate`),
+    disabled: notInSwarm,
+    effects: (subject) => {
+      const availability = subject.node?.availability === 'active' ? 'drain' : 'active';
+      return onManager(`docker node update --availability ${availability} ${nodeArgument(subject)}`);
     },
-  ],
-};
+  },
+  {
+    id: 'promote',
+    key: 'P',
+    appliesTo: 'machine',
+    label: ({ node }) => (node?.role === 'manager' ? t`Demote` : t`Promote`),
+    disabled: notInSwarm,
+    effects: (subject) =>
+      onManager(`docker node ${subject.node?.role === 'manager' ? 'demote' : 'promote'} ${nodeArgument(subject)}`),
+  },
+  join('worker', t`Join as worker`),
+  join('manager', t`Join as manager`),
+  {
+    id: 'links',
+    appliesTo: 'machine',
+    isRare: true,
+    label: () => t`Link quality…`,
+    disabled: () => null,
+    effects: (subject) => [{ type: 'links', machine: hostOf(subject) }],
+  },
+  {
+    id: 'cut-off',
+    appliesTo: 'machine',
+    isRare: true,
+    label: () => t`Partition from the other nodes`,
+    disabled: () => null,
+    effects: (subject) => partitionActs(subject.snapshot, [hostOf(subject)]),
+  },
+  {
+    id: 'stop-daemon',
+    appliesTo: 'machine',
+    isRare: true,
+    label: () => t`Stop daemon`,
+    disabled: daemonDown,
+    effects: (subject) => fault({ kind: 'daemon-stop', machine: hostOf(subject) }),
+  },
+];
 
-const cutOff: Action = {
-  id: 'cut-off',
-  appliesTo: 'machine',
-  isRare: true,
-  label: () => t`Cut off from the rest`,
-  disabled: () => null,
-  effects: (subject) => partitionActs(subject.snapshot, [hostOf(subject)]),
-};
+type Choice = readonly [label: string, effects: (node: string) => Effect[]];
 
-const links: Action = {
-  id: 'links',
-  appliesTo: 'machine',
-  isRare: true,
-  label: () => t`Links: delay, loss, cuts…`,
-  disabled: () => null,
-  effects: (subject) => [{ type: 'links', machine: hostOf(subject) }],
-};
-
-const stopDaemon: Action = {
-  id: 'stop-daemon',
-  appliesTo: 'machine',
-  isRare: true,
-  label: () => t`Stop daemon`,
-  disabled: (subject) =>
-    noPower(subject) ??
-    (subject.machine?.daemon === 'stopped' ? t`the daemon of ${hostOf(subject)} does not run` : null),
-  effects: (subject) => fault({ kind: 'daemon-stop', machine: hostOf(subject) }, t`daemon stop: ${hostOf(subject)}`),
-};
-
-/** A trouble that comes and goes with the same entry. */
-function trouble(
-  id: string,
-  [begin, end]: readonly [string, string],
-  isThere: (machine: MachineView) => boolean,
-  faults: (machine: string) => readonly [Fault | Fault[], Fault | Fault[]],
-): Action {
-  const isOn = ({ machine }: Subject): boolean => (machine ? isThere(machine) : false);
+/** A fault that one menu entry switches on and off. */
+function toggle(id: string, isOn: (machine: MachineView) => boolean, on: Choice, off: Choice): Action {
+  const choice = ({ machine }: Subject): Choice => (machine && isOn(machine) ? off : on);
   return {
     id,
     appliesTo: 'machine',
     isRare: true,
-    label: (subject) => (isOn(subject) ? end : begin).replace(/^./, (letter) => letter.toUpperCase()),
-    disabled: noPower,
-    effects: (subject) => {
-      const [toBegin, toEnd] = faults(hostOf(subject));
-      const [words, chosen] = isOn(subject) ? [end, toEnd] : [begin, toBegin];
-      const note = `${words}: ${hostOf(subject)}`;
-      return [chosen].flat().flatMap((one) => fault(one, note));
-    },
+    label: (subject) => choice(subject)[0],
+    disabled: poweredOff,
+    effects: (subject) => choice(subject)[1](hostOf(subject)),
   };
 }
 
-const isClosed = (wanted: number) => (machine: MachineView) => machine.closedPorts.some(({ port }) => port === wanted);
+const restoreDisk = (node: string) => fault({ kind: 'disk-mend', machine: node }, t`Restored the disk of ${node}.`);
+const resetClock = (node: string) => fault({ kind: 'clock-mend', machine: node }, t`Reset the clock of ${node}.`);
 
-/** Managers; gossip; overlay networks. */
+/** The ports for cluster management, gossip and overlay traffic. */
 const swarmPorts: readonly (readonly [number, ...('tcp' | 'udp')[]])[] = [
   [2377, 'tcp'],
   [7946, 'tcp', 'udp'],
   [4789, 'udp'],
 ];
 
-const troubles: readonly Action[] = [
-  trouble(
+const nodeFaults: readonly Action[] = [
+  toggle(
     'pause-daemon',
-    [t`pause daemon`, t`resume daemon`],
-    ({ troubles: has }) => has?.paused === true,
-    (machine) => [
-      { kind: 'daemon-pause', machine },
-      { kind: 'daemon-resume', machine },
-    ],
+    ({ troubles }) => troubles?.paused === true,
+    [t`Pause daemon`, (machine) => fault({ kind: 'daemon-pause', machine })],
+    [t`Resume daemon`, (machine) => fault({ kind: 'daemon-resume', machine })],
   ),
-  trouble(
+  toggle(
     'fill-disk',
-    [t`fill disk`, t`free disk`],
-    ({ troubles: has }) => has?.diskFull === true,
-    (machine) => [
-      { kind: 'disk-full', machine },
-      { kind: 'disk-mend', machine },
-    ],
+    ({ troubles }) => troubles?.diskFull === true,
+    [t`Fill the disk`, (node) => fault({ kind: 'disk-full', machine: node }, t`Filled the disk of ${node}.`)],
+    [t`Free disk space`, restoreDisk],
   ),
-  trouble(
+  toggle(
     'slow-disk',
-    [t`slow disk: 500 ms`, t`mend disk`],
-    ({ troubles: has }) => has?.diskSync !== undefined,
-    (machine) => [
-      { kind: 'disk-slow', machine, syncMs: 500 },
-      { kind: 'disk-mend', machine },
+    ({ troubles }) => troubles?.diskSync !== undefined,
+    [
+      t`Slow down the disk`,
+      (node) => fault({ kind: 'disk-slow', machine: node, syncMs: 500 }, t`Disk writes on ${node} now take 500 ms.`),
     ],
+    [t`Restore disk speed`, restoreDisk],
   ),
-  trouble(
+  toggle(
     'fast-clock',
-    [t`clock runs double`, t`mend clock`],
-    ({ troubles: has }) => has?.clockRate !== undefined,
-    (machine) => [
-      { kind: 'clock-rate', machine, rate: 2 },
-      { kind: 'clock-mend', machine },
+    ({ troubles }) => troubles?.clockRate !== undefined,
+    [
+      t`Double the clock speed`,
+      (node) => fault({ kind: 'clock-rate', machine: node, rate: 2 }, t`The clock of ${node} now runs twice as fast.`),
     ],
+    [t`Restore clock speed`, resetClock],
   ),
-  trouble(
+  toggle(
     'wrong-clock',
-    [t`clock an hour ahead`, t`set clock right`],
-    ({ troubles: has }) => has?.clockOffset !== undefined,
-    (machine) => [
-      { kind: 'clock-jump', machine, seconds: 3600 },
-      { kind: 'clock-mend', machine },
-    ],
+    ({ troubles }) => troubles?.clockOffset !== undefined,
+    [t`Set the clock an hour ahead`, (machine) => fault({ kind: 'clock-jump', machine, seconds: 3600 })],
+    [t`Reset the clock`, resetClock],
   ),
-  ...swarmPorts.map(([port, ...protocols]) =>
-    trouble(`close-${port}`, [t`close port ${port}`, t`open port ${port}`], isClosed(port), (machine) => [
-      protocols.map((protocol) => ({ kind: 'port-close', machine, port, protocol })),
-      protocols.map((protocol) => ({ kind: 'port-open', machine, port, protocol })),
-    ]),
-  ),
+  ...swarmPorts.map(([port, ...protocols]) => {
+    const firewall = (kind: 'port-close' | 'port-open') => (machine: string) =>
+      protocols.flatMap((protocol) => fault({ kind, machine, port, protocol }));
+    return toggle(
+      `close-${port}`,
+      ({ closedPorts }) => closedPorts.some((closed) => closed.port === port),
+      [t`Block port ${port}`, firewall('port-close')],
+      [t`Unblock port ${port}`, firewall('port-open')],
+    );
+  }),
   {
     id: 'lose-disk',
     appliesTo: 'machine',
     isRare: true,
-    label: () => t`Lose disk`,
-    disabled: noPower,
-    effects: (subject) =>
-      fault({ kind: 'disk-lost', machine: hostOf(subject), what: 'everything' }, t`lose disk: ${hostOf(subject)}`),
+    label: () => t`Wipe the disk`,
+    disabled: poweredOff,
+    effects: (subject) => {
+      const node = hostOf(subject);
+      return fault({ kind: 'disk-lost', machine: node, what: 'everything' }, t`Wiped the disk of ${node}.`);
+    },
   },
 ];
 
-const kill: Action = {
-  id: 'kill',
-  key: 'K',
-  appliesTo: 'container',
-  label: () => t`Kill container`,
-  disabled: (subject) => {
-    if (subject.container?.state !== 'running') return t`no container is running`;
-    return subject.machine?.daemon === 'running' ? null : t`the daemon of ${hostOf(subject)} does not answer`;
-  },
-  effects: (subject) => [
-    { type: 'command', host: hostOf(subject), command: `docker kill ${subject.container?.id.slice(0, 12) ?? ''}` },
-  ],
-};
+const notRunning = ({ container }: Subject): string | null =>
+  container?.state === 'running' ? null : t`The container is not running`;
 
-const crash: Action = {
-  id: 'crash',
-  appliesTo: 'container',
-  isRare: true,
-  label: () => t`Crash with exit code 1`,
-  disabled: (subject) => (subject.container?.state === 'running' ? null : t`no container is running`),
-  effects: (subject) => {
-    const container = subject.container?.id ?? '';
-    return fault(
-      { kind: 'container-crash', machine: hostOf(subject), container, exitCode: 1 },
-      t`container crash: ${container.slice(0, 12)} on ${hostOf(subject)}, exit code 1`,
-    );
+const containerActions: readonly Action[] = [
+  {
+    id: 'kill',
+    key: 'K',
+    appliesTo: 'container',
+    label: () => t`Kill container`,
+    disabled: (subject) => notRunning(subject) ?? daemonDown(subject),
+    effects: ({ machine, container }) => (machine && container ? [killEffect(machine, container)] : []),
   },
-};
+  {
+    id: 'crash',
+    appliesTo: 'container',
+    isRare: true,
+    label: () => t`Crash with exit code 1`,
+    disabled: notRunning,
+    effects: (subject) => {
+      const [name, node] = [subjectName(subject), hostOf(subject)];
+      return fault(
+        { kind: 'container-crash', machine: node, container: subject.container?.id ?? '', exitCode: 1 },
+        t`Crashed ${name} on ${node} with exit code 1.`,
+      );
+    },
+  },
+];
 
-/** A docker command about a service. */
 function serviceAction(
   id: string,
   label: string,
-  command: (service: ServiceView) => string,
+  effects: (service: ServiceView) => Effect[],
   disabled: (service: ServiceView) => string | null = () => null,
 ): Action {
   return {
     id,
     appliesTo: 'service',
     label: () => label,
-    disabled: ({ service }) => (service ? disabled(service) : t`it is gone`),
-    effects: ({ service }) =>
-      service ? [{ type: 'command', host: null, command: `docker service ${command(service)}` }] : [],
+    disabled: ({ service }) => (service ? disabled(service) : t`The service no longer exists.`),
+    effects: ({ service }) => (service ? effects(service) : []),
   };
 }
 
 const notScalable = ({ mode }: ServiceView): string | null =>
-  mode === 'global' || mode === 'global-job' ? t`a global service has one task per node` : null;
+  mode === 'global' || mode === 'global-job' ? t`A global service has one task per node` : null;
 
 const serviceActions: readonly Action[] = [
-  serviceAction('scale-up', t`One task more`, ({ name, desired }) => `scale ${name}=${desired + 1}`, notScalable),
+  serviceAction('scale-up', t`Scale up`, ({ id }) => [{ type: 'scale', service: id, by: 1 }], notScalable),
   serviceAction(
     'scale-down',
-    t`One task less`,
-    ({ name, desired }) => `scale ${name}=${Math.max(0, desired - 1)}`,
-    (service) => notScalable(service) ?? (service.desired === 0 ? t`there is none left` : null),
+    t`Scale down`,
+    ({ id }) => [{ type: 'scale', service: id, by: -1 }],
+    (service) => notScalable(service) ?? (service.desired === 0 ? t`The service has no replicas` : null),
   ),
-  serviceAction('replace', t`Replace all tasks`, ({ name }) => `update --force ${name}`),
-  serviceAction('rollback', t`Roll back`, ({ name }) => `rollback ${name}`),
-  serviceAction('remove', t`Remove`, ({ name }) => `rm ${name}`),
+  serviceAction('replace', t`Force update`, ({ name }) => onManager(`docker service update -d --force ${name}`)),
+  serviceAction('rollback', t`Roll back`, ({ name }) => onManager(`docker service rollback -d ${name}`)),
+  serviceAction('remove', t`Remove`, ({ name }) => onManager(`docker service rm ${name}`)),
 ];
 
-/** In the order in which menus and buttons show them. */
-export const actions: readonly Action[] = [
-  power,
-  cable,
-  daemon,
-  drain,
-  promote,
-  links,
-  cutOff,
-  stopDaemon,
-  ...troubles,
-  kill,
-  crash,
-  ...serviceActions,
-];
+/** All actions, in the order of menus and buttons. */
+export const actions: readonly Action[] = [...nodeActions, ...nodeFaults, ...containerActions, ...serviceActions];
 
-/** The rows behind a selected thing; null when it is gone. */
+/** Looks up the rows of an object. Returns null if it no longer exists. */
 export function subjectOf(snapshot: Snapshot | null, ref: ObjectRef | null): Subject | null {
   if (!snapshot || !ref) return null;
   const { kind, id } = splitRef(ref);
@@ -373,54 +357,38 @@ function kindOf(subject: Subject): SubjectKind | null {
   return subject.machine ? 'machine' : null;
 }
 
-/** What can be done to this thing. */
+/** Returns the actions that an object offers, disabled ones included. */
 export function actionsFor(subject: Subject | null): readonly Action[] {
   if (!subject) return [];
   const kind = kindOf(subject);
-  return actions.filter((action) => action.appliesTo === kind && isAllowed(action, subject));
+  return actions.filter(
+    (action) => action.appliesTo === kind && (action.isOffered?.(subject) ?? true) && isAllowed(action, subject),
+  );
 }
 
-/** In a real swarm only what a manager's daemon does, and only where the page may change anything. */
+/** A watched swarm allows only commands to a manager, and only with `--allow-write`. */
 function isAllowed(action: Action, subject: Subject): boolean {
   if (subject.snapshot.machines[0]?.known !== 'node') return true;
   if (!watchedNow()?.allowWrite) return false;
-  return action.effects(subject).every((effect) => effect.type === 'command' && effect.host === null);
+  const effects = action.effects(subject);
+  const isForManager = (effect: Effect) =>
+    effect.type === 'scale' || (effect.type === 'command' && effect.host === null);
+  return effects.length > 0 && effects.every(isForManager);
 }
 
-/** Those that are offered as buttons, and the rest. */
-export function splitActions(subject: Subject | null): { usual: readonly Action[]; rare: readonly Action[] } {
-  const all = actionsFor(subject);
-  return { usual: all.filter(({ isRare }) => !isRare), rare: all.filter(({ isRare }) => isRare) };
-}
-
-/** The action of a pressed key, if it has one for this thing and can be done. */
+/** Returns the enabled action that has this key, if there is one. */
 export function actionForKey(subject: Subject | null, key: string): Action | undefined {
   const wanted = key.toUpperCase();
   return actionsFor(subject).find((action) => action.key === wanted && subject && action.disabled(subject) === null);
 }
 
-/** The name of the thing, as menus and headings say it. */
 export function subjectName(subject: Subject): string {
   if (subject.task) return taskName(subject.task);
   if (subject.service) return subject.service.name;
-  return subject.container?.name ?? subject.machine?.name ?? subject.node?.machine ?? '';
+  return subject.container?.name ?? hostOf(subject);
 }
 
-/** A manager whose terminal can change the swarm: `preferred` if it can, else the leader, else any that runs. */
-export function commandHost(snapshot: Snapshot, preferred: string | null): string | null {
-  const watched = watchedNow();
-  if (watched) return watched.terminal;
-  const usable = snapshot.machines.filter(
-    (machine) => machine.power && machine.daemon === 'running' && machine.role === 'manager',
-  );
-  const chosen =
-    usable.find((machine) => machine.name === preferred) ??
-    usable.find((machine) => machine.name === snapshot.quorum?.leader) ??
-    usable[0];
-  return chosen?.name ?? null;
-}
-
-/** Where a line can be typed: docker's want a manager, others any machine that has power, `preferred` first. */
+/** Returns the host to type a command on: a manager for docker commands, else `preferred` or any host with power. */
 export function typingHost(snapshot: Snapshot, preferred: string | null, command: string): string | null {
   const live = snapshot.machines.filter((machine) => machine.power);
   const own = live.find((machine) => machine.name === preferred);

@@ -1,29 +1,28 @@
-/** The command that does on a host what a button or a gesture does: whoever learns it here can type it, here and on a real machine. */
+/** Gives the command that causes a fault. It works when typed here, and on real hosts. */
 import type { Fault } from '../../protocol/faults.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 
-/** `node3$ sudo ip link set eth0 down`; null: there is no one command for it. */
-export function faultCommand(fault: Fault, snapshot: Pick<Snapshot, 'machines'>): string | null {
-  const command = 'machine' in fault ? machineCommand(fault) : null;
-  if (command !== null) return `${'machine' in fault ? fault.machine : ''}$ sudo ${command}`;
+/** Returns the command as typed in the terminal of `terminal`, or null if no single command causes the fault. */
+export function faultCommand(fault: Fault, snapshot: Pick<Snapshot, 'machines'>, terminal: string): string | null {
+  const asRootOn = (host: string, command: string | null): string | null =>
+    command && (host === terminal ? `sudo ${command}` : `docker-machine ssh ${host} sudo ${command}`);
   switch (fault.kind) {
     case 'power-off':
-      return `$ docker-machine kill ${fault.machine}`;
+      return `docker-machine kill ${fault.machine}`;
     case 'power-on':
-      return `$ docker-machine start ${fault.machine}`;
+      return `docker-machine start ${fault.machine}`;
     case 'link-cut':
     case 'link-mend': {
       const from = snapshot.machines.find(({ name }) => name === fault.from);
       const option = fault.kind === 'link-cut' ? '-A' : '-D';
-      return from ? `${fault.to}$ sudo iptables ${option} INPUT -s ${from.address} -j DROP` : null;
+      return from ? asRootOn(fault.to, `iptables ${option} INPUT -s ${from.address} -j DROP`) : null;
     }
     default:
-      return null;
+      return 'machine' in fault ? asRootOn(fault.machine, hostCommand(fault)) : null;
   }
 }
 
-/** What the superuser of the machine types. */
-function machineCommand(fault: Extract<Fault, { machine: string }>): string | null {
+function hostCommand(fault: Extract<Fault, { machine: string }>): string | null {
   switch (fault.kind) {
     case 'daemon-stop':
     case 'daemon-start':
@@ -38,7 +37,7 @@ function machineCommand(fault: Extract<Fault, { machine: string }>): string | nu
     case 'cable-mend':
       return 'ip link set eth0 up';
     case 'clock-jump':
-      return `date -s "${fault.seconds < 0 ? '' : '+'}${fault.seconds} seconds"`;
+      return `date -s ${fault.seconds < 0 ? '' : '+'}${fault.seconds}seconds`;
     case 'port-close':
     case 'port-open': {
       const option = fault.kind === 'port-close' ? '-A' : '-D';

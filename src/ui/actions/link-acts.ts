@@ -1,83 +1,74 @@
-/**
- * What can be done to links, as effects like those of `actions.ts`: cuts of one pair, of an island from the rest, and the quality of a link. Each
- * says its fault as a line for the terminal.
- */
+/** Effects on the links between nodes: cutting a pair, partitioning the network, and changing a link's quality. */
 import { t } from '@lingui/core/macro';
-import type { Fault } from '../../protocol/faults.ts';
 import { type LinkView, type Snapshot, usualLink } from '../../protocol/snapshot.ts';
-import type { Effect } from './actions.ts';
+import type { Effect } from './effects.ts';
 
 export type Quality = Pick<LinkView, 'delayMs' | 'jitterMs' | 'loss'>;
 export type QualityField = keyof Quality;
+export type DirectionFault = 'link-cut' | 'link-mend' | 'link-clog' | 'link-unclog';
 
-const effect = (fault: Fault, note: string): Effect => ({ type: 'fault', fault, note });
-
-/** The cable of a machine, out or in. */
-export function cableActs(machine: string, out: boolean): Effect[] {
-  return [
-    out
-      ? effect({ kind: 'cable-cut', machine }, t`cable cut: ${machine}`)
-      : effect({ kind: 'cable-mend', machine }, t`cable mended: ${machine}`),
-  ];
-}
-
-/** Both directions of a pair that are not so already. */
-export function linkActs(links: readonly LinkView[], [a, b]: readonly [string, string], out: boolean): Effect[] {
-  const kind = out ? 'link-cut' : 'link-mend';
-  const both: (readonly [string, string])[] = [
+/** Cuts or restores both directions of a pair, skipping any that is in that state already. */
+export function linkActs(links: readonly LinkView[], [a, b]: readonly [string, string], cut: boolean): Effect[] {
+  const directions: (readonly [string, string])[] = [
     [a, b],
     [b, a],
   ];
-  return both
-    .filter(([from, to]) => (linkBetween(links, from, to)?.cut ?? false) !== out)
-    .map(([from, to]) => effect({ kind, from, to }, `${kind}: ${from} → ${to}`));
+  return directions
+    .filter(([from, to]) => (linkBetween(links, from, to)?.cut ?? false) !== cut)
+    .flatMap(([from, to]) => directionActs(cut ? 'link-cut' : 'link-mend', from, to));
 }
 
-/** One direction of a pair. */
-export function directionActs(kind: 'link-cut' | 'link-mend' | 'link-clog' | 'link-unclog', from: string, to: string) {
-  return [effect({ kind, from, to }, `${kind}: ${from} → ${to}`)];
+/** Changes one direction of a pair. */
+export function directionActs(kind: DirectionFault, from: string, to: string): Effect[] {
+  const notes: Partial<Record<DirectionFault, string>> = {
+    'link-clog': t`Holding back packets from ${from} to ${to}.`,
+    'link-unclog': t`Released the packets from ${from} to ${to}.`,
+  };
+  return [{ type: 'fault', fault: { kind, from, to }, note: notes[kind] }];
 }
 
-/** Cuts an island off from the rest; the smaller side is named. */
-export function partitionActs(snapshot: Snapshot, island: readonly string[]): Effect[] {
-  const inside = new Set(island);
+/** Cuts all links between these nodes and the others. The note names the smaller side. */
+export function partitionActs(snapshot: Snapshot, side: readonly string[]): Effect[] {
+  const inside = new Set(side);
   const rest = snapshot.machines.map(({ name }) => name).filter((name) => !inside.has(name));
-  const machines = rest.length < island.length ? rest : [...island];
+  const machines = rest.length < side.length ? rest : [...side];
   if (machines.length === 0) return [];
-  return [effect({ kind: 'partition', machines }, t`partition: ${machines.join(' ')} | the rest`)];
+  const names = machines.join(', ');
+  return [
+    { type: 'fault', fault: { kind: 'partition', machines }, note: t`Partitioned ${names} from the other nodes.` },
+  ];
 }
 
-/** All links as they were made. */
+/** Restores every link that is cut or degraded. */
 export function mendActs(snapshot: Snapshot): Effect[] {
   const ends = new Set((snapshot.links ?? []).flatMap(({ from, to }) => [from, to]));
   const machines = snapshot.machines.map(({ name }) => name).filter((name) => ends.has(name));
   if (machines.length === 0) return [];
-  return [effect({ kind: 'links-mend', machines }, `links-mend: ${machines.join(' ')}`)];
+  return [{ type: 'fault', fault: { kind: 'links-mend', machines }, note: t`Restored all links.` }];
 }
 
-/** Another quality of the links of a machine to one other, or to all. */
+/** Changes the quality of the link between two nodes; with `to` null, of all links of `from`. */
 export function qualityActs(snapshot: Snapshot, from: string, to: string | null, change: Partial<Quality>): Effect[] {
   const others = to === null ? snapshot.machines.map(({ name }) => name).filter((name) => name !== from) : [to];
-  const words = Object.entries(change)
-    .map(([field, value]) => `${field} ${value}`)
-    .join(', ');
-  return others.map((other) => ({
-    ...effect({ kind: 'link-quality', from, to: other, ...change }, ''),
-    note:
-      to === null
-        ? other === others[0]
-          ? t`link-quality: ${from} ↔ all others: ${words}`
-          : ''
-        : `link-quality: ${from} ↔ ${to}: ${words}`,
+  const { delayMs, jitterMs, loss } = { ...qualityOf(snapshot, from, to), ...change };
+  const percent = Math.round(loss * 100);
+  const note =
+    to === null
+      ? t`All links of ${from}: delay ${delayMs} ms, jitter ${jitterMs} ms, loss ${percent} %.`
+      : t`Link ${from} ↔ ${to}: delay ${delayMs} ms, jitter ${jitterMs} ms, loss ${percent} %.`;
+  return others.map((other, index) => ({
+    type: 'fault',
+    fault: { kind: 'link-quality', from, to: other, ...change },
+    note: index === 0 ? note : undefined,
   }));
 }
 
-/** The link from one machine to another, if it is not as usual. */
+/** Returns one direction of a link, or null if it is in its default state. */
 export function linkBetween(links: readonly LinkView[], from: string, to: string): LinkView | null {
   return links.find((link) => link.from === from && link.to === to) ?? null;
 }
 
-/** Quality of a link; of those to all others that of the first. */
+/** Returns a link's quality; with `to` null, that of the link to the first other node. */
 export function qualityOf(snapshot: Snapshot, from: string, to: string | null): Quality {
   const other = to ?? snapshot.machines.find(({ name }) => name !== from)?.name ?? '';
   return linkBetween(snapshot.links ?? [], from, other) ?? usualLink;

@@ -53,7 +53,9 @@ function boot(): Booted {
   const load: PageMessage | null = start && {
     type: 'call',
     id: 0,
-    call: from ? { call: 'open', moment: from, otherwise: start } : { call: 'load', start },
+    call: from
+      ? { call: 'open', moment: from, otherwise: start, clients: true }
+      : { call: 'load', start, clients: true },
   };
   const open = (): WorldLink => {
     const onBroken = (message: string): void => tell(message);

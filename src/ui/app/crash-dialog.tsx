@@ -40,7 +40,7 @@ export default function CrashDialog({ crash }: { crash: Crash }) {
         {start && (
           <button
             type="button"
-            onClick={() => void loadStart(start)}
+            onClick={() => void loadStart(start, { clients: true })}
             className="h-9 rounded-control border border-line2 px-4 hover:bg-raise"
           >
             {t`Begin this world again`}

@@ -133,9 +133,9 @@ export function call<Kind extends PageCall['call']>(request: CallOf<Kind>): Prom
   });
 }
 
-/** Begins another world. Resolves when its first picture is in the store. */
-export async function loadStart(start: Start | string): Promise<void> {
-  await call<'load'>({ call: 'load', start });
+/** Loads another cluster and resolves when its first snapshot is in the store. `clients` sends traffic to its published ports. */
+export async function loadStart(start: Start | string, { clients = false } = {}): Promise<void> {
+  await call<'load'>({ call: 'load', start, clients });
 }
 
 /** Makes something go wrong, or right again. */

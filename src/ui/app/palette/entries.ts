@@ -59,7 +59,7 @@ export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): En
         group: t`Scenario`,
         text: start.title,
         changes: true,
-        run: () => void loadStart(start),
+        run: () => void loadStart(start, { clients: true }),
       }),
     ),
   ];

@@ -23,7 +23,7 @@ export default function StartsDialog() {
   const [failure, setFailure] = useState(() => usePanels.getState().startFailure);
   const close = () => usePanels.getState().set({ dialog: null, startFailure: '' });
   const begin = (start: Start) => {
-    loadStart(start).then(close, (error: Error) => setFailure(error.message));
+    loadStart(start, { clients: true }).then(close, (error: Error) => setFailure(error.message));
   };
   return (
     <Dialog title={t`Begin another world`} onClose={close} width="w-[520px]">

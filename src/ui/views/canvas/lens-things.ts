@@ -50,6 +50,11 @@ export function tellThings(lens: Lens, things: () => Thing[] | null): () => void
   };
 }
 
+/** Returns the objects that a view paints on a canvas; none if it is drawn as elements. */
+export function paintedThings(lens: Lens): Thing[] {
+  return tellers.get(lens)?.() ?? [];
+}
+
 /** The things of a lens where they are now; null: it is not on the page yet. */
 export function thingsOf(lens: Lens): Map<ObjectRef, Thing> | null {
   const things = tellers.get(lens)?.() ?? null;

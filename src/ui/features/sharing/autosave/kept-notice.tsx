@@ -78,11 +78,11 @@ function Buttons({ kept }: { kept: Notice }) {
     return (
       <>
         {start && start.name !== defaultStart && (
-          <button type="button" className={button} onClick={() => void loadStart(defaultStart)}>
+          <button type="button" className={button} onClick={() => void loadStart(defaultStart, { clients: true })}>
             {t`First world`}
           </button>
         )}
-        <button type="button" className={button} onClick={() => start && void loadStart(start)}>
+        <button type="button" className={button} onClick={() => start && void loadStart(start, { clients: true })}>
           {t`Start over`}
         </button>
       </>

@@ -6,9 +6,9 @@
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';
-import { splitActions, subjectOf } from '../../../actions/actions.ts';
+import { ActionButtons } from '../../../actions/action-buttons.tsx';
 import { partitionActs } from '../../../actions/link-acts.ts';
-import { carryOut, performAction } from '../../../actions/perform.ts';
+import { carryOut } from '../../../actions/perform.ts';
 import { IconButton } from '../../../components/icon-button.tsx';
 import { refName, splitRef } from '../../../state/rows.ts';
 import type { Island } from '../../../state/tools.ts';
@@ -92,12 +92,6 @@ function lassoWords(refs: readonly string[]): string {
 /** Buttons for all that is selected: what an action means for the last one it means for the others. */
 function PickedBar({ picked }: { picked: readonly `${string}:${string}`[] }): JSX.Element | null {
   const last = picked.at(-1)!;
-  const shown = useWorld((state) => {
-    const subject = subjectOf(state.snapshot, last);
-    return splitActions(subject)
-      .usual.map((action) => `${action.id}\t${action.label(subject!)}\t${action.key ?? ''}`)
-      .join('\n');
-  });
   const names = useWorld((state) => picked.map((ref) => refName(state.snapshot, ref)).join('\n')).split('\n');
   const machines = picked.map(splitRef).filter(({ kind }) => kind === 'machine');
   const look =
@@ -113,30 +107,7 @@ function PickedBar({ picked }: { picked: readonly `${string}:${string}`[] }): JS
         </b>{' '}
         {namesText(names)}
       </span>
-      {shown.split('\n').map((line) => {
-        const [id, label, key] = line.split('\t');
-        return (
-          <button
-            key={id}
-            type="button"
-            aria-keyshortcuts={key || undefined}
-            onClick={() => {
-              const action = splitActions(subjectOf(useWorld.getState().snapshot, last)).usual.find(
-                (one) => one.id === id,
-              );
-              if (action) performAction(action, last);
-            }}
-            className={look}
-          >
-            {label}
-            {key && (
-              <span className="font-mono text-[11px] text-t3 max-[720px]:hidden" aria-hidden="true">
-                {key}
-              </span>
-            )}
-          </button>
-        );
-      })}
+      <ActionButtons reference={last} className="" />
       {machines.length === picked.length && (
         <button
           type="button"

@@ -6,8 +6,8 @@
 import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import type { Effect } from '../../../actions/actions.ts';
-import { cableActs, linkActs, linkBetween, partitionActs } from '../../../actions/link-acts.ts';
+import type { Effect } from '../../../actions/effects.ts';
+import { linkActs, linkBetween, partitionActs } from '../../../actions/link-acts.ts';
 import { carryOut } from '../../../actions/perform.ts';
 import { ownPoint } from '../../../state/element-scale.ts';
 import type { Point } from '../../../state/geometry.ts';
@@ -234,7 +234,9 @@ function letGo(gesture: Gesture): void {
 function effectsOf(gesture: Exclude<Gesture, { kind: 'lasso' }>, snapshot: Snapshot): Effect[] {
   switch (gesture.kind) {
     case 'cable':
-      return gesture.out === gesture.wasOut ? [] : cableActs(gesture.machine, gesture.out);
+      return gesture.out === gesture.wasOut
+        ? []
+        : [{ type: 'fault', fault: { kind: gesture.out ? 'cable-cut' : 'cable-mend', machine: gesture.machine } }];
     case 'link':
       return gesture.out === gesture.wasOut ? [] : linkActs(snapshot.links ?? [], gesture.ends, gesture.out);
     case 'scissors':

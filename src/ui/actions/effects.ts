@@ -1,0 +1,150 @@
+/** Carries out what a button, menu item or gesture stands for, and prints the matching command in the terminal that is on screen. */
+import { t } from '@lingui/core/macro';
+import type { ButtonRequest, ButtonResult } from '../../protocol/buttons.ts';
+import type { Fault } from '../../protocol/faults.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import { storeUntil } from '../state/first-picture.ts';
+import { usePanels } from '../state/panels.ts';
+import { machineNamed } from '../state/rows.ts';
+import { ensureSession, printNote, typeCommand } from '../state/terminal-sessions.ts';
+import { useTools } from '../state/tools.ts';
+import { watchedNow } from '../state/watched.ts';
+import { call, causeFault, send } from '../state/worker-client.ts';
+import { isPast, useWorld } from '../state/world.ts';
+import { faultCommand } from './fault-command.ts';
+
+export type Effect =
+  /** With `host` null, the command runs on any reachable manager. */
+  | { type: 'command'; host: string | null; command: string }
+  /** `note` describes a fault that no single command stands for. */
+  | { type: 'fault'; fault: Fault; note?: string }
+  | { type: 'scale'; service: string; by: 1 | -1 }
+  /** Creates a node and joins it; with `machine`, joins that existing host. */
+  | { type: 'join'; role: 'manager' | 'worker'; machine?: string }
+  /** Opens the link panel. */
+  | { type: 'links'; machine: string };
+
+/** Returns the manager to run a command on: `preferred` if the leader can reach it, else the leader, else any that runs. */
+export function commandHost(snapshot: Snapshot, preferred: string | null): string | null {
+  const watched = watchedNow();
+  if (watched) return watched.terminal;
+  const { machines, quorum } = snapshot;
+  const usable = machines.filter(({ power, daemon, role }) => power && daemon === 'running' && role === 'manager');
+  const isCutOff = quorum?.members.some(({ machine, reachable }) => machine === preferred && !reachable) ?? false;
+  const own = usable.find(({ name }) => name === preferred);
+  const leader = usable.find(({ name }) => name === quorum?.leader);
+  return ((isCutOff ? (leader ?? own) : (own ?? leader)) ?? usable[0])?.name ?? null;
+}
+
+/** Starts all effects in order, without waiting for any. */
+export function carryOut(effects: readonly Effect[]): void {
+  for (const effect of effects) void perform(effect);
+}
+
+/** Resolves when the snapshot shows the outcome. Failures are printed in the terminal, so it never rejects. */
+export async function perform(effect: Effect): Promise<ButtonResult> {
+  const { worldNumber } = useWorld.getState();
+  try {
+    switch (effect.type) {
+      case 'command':
+        return await runCommand(effect.host, effect.command);
+      case 'fault':
+        return await injectFault(effect.fault, effect.note);
+      case 'scale':
+        return await scale(effect.service, effect.by);
+      case 'join':
+        return await press({
+          kind: 'add-node',
+          terminal: shownTerminal(),
+          role: effect.role,
+          ...(effect.machine && { machine: effect.machine }),
+        });
+      case 'links':
+        useTools.getState().set({ link: { from: effect.machine, to: null } });
+        return done;
+    }
+  } catch (error) {
+    const { message } = error as Error;
+    // Loading another cluster cancels whatever was still running in the old one.
+    return useWorld.getState().worldNumber === worldNumber ? refuse(message) : { exit: 1, output: message };
+  }
+}
+
+const done: ButtonResult = { exit: 0, output: '' };
+
+/** Prints why a button did nothing. */
+export function refuse(reason: string): ButtonResult {
+  printNote(shownTerminal(), reason);
+  return { exit: 1, output: reason };
+}
+
+function shownTerminal(): string {
+  const { snapshot } = useWorld.getState();
+  return watchedNow()?.terminal ?? usePanels.getState().terminalHost ?? snapshot?.machines[0]?.name ?? '';
+}
+
+/** Waits for a snapshot that satisfies the condition, unless the user has gone to another cluster, branch or moment. */
+async function shown(condition: (snapshot: Snapshot) => boolean): Promise<void> {
+  const { worldNumber, branch } = useWorld.getState();
+  await storeUntil(() => {
+    const state = useWorld.getState();
+    if (state.worldNumber !== worldNumber || state.branch !== branch || isPast(state)) return true;
+    return !state.snapshot || condition(state.snapshot);
+  });
+}
+
+async function press(request: ButtonRequest): Promise<ButtonResult> {
+  ensureSession(request.terminal);
+  const { result, eventCount } = await call<'button'>({ call: 'button', request });
+  await shown((snapshot) => snapshot.eventCount >= eventCount);
+  return result;
+}
+
+async function runCommand(on: string | null, command: string): Promise<ButtonResult> {
+  const { snapshot } = useWorld.getState();
+  const terminal = shownTerminal();
+  const host = on ?? (snapshot && commandHost(snapshot, terminal));
+  if (!host) return refuse(t`No manager is running, and this command needs one: ${command}`);
+  if (!watchedNow()) return press({ kind: 'command', terminal, host, command, queue: on === null ? 'swarm' : command });
+  // A watched swarm has only one shell.
+  typeCommand(host, command);
+  return done;
+}
+
+/** The replica counts that were asked for and that the snapshot does not show yet, by service id. */
+const requestedReplicas = new Map<string, { replicas: number }>();
+
+/** A click builds on the clicks before it, even if their commands are still running. */
+async function scale(id: string, by: 1 | -1): Promise<ButtonResult> {
+  const { snapshot, worldNumber } = useWorld.getState();
+  const service = snapshot?.services.find((row) => row.id === id);
+  if (!service) return refuse(t`The service no longer exists.`);
+  const key = `${worldNumber} ${id}`;
+  const request = { replicas: (requestedReplicas.get(key)?.replicas ?? service.desired) + by };
+  if (request.replicas < 0) return done;
+  requestedReplicas.set(key, request);
+  try {
+    return await runCommand(null, `docker service scale -d ${service.name}=${request.replicas}`);
+  } finally {
+    if (requestedReplicas.get(key) === request) requestedReplicas.delete(key);
+  }
+}
+
+async function injectFault(fault: Fault, note: string | undefined): Promise<ButtonResult> {
+  const { snapshot } = useWorld.getState();
+  const announce = (host: string): void => {
+    const command = snapshot && faultCommand(fault, snapshot, host);
+    ensureSession(host);
+    if (command) send({ type: 'terminal-note', host, text: command, isCommand: true });
+    else if (note) printNote(host, note);
+  };
+  const terminal = shownTerminal();
+  announce(terminal);
+  const result = await causeFault(fault);
+  if (!result.ok) return refuse(result.error.message);
+  if (fault.kind !== 'power-off' && fault.kind !== 'power-on') return done;
+  await shown((now) => machineNamed(now, fault.machine)?.power !== (fault.kind === 'power-off'));
+  // The terminal leaves a node that dies, and the command has to stay in sight.
+  if (shownTerminal() !== terminal) announce(shownTerminal());
+  return done;
+}

@@ -1,0 +1,89 @@
+/** The actions behind the buttons that are always visible. Each prints the command that it stands for. */
+import { t } from '@lingui/core/macro';
+import type { ButtonResult } from '../../protocol/buttons.ts';
+import { ambientOrder, DEFAULT_CLIENT_RATE } from '../../protocol/network-call.ts';
+import type { LoadView } from '../../protocol/network-view.ts';
+import type { ContainerView, MachineView, Snapshot } from '../../protocol/snapshot.ts';
+import { startLoad, stopLoad } from '../state/page-network.ts';
+import { usePanels } from '../state/panels.ts';
+import { containerOfTask, containerWithId, machineNamed, taskWithId } from '../state/rows.ts';
+import { useWatched, watchedNow } from '../state/watched.ts';
+import { useWorld } from '../state/world.ts';
+import { type Effect, perform, refuse } from './effects.ts';
+
+/** Returns true if services and nodes may be changed by docker commands. A watched swarm needs `--allow-write`. */
+export const useCanChange = (): boolean => useWatched()?.allowWrite ?? true;
+
+/** Returns true if nodes and containers can be killed or added, which only a simulated swarm allows. */
+export const useCanFault = (): boolean => useWatched() === undefined;
+
+const snapshotNow = (): Snapshot | null => useWorld.getState().snapshot;
+
+/** Nodes whose power was switched and whose button does not show it yet. */
+const switching = new Set<string>();
+
+function switchPower(machine: string, kind: 'power-on' | 'power-off'): void {
+  if (switching.has(machine)) return;
+  switching.add(machine);
+  void perform({ type: 'fault', fault: { kind, machine } }).then(() => switching.delete(machine));
+}
+
+/** Kills a running node, or starts one that is off. */
+export function toggleNodePower(name: string): void {
+  switchPower(name, machineNamed(snapshotNow(), name)?.power ? 'power-off' : 'power-on');
+}
+
+export function killLeader(): void {
+  const leader = snapshotNow()?.quorum?.leader;
+  if (leader) switchPower(leader, 'power-off');
+  else refuse(t`There is no leader to kill.`);
+}
+
+export function killEffect(machine: MachineView, container: ContainerView): Effect {
+  return { type: 'command', host: machine.name, command: `docker kill ${container.name}` };
+}
+
+export function killContainer(id: string): void {
+  const snapshot = snapshotNow();
+  const found = containerWithId(snapshot, id);
+  if (found?.machine.power && found.container.state === 'running')
+    void perform(killEffect(found.machine, found.container));
+  else refuse(t`The container is not running.`);
+}
+
+export function killTask(taskId: string): void {
+  const snapshot = snapshotNow();
+  const task = taskWithId(snapshot, taskId);
+  const container = task && containerOfTask(snapshot, task);
+  if (container) killContainer(container.id);
+  else refuse(t`The task has no running container.`);
+}
+
+export function scaleService(serviceId: string, by: 1 | -1): void {
+  void perform({ type: 'scale', service: serviceId, by });
+}
+
+/** Creates a node and joins it to the swarm, which is initialised first if there is none. */
+export function addNode(role: 'manager' | 'worker'): void {
+  void perform({ type: 'join', role });
+}
+
+/** Runs a `docker service create` command. The first published port gets clients, except in a lesson. */
+export async function addService(command: string, publishesPort: boolean): Promise<ButtonResult> {
+  const result = await perform({ type: 'command', host: null, command });
+  const wantsClients = publishesPort && !watchedNow() && usePanels.getState().lesson === null;
+  if (result.exit === 0 && wantsClients && !ambientLoad(snapshotNow())) await setClientRate(DEFAULT_CLIENT_RATE);
+  return result;
+}
+
+/** Returns the load generator of the background clients, running or not. */
+export function ambientLoad(snapshot: Snapshot | null): LoadView | undefined {
+  return snapshot?.network?.loads.find(({ ambient }) => ambient);
+}
+
+/** Sets the clients' requests per second; 0 stops them. A new rate resets their counters. */
+export async function setClientRate(perSecond: number): Promise<void> {
+  const load = ambientLoad(snapshotNow());
+  if (perSecond > 0) await startLoad(ambientOrder(perSecond));
+  else if (load?.running) await stopLoad(load.id);
+}

@@ -1,0 +1,106 @@
+/** One service in the sidebar: its colour, name, image and replica count, between the buttons that scale it. */
+import { t } from '@lingui/core/macro';
+import { Minus, Plus } from 'lucide-react';
+import { type JSX, memo } from 'react';
+import type { ObjectRef } from '../../../../protocol/events.ts';
+import type { ServiceView } from '../../../../protocol/snapshot.ts';
+import { scaleService, useCanChange } from '../../../actions/quick-actions.ts';
+import { Button } from '../../../components/button.tsx';
+import { Tooltip } from '../../../components/tooltip.tsx';
+import { serviceIdentity } from '../../../look/identity.ts';
+import { reallyRunning } from '../../../state/running-count.ts';
+import { useWorld } from '../../../state/world.ts';
+import { serviceStatus } from './service-status.ts';
+
+interface Props {
+  service: ServiceView;
+  isCompact: boolean;
+}
+
+export const ServiceRow = memo(function ServiceRow({ service, isCompact }: Props): JSX.Element {
+  const { id, name, image, desired, mode } = service;
+  const ref: ObjectRef = `service:${id}`;
+  const running = useWorld(({ snapshot }) => (snapshot ? reallyRunning(snapshot, service) : 0));
+  const isSelected = useWorld(({ selection, picked }) => selection === ref || picked.includes(ref));
+  const isScalable = useCanChange() && (mode === 'replicated' || mode === 'replicated-job');
+  const { count, note, summary, isFailing } = serviceStatus(service, running);
+  const { select, setHover, openMenu } = useWorld.getState();
+  const size = isCompact ? 'small' : 'medium';
+  const shortImage = image.slice(image.lastIndexOf('/') + 1).replace(/:latest$/, '');
+  const noteColour = isFailing ? 'text-danger' : 'text-t2';
+  return (
+    <li
+      aria-label={summary}
+      onPointerEnter={() => setHover(ref)}
+      onPointerLeave={() => setHover(null)}
+      onContextMenu={(event) => {
+        event.preventDefault();
+        openMenu(ref, event.clientX, event.clientY);
+      }}
+      className={`flex ${isSelected ? 'bg-raise' : ''} ${
+        isCompact
+          ? 'min-h-[31px] shrink basis-11 items-center gap-1 pr-1 pl-1.5 max-[720px]:min-h-13'
+          : 'flex-none flex-col gap-1 rounded-card border border-node-edge px-2 pt-1 pb-2 max-[720px]:flex-row max-[720px]:items-center max-[720px]:gap-3 max-[720px]:py-1'
+      } ${isCompact || isSelected ? '' : 'bg-node'}`}
+    >
+      <Tooltip content={`${summary} (${image})`}>
+        <button
+          type="button"
+          data-ref={ref}
+          aria-pressed={isSelected}
+          onClick={() => select(ref)}
+          className="flex min-h-6 min-w-0 grow items-center gap-1.5 rounded-control text-left max-[720px]:min-h-11"
+        >
+          <Swatch hueIndex={service.hueIndex} />
+          <span
+            className={
+              isCompact ? 'grid min-w-0 leading-[15px]' : 'flex min-w-0 grow items-baseline justify-between gap-2'
+            }
+          >
+            <span
+              className={`truncate font-bold ${isCompact ? 'text-small leading-[15px]' : 'max-w-full flex-none text-lens'}`}
+            >
+              {name}
+            </span>{' '}
+            <span className={`truncate text-caption leading-[15px] ${isCompact && note ? noteColour : 'text-t2'}`}>
+              {(isCompact && note) || shortImage}
+            </span>
+          </span>
+        </button>
+      </Tooltip>
+      <div className="flex flex-none items-center justify-between">
+        {isScalable && (
+          <Button
+            icon={Minus}
+            size={size}
+            aria-label={t`Scale down ${name}`}
+            disabled={desired === 0}
+            onClick={() => scaleService(id, -1)}
+          />
+        )}
+        <span
+          className={`grid grow content-center text-center ${isCompact ? 'min-w-8 px-0.5 max-[720px]:min-w-14' : 'h-8 max-[720px]:w-28'}`}
+        >
+          <span
+            className={`font-bold whitespace-nowrap ${isFailing ? 'text-danger' : ''} ${isCompact ? 'text-small' : 'text-large leading-[18px]'}`}
+          >
+            {isCompact ? `${count}/${desired}` : `${count} / ${desired}`}
+          </span>{' '}
+          {!isCompact && note && <span className={`truncate text-caption leading-[14px] ${noteColour}`}>{note}</span>}
+        </span>
+        {isScalable && (
+          <Button icon={Plus} size={size} aria-label={t`Scale up ${name}`} onClick={() => scaleService(id, 1)} />
+        )}
+      </div>
+    </li>
+  );
+});
+
+function Swatch({ hueIndex }: { hueIndex: number }): JSX.Element {
+  const { fill, edge, ink, striped } = serviceIdentity(
+    hueIndex,
+    useWorld((state) => state.theme),
+  );
+  const background = striped ? `linear-gradient(135deg, ${fill} 42%, ${ink} 42% 58%, ${fill} 58%)` : fill;
+  return <span className="size-3.5 flex-none rounded-[3px] border" style={{ background, borderColor: edge }} />;
+}

@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import type { ServiceView } from '../../../../protocol/snapshot.ts';
+import { serviceStatus } from './service-status.ts';
+
+const web = { name: 'web', mode: 'replicated', desired: 6, running: 6, updateStatus: null } as ServiceView;
+
+test("gives both counts while the managers' count is out of date", () => {
+  expect(serviceStatus(web, 4)).toEqual({
+    count: 4,
+    note: 'managers: 6',
+    summary: 'web: 4 of 6 running, the managers still count 6',
+    isFailing: true,
+  });
+});
+
+test.each<[Partial<ServiceView>, string]>([
+  [{}, ''],
+  [{ running: 4 }, '2 starting'],
+  [{ running: 4, unfit: 2 }, '2 pending'],
+  [{ updateStatus: { state: 'rollback_completed', message: '' } }, ''],
+  [{ mode: 'global-job', desired: 0, running: 0, completed: 0 }, 'no tasks'],
+  [{ mode: 'replicated-job', running: 0, completed: 6 }, 'completed'],
+])('%j is noted as "%s"', (change, note) => {
+  const service = { ...web, ...change };
+  expect(serviceStatus(service, service.running).note).toBe(note);
+});

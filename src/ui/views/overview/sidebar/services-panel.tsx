@@ -1,0 +1,91 @@
+/** The list of services, with the buttons that scale them and add services and nodes. */
+import { t } from '@lingui/core/macro';
+import { Plus } from 'lucide-react';
+import { type JSX, memo } from 'react';
+import type { ServiceView } from '../../../../protocol/snapshot.ts';
+import { addNode, useCanChange, useCanFault } from '../../../actions/quick-actions.ts';
+import { Menu, type MenuSection } from '../../../components/menu.tsx';
+import { part } from '../../../components/part.tsx';
+import { Popover } from '../../../components/popover.tsx';
+import { useFiltered } from '../../../state/filter.ts';
+import { useWorld } from '../../../state/world.ts';
+import { FilterControl } from '../../canvas/filter-control.tsx';
+import { ServiceRow } from './service-row.tsx';
+
+const AddServiceForm = part(() => import('./add-service-form.tsx'));
+
+/** More services than this are shown as one-line rows instead of cards. */
+const MAX_CARDS = 2;
+
+const noServices: readonly ServiceView[] = [];
+
+export const ServicesPanel = memo(function ServicesPanel(): JSX.Element {
+  const services = useFiltered((snapshot) => snapshot?.services ?? noServices);
+  const canChange = useCanChange();
+  const canAddNode = useCanFault();
+  const isCompact = services.length > MAX_CARDS;
+  const addButton = {
+    icon: Plus,
+    size: isCompact ? 'small' : 'medium',
+    placement: 'right top',
+    className: 'min-w-0 grow',
+  } as const;
+  return (
+    <section aria-label={t`Services`} className={`flex min-h-0 flex-1 flex-col ${isCompact ? 'gap-1' : 'gap-1.5'}`}>
+      <div className="flex flex-none items-center justify-between gap-2">
+        <h2 className="text-small font-semibold text-t2">{t`Services`}</h2>
+        <FilterControl />
+      </div>
+      {services.length === 0 ? (
+        <NoServices />
+      ) : (
+        <ul
+          className={`flex min-h-0 flex-col overflow-y-auto [scrollbar-width:thin] ${
+            isCompact ? 'divide-y divide-line rounded-card border border-node-edge bg-node' : 'gap-1.5'
+          }`}
+        >
+          {services
+            .toSorted((a, b) => a.hueIndex - b.hueIndex)
+            .map((service) => (
+              <ServiceRow key={service.id} service={service} isCompact={isCompact} />
+            ))}
+        </ul>
+      )}
+      <div className="flex flex-none flex-col gap-[inherit] max-[720px]:flex-row">
+        {canChange && (
+          <Popover {...addButton} title={t`Add service`} content={(close) => <AddServiceForm onDone={close} />}>
+            {t`Add service`}
+          </Popover>
+        )}
+        {canAddNode && (
+          <Menu {...addButton} chevron={false} sections={nodeRoles}>
+            {t`Add node`}
+          </Menu>
+        )}
+      </div>
+    </section>
+  );
+});
+
+function nodeRoles(): MenuSection[] {
+  return [
+    {
+      items: [
+        { label: t`Worker`, description: t`Runs tasks`, onAction: () => addNode('worker') },
+        { label: t`Manager`, description: t`Runs tasks and votes in Raft`, onAction: () => addNode('manager') },
+      ],
+    },
+  ];
+}
+
+function NoServices(): JSX.Element {
+  const reason = useWorld(({ snapshot }) => {
+    if (snapshot?.services.length) return t`No service matches the filter.`;
+    if (snapshot?.quorum) return t`No services yet.`;
+    const hasSwarm = snapshot?.machines.some(({ role }) => role !== null);
+    return hasSwarm
+      ? t`No manager is running, so the services cannot be listed.`
+      : t`No swarm yet. Add a node to create one.`;
+  });
+  return <p className="rounded-card border border-dashed border-line2 px-3 py-2 text-small text-t2">{reason}</p>;
+}
