@@ -22,12 +22,12 @@ export type ReadOptions = { ok: true; options: ServeOptions } | { ok: false; mes
 export const USAGE = `usage: npm run serve -- [--nodes N | --start NAME] [--base-port 23750] [--seed S] [--speed X] [--host H --token T]
 
   --nodes N       N hosts in no swarm (1 to ${maxMachines})
-  --start NAME    a world to begin with: first-swarm, blank, 3+2, 10x200 ... (default ${defaultStart})
+  --start NAME    the scenario: first-swarm, voting-app, blank, 3+2, 10x200 ... (default ${defaultStart})
   --base-port P   the page is at port P, host i's Engine API at P + i (default 23750)
-  --seed S        the dice of the world (default: the start's own)
+  --seed S        the random seed (default: the scenario's own)
   --speed X       virtual seconds per second (default 1)
-  --host H        listen on this address instead of loopback; a token is then asked
-  --token T       the token; made up and printed when missing`;
+  --host H        listen on this address instead of loopback; a token is then required
+  --token T       the token; generated and printed when missing`;
 
 const KNOWN = ['nodes', 'start', 'base-port', 'seed', 'speed', 'host', 'token'];
 
