@@ -249,6 +249,7 @@ export class SnapshotBuilder {
       term,
       votedFor: vote === null ? null : nameOf(vote),
       leader,
+      ...(leader !== null && { leaderMachine: nameOf(leader) }),
       commitIndex: log.commit,
       lastApplied: log.applied,
       lastIndex: last,

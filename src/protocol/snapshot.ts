@@ -35,6 +35,8 @@ export interface RaftView {
   votedFor: string | null;
   /** raftId of the leader this member believes in, or null. */
   leader: string | null;
+  /** Host name of `leader`, which stays known after that host has stopped. */
+  leaderMachine?: string;
   commitIndex: number;
   lastApplied: number;
   lastIndex: number;

@@ -9,10 +9,11 @@ import { noteStage, useAfterFirstPicture } from '../state/first-picture.ts';
 import { useMissing } from '../state/still-missing.ts';
 import { useWatched } from '../state/watched.ts';
 import { useWorld } from '../state/world.ts';
-import Stage from '../views/canvas/stage.tsx';
+import { Overview } from '../views/overview/overview-view.tsx';
 
 /** Loaded on demand. */
 const SideBySide = part(() => import('../features/comparison/side-by-side.tsx'));
+const Stage = part(() => import('../views/canvas/stage.tsx'));
 const NetworkView = part(() => import('../views/network/network-view.tsx'));
 const CutStrip = part(() => import('../views/canvas/hands/cut-strip.tsx'));
 const GoalGhosts = part(() => import('../views/canvas/goal-ghosts.tsx'));
@@ -84,7 +85,7 @@ function CurrentView() {
   if (watched && (view === 'raft' || view === 'network')) return <Unavailable view={view} />;
   switch (view) {
     case 'cluster':
-      return <Stage />;
+      return <Overview />;
 
     case 'application':
       return <SchedulerView />;

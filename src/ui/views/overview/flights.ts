@@ -1,0 +1,227 @@
+/**
+ * Chooses which Raft messages and requests to draw, and tracks how far each has come. A real message takes a fraction of a millisecond, so
+ * it is drawn more slowly than it travelled, but never ahead of where it really is. Of a stream, only a sample is drawn.
+ */
+import { t } from '@lingui/core/macro';
+import type { Micros } from '../../../protocol/events.ts';
+import type { CallFailure } from '../../../protocol/network-call.ts';
+import type { RequestView } from '../../../protocol/network-view.ts';
+import type { MessageView, Snapshot } from '../../../protocol/snapshot.ts';
+import { lengthOf } from './geometry.ts';
+import type { Layout } from './layout.ts';
+import { type RequestRoute, raftRoute, requestRoute } from './routes.ts';
+
+export type FlightKind = 'heartbeat' | 'entries' | 'vote' | 'request' | 'internal';
+
+export interface Flight {
+  kind: FlightKind;
+  source: MessageView | RequestView;
+  route: RequestRoute;
+  length: number;
+  /** Empty: it is drawn as a dot. */
+  label: string;
+  /** Shown while it rests at the end of its way. */
+  outcome: string;
+  failed: boolean;
+  /** Share of the route that it has covered, and at which it ends. */
+  progress: number;
+  end: number;
+  travelMs: number;
+  /** Time left at the end of its way. */
+  restMs: number;
+  /** A reply waits for the drawing of its question. */
+  after: Flight | null;
+}
+
+/** Least time on screen. */
+const RAFT_TRAVEL_MS = { heartbeat: 800, entries: 500, vote: 1000 } as const;
+const REQUEST_PIXELS_PER_MS = 0.75;
+const REQUEST_TRAVEL_MS = { least: 600, most: 2000 } as const;
+const REST_MS = { answered: 350, typed: 1200, failed: 1100, dropped: 450 } as const;
+/** A dropped message is drawn this far along its arc. */
+const DROP_SHARE = 0.62;
+/** Requests in the air at once, by kind. */
+const MOST = { load: 5, internal: 4, typed: 6 } as const;
+/** Nothing older than this can still be on screen. */
+const OLDEST_MS = REQUEST_TRAVEL_MS.most + REST_MS.typed;
+
+export const hasArrived = ({ progress, end }: Flight): boolean => progress >= end;
+
+export class Flights {
+  list: Flight[] = [];
+  #layout: Layout;
+  #lastRequest = 0;
+  #seenMessages = new Set<number>();
+
+  constructor(layout: Layout) {
+    this.#layout = layout;
+  }
+
+  /** Moves every flight onto its route in a new layout, and drops those whose ends have left the picture. */
+  setLayout(layout: Layout): void {
+    this.#layout = layout;
+    this.list = this.list.filter((flight) => {
+      const route = this.#routeOf(flight.source);
+      if (route) Object.assign(flight, { route, length: lengthOf(route.line) });
+      return route !== null;
+    });
+  }
+
+  /** Forgets everything, because another moment or another cluster is shown. */
+  clear(): void {
+    this.list = [];
+    this.#lastRequest = 0;
+    this.#seenMessages.clear();
+  }
+
+  /** Starts flights for what is new in a snapshot. `rate` is the number of virtual seconds per second on screen. */
+  take({ messages, network, now }: Snapshot, rate: number): void {
+    const ageOf = (at: Micros): number => Math.max(0, now - at) / 1000 / rate;
+    for (const message of messages) {
+      if (this.#seenMessages.has(message.id)) this.#update(message);
+      else if (ageOf(message.arrives) < OLDEST_MS) this.#startMessage(message, ageOf(message.arrives), now);
+    }
+    this.#seenMessages = new Set(messages.map(({ id }) => id));
+    const requests = network?.requests ?? [];
+    for (const request of requests)
+      if (request.id > this.#lastRequest) this.#startRequest(request, ageOf(request.endedAt), now);
+    this.#lastRequest = requests.at(-1)?.id ?? 0;
+  }
+
+  /** Lets `elapsedMs` pass on screen; `now` is the virtual time. */
+  advance(elapsedMs: number, now: Micros): void {
+    this.list = this.list.filter((flight) => move(flight, elapsedMs, now, this.list));
+  }
+
+  #routeOf(source: Flight['source']): RequestRoute | null {
+    if ('origin' in source) return requestRoute(this.#layout, source);
+    const line = raftRoute(this.#layout, source.from, source.to);
+    return line && { line, labelledFor: Number.POSITIVE_INFINITY, target: null, entry: null };
+  }
+
+  /** A message may turn out to be lost only when it meets the cut. */
+  #update(message: MessageView): void {
+    const flight = message.dropped && this.list.find(({ source }) => 'from' in source && source.id === message.id);
+    if (flight && !flight.failed) Object.assign(flight, lost(flight.progress), { source: message });
+  }
+
+  #startMessage(message: MessageView, ageMs: number, now: Micros): void {
+    const look = messageLook(message);
+    const route = look && this.#routeOf(message);
+    if (!look || !route) return;
+    const onLane = (from: string, to: string) =>
+      this.list.filter(({ source }) => 'from' in source && source.from === from && source.to === to);
+    const travelMs = RAFT_TRAVEL_MS[look.kind];
+    if (look.kind !== 'vote' && onLane(message.from, message.to).some(({ kind }) => kind === look.kind)) return;
+    const isReply = message.kind.endsWith('reply');
+    const flight: Flight = {
+      ...look,
+      source: message,
+      route,
+      length: lengthOf(route.line),
+      outcome: '',
+      failed: false,
+      progress: 0,
+      end: 1,
+      travelMs,
+      restMs: 0,
+      after: (isReply && onLane(message.to, message.from).find(({ kind }) => kind === 'vote')) || null,
+      ...(message.dropped && lost(0)),
+    };
+    if (move(flight, ageMs, now, this.list)) this.list.push(flight);
+  }
+
+  #startRequest(request: RequestView, ageMs: number, now: Micros): void {
+    const { kind, failure, status, target, title, origin } = request;
+    const peers = this.list.filter(({ source }) => 'origin' in source && source.kind === kind);
+    // One place stays free for a failure, which matters more than another success.
+    if (peers.length >= MOST[kind] - (failure ? 0 : 1)) return;
+    const route = this.#routeOf(request);
+    if (!route) return;
+    const isLabelled = kind === 'typed' || (kind === 'load' && !peers.some(({ label }) => label !== ''));
+    const label = origin.kind === 'container' || !title ? addressOf(target) : shortened(title);
+    const length = lengthOf(route.line);
+    const { least, most } = REQUEST_TRAVEL_MS;
+    const isError = failure !== null || status >= 500;
+    const flight: Flight = {
+      kind: origin.kind === 'container' && kind !== 'typed' ? 'internal' : 'request',
+      source: request,
+      route,
+      length,
+      label: isLabelled ? label : '',
+      outcome: failure ? failureText(failure) : isError ? `HTTP ${status}` : '',
+      failed: isError,
+      progress: 0,
+      end: 1,
+      travelMs: Math.max(least, Math.min(most, length / REQUEST_PIXELS_PER_MS)),
+      restMs: isError ? REST_MS.failed : kind === 'typed' ? REST_MS.typed : REST_MS.answered,
+      after: null,
+    };
+    if (move(flight, ageMs, now, this.list)) this.list.push(flight);
+  }
+}
+
+/** Advances one flight. Returns false when it is over. */
+function move(flight: Flight, elapsedMs: number, now: Micros, others: readonly Flight[]): boolean {
+  const { source, after, end, travelMs } = flight;
+  const limit = 'from' in source ? trueShare(source, now) * end : end;
+  const waitMs = after && others.includes(after) ? (after.end - after.progress) * after.travelMs : 0;
+  if (waitMs > 0 && elapsedMs < waitMs + travelMs) return true;
+  const leftMs = (end - flight.progress) * travelMs;
+  flight.progress = Math.max(flight.progress, Math.min(limit, flight.progress + elapsedMs / travelMs));
+  if (!hasArrived(flight)) return true;
+  flight.restMs -= Math.max(0, elapsedMs - leftMs);
+  return flight.restMs > 0;
+}
+
+/** Returns the share of its way that a message has really covered. */
+function trueShare({ departs, arrives, dropped }: MessageView, now: Micros): number {
+  const ends = dropped?.at ?? arrives;
+  return now >= ends ? 1 : Math.max(0, (now - departs) / (ends - departs));
+}
+
+function lost(progress: number): Pick<Flight, 'failed' | 'end' | 'restMs'> {
+  return { failed: true, end: Math.max(DROP_SHARE, progress), restMs: REST_MS.dropped };
+}
+
+/** Returns null for messages that the Overview leaves to the Raft view, such as acknowledgements. */
+function messageLook(message: MessageView): { kind: keyof typeof RAFT_TRAVEL_MS; label: string } | null {
+  const { kind, ok, note, term = 0 } = message;
+  switch (kind) {
+    case 'raft.heartbeat':
+      return { kind: 'heartbeat', label: '' };
+    case 'raft.append':
+      return note ? { kind: 'entries', label: '' } : null;
+    case 'raft.vote-request':
+      return { kind: 'vote', label: t`RequestVote, term ${term}` };
+    case 'raft.pre-vote-request':
+      return { kind: 'vote', label: 'PreVote' };
+    case 'raft.vote-reply':
+    case 'raft.pre-vote-reply':
+      return { kind: 'vote', label: ok ? t`Vote granted` : t`Vote refused` };
+    case 'raft.timeout-now':
+      return { kind: 'vote', label: 'TimeoutNow' };
+    default:
+      return null;
+  }
+}
+
+function failureText(failure: CallFailure): string {
+  const texts: Record<CallFailure, string> = {
+    'timed out': t`timed out`,
+    'connection refused': t`refused`,
+    'connection reset': t`connection reset`,
+    'name not found': t`name not found`,
+    'host unreachable': t`unreachable`,
+    'network unreachable': t`unreachable`,
+  };
+  return texts[failure];
+}
+
+function addressOf({ host, port, protocol }: RequestView['target']): string {
+  return shortened(protocol === 'icmp' ? `ping ${host}` : `${host}:${port}`);
+}
+
+function shortened(text: string): string {
+  return text.length > 24 ? `${text.slice(0, 23)}…` : text;
+}

@@ -1,0 +1,52 @@
+/** Points, boxes and polylines, in pixels from the picture's top left corner. */
+
+export interface Point {
+  x: number;
+  y: number;
+}
+
+export interface Box extends Point {
+  w: number;
+  h: number;
+}
+
+export type Polyline = readonly Point[];
+
+/** Returns the width of `text` in the interface font. */
+export type Measure = (text: string, size: number, weight: number) => number;
+
+export function lengthOf(line: Polyline): number {
+  let length = 0;
+  for (let index = 1; index < line.length; index++) length += distance(line[index - 1]!, line[index]!);
+  return length;
+}
+
+/** Returns the point `travelled` pixels along a non-empty line, and whether the line runs to the left there. */
+export function pointAlong(line: Polyline, travelled: number): Point & { leftwards: boolean } {
+  let left = Math.max(0, travelled);
+  let leftwards = false;
+  for (let index = 1; index < line.length; index++) {
+    const [from, to] = [line[index - 1]!, line[index]!];
+    const length = distance(from, to);
+    if (to.x !== from.x) leftwards = to.x < from.x;
+    if (length > 0 && left <= length) {
+      const share = left / length;
+      return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share, leftwards };
+    }
+    left -= length;
+  }
+  return { ...line.at(-1)!, leftwards };
+}
+
+/** Returns the `d` attribute of an SVG path. */
+export function pathOf(line: Polyline): string {
+  return line.map(({ x, y }, index) => `${index === 0 ? 'M' : 'L'}${x.toFixed(1)} ${y.toFixed(1)}`).join('');
+}
+
+export function overlaps(a: Box, b: Box): boolean {
+  return a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
+}
+
+function distance(a: Point, b: Point): number {
+  return Math.hypot(b.x - a.x, b.y - a.y);
+}

@@ -1,0 +1,112 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { taskOf } from '../canvas/testing-fixture.ts';
+import { type Box, overlaps } from './geometry.ts';
+import type { Layout } from './layout.ts';
+import { wireOf } from './routes.ts';
+import { layoutOf, testCluster, web } from './testing-cluster.ts';
+
+const voting = [
+  { name: 'vote_vote', replicas: 2, networks: ['vote_frontend', 'ingress'] },
+  { name: 'vote_redis', replicas: 1, networks: ['vote_frontend'] },
+  { name: 'vote_worker', replicas: 2, networks: ['vote_frontend', 'vote_backend'] },
+  { name: 'vote_db', replicas: 1, networks: ['vote_backend'] },
+  { name: 'vote_result', replicas: 1, networks: ['vote_backend', 'ingress'] },
+];
+const clusters = {
+  'the default cluster': testCluster(3, 2, web(6)),
+  'the voting app': testCluster(3, 2, voting),
+  'seven managers': testCluster(7, 0, web(6)),
+  'ten nodes with forty tasks': testCluster(5, 5, web(40)),
+};
+
+const contains = (outer: Box, inner: Box) =>
+  inner.x >= outer.x &&
+  inner.y >= outer.y &&
+  inner.x + inner.w <= outer.x + outer.w &&
+  inner.y + inner.h <= outer.y + outer.h;
+
+function expectSound(layout: Layout) {
+  const cards = [...layout.cards.values()];
+  const apart = (boxes: Box[]) => boxes.every((a, index) => boxes.slice(index + 1).every((b) => !overlaps(a, b)));
+  expect(apart(cards.map(({ box }) => box))).toBe(true);
+  for (const { box, tiles, row } of cards) {
+    expect(contains({ x: 0, y: 0, w: layout.width, h: layout.height }, box)).toBe(true);
+    expect(apart(tiles.map((tile) => tile.box))).toBe(true);
+    const aboveLines = { ...box, h: Math.min(row.bottom, ...row.lines.values()) - box.y };
+    expect(tiles.every((tile) => contains(aboveLines, tile.box))).toBe(true);
+  }
+}
+
+describe('the layout of the Overview', () => {
+  it.each(Object.entries(clusters))('shows %s in one row, with names, on the smallest laptop', (_, snapshot) => {
+    const layout = layoutOf(snapshot)!;
+    expect(layout.rows).toHaveLength(1);
+    expect(layout.height).toBe(350);
+    expect(layout.density.task).not.toBe('cell');
+    expect([...layout.cards.values()].flatMap(({ tiles }) => tiles)).toHaveLength(snapshot.tasks.length);
+    expectSound(layout);
+  });
+
+  it.each(Object.entries(clusters))('stacks %s on a phone, with buttons for fingers', (_, snapshot) => {
+    const layout = layoutOf(snapshot, { width: 390, height: 420, touch: true, clients: 'below' })!;
+    expect(layout.rows.length).toBeGreaterThan(1);
+    expect(layout.density).toMatchObject({ task: 'tile', killButton: 44, powerButton: 44 });
+    expectSound(layout);
+  });
+
+  it('uses large type in a large window', () => {
+    expect(layoutOf(clusters['the default cluster'], { width: 1680, height: 680 })?.density.name).toBe('large');
+  });
+
+  it('gives up names before cards, and cards only for a large cluster', () => {
+    expect(layoutOf(testCluster(3, 2, web(120)))?.density.task).toBe('cell');
+    expect(layoutOf(testCluster(5, 40, web(400)))).toBeNull();
+  });
+
+  it('scrolls rather than drop the names of a small cluster', () => {
+    const layout = layoutOf(clusters['the voting app'], { height: 150 })!;
+    expect(layout.height).toBeGreaterThan(150);
+    expect(layout.density.task).toBe('chip');
+  });
+
+  it('does not move the cards when tasks wait for a node, and counts those without room', () => {
+    const steady = clusters['the default cluster'];
+    const waiting = Array.from({ length: 30 }, (_, index) => taskOf('web', 0, 7 + index, null, 'pending', steady.now));
+    const layout = layoutOf({ ...steady, tasks: [...steady.tasks, ...waiting] })!;
+    expect(layout.cards.get('node5')?.box).toEqual(layoutOf(steady)?.cards.get('node5')?.box);
+    expect(layout.tray!.tiles.length).toBeGreaterThan(0);
+    expect(layout.tray!.tiles.length + layout.tray!.more).toBe(30);
+  });
+
+  it('leads no wire through another task', () => {
+    const layout = layoutOf(testCluster(3, 0, voting))!;
+    for (const card of layout.cards.values())
+      for (const placed of card.tiles)
+        for (const network of placed.tile.networks) {
+          const [from, to] = wireOf(layout, card, placed, network)!.slice(-2);
+          const wire = { x: to!.x, y: from!.y + 1, w: 1, h: to!.y - from!.y };
+          expect(card.tiles.some(({ box }) => overlaps(box, wire))).toBe(false);
+        }
+  });
+
+  it('is sound for any cluster and window', () => {
+    const between = (min: number, max: number) => fc.integer({ min, max });
+    fc.assert(
+      fc.property(
+        between(1, 7),
+        between(0, 12),
+        between(0, 90),
+        between(320, 1900),
+        between(150, 900),
+        fc.boolean(),
+        (managers, workers, tasks, width, height, touch) => {
+          const layout = layoutOf(testCluster(managers, workers, [...voting, ...web(tasks)]), { width, height, touch });
+          if (layout) expectSound(layout);
+          else expect(managers + workers > 12 || tasks > 57).toBe(true);
+        },
+      ),
+      { seed: 1, numRuns: 150 },
+    );
+  });
+});

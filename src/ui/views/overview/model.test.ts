@@ -1,0 +1,83 @@
+import { describe, expect, it } from 'vitest';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { taskOf, withMachine, withNode } from '../canvas/testing-fixture.ts';
+import { overviewModel } from './model.ts';
+import { modelOf, testCluster, web } from './testing-cluster.ts';
+
+const steady = testCluster(3, 2, web(5));
+const nodeOf = (snapshot: Snapshot, name: string) => modelOf(snapshot).nodes.find((node) => node.name === name)!;
+const words = (snapshot: Snapshot, name: string) => {
+  const { role, notes } = nodeOf(snapshot, name);
+  return [role, ...notes.map(({ text, countdown }) => countdown ?? text)];
+};
+const silence = { heardAt: 0, downAt: 30e6, periods: 6 };
+
+describe('the model of the Overview', () => {
+  it('names each role, and has no notes while all is well', () => {
+    expect(['node1', 'node2', 'node4'].map((name) => words(steady, name))).toEqual([
+      ['Manager'],
+      ['Leader'],
+      ['Worker'],
+    ]);
+  });
+
+  it('stays equal from one heartbeat to the next', () => {
+    const raft = { ...steady.machines[0]!.raft!, electionTimerStarted: steady.now + 1000 };
+    expect(modelOf({ ...withMachine(steady, 'node1', { raft }), now: steady.now + 2000 })).toEqual(modelOf(steady));
+  });
+
+  it('shows the tasks of a node without power as stopped while the managers still count them', () => {
+    const off = withNode(withMachine(steady, 'node4', { power: false }), 'node4', { silence });
+    expect(words(off, 'node4')).toEqual(['Powered off', 'down']);
+    expect(nodeOf(off, 'node4').tiles).toMatchObject([
+      { name: 'web.4', look: 'failed', states: ['Stopped'], canBeKilled: false, networks: [] },
+    ]);
+  });
+
+  it('explains a healthy node that a new leader lists as Unknown', () => {
+    expect(words(withNode(steady, 'node4', { state: 'unknown', silence }), 'node4')).toEqual([
+      'Worker',
+      'Reconnecting',
+    ]);
+  });
+
+  it('shows that the containers of a disconnected node still run', () => {
+    const cut = withNode(withMachine(steady, 'node4', { cable: false }), 'node4', { state: 'down' });
+    expect(words(cut, 'node4')).toEqual(['Worker', 'Marked Down', 'Disconnected']);
+    expect(nodeOf(cut, 'node4').tiles[0]).toMatchObject({ look: 'ailing', canBeKilled: true });
+  });
+
+  it("counts a candidate's votes against the quorum, and spells out an overdue timer", () => {
+    const raft = { ...steady.machines[0]!.raft!, role: 'candidate' as const, votesGranted: ['node1'] };
+    const later = { ...withMachine(steady, 'node1', { raft }), now: steady.now + 5e6 };
+    expect(words(later, 'node1')).toEqual(['Candidate', '1 of 2 votes']);
+    expect(words(later, 'node3')).toEqual(['Manager', 'election']);
+  });
+
+  it('names the images while a service runs two versions', () => {
+    const updated = { ...steady, services: [{ ...steady.services[0]!, image: 'web:2.0' }] };
+    expect(nodeOf(updated, 'node1').tiles[0]).toMatchObject({ outdated: true, states: ['web:1.0', '1.0'] });
+  });
+
+  it('keeps only the latest ended task of a slot that keeps failing', () => {
+    const failures = [1, 2, 3].map((at) =>
+      taskOf('web', 0, 9, 'node1', 'failed', steady.now, { id: `f${at}`, createdAt: steady.now + at }),
+    );
+    const { tiles } = nodeOf({ ...steady, tasks: [...steady.tasks, ...failures] }, 'node1');
+    expect(tiles.map(({ ref }) => ref).slice(1)).toEqual(['task:f3']);
+  });
+
+  it('keeps running containers, with their names and colours, when no manager is left', () => {
+    const headless = { ...steady, quorum: null, nodes: [], services: [], tasks: [] };
+    const model = overviewModel(headless, headless, new Map([['web', 3]]));
+    expect(model.nodes[3]?.tiles).toMatchObject([{ label: 'web.4', hueIndex: 3, look: 'running' }]);
+    expect(model.raft).toMatchObject({ titles: ['Raft: no manager is running'], hasQuorum: false });
+  });
+
+  it('marks the Raft link of a manager without power as broken', () => {
+    expect(modelOf(withMachine(steady, 'node3', { power: false, raft: null })).raft?.links).toEqual([
+      { from: 'node1', to: 'node2', broken: false },
+      { from: 'node2', to: 'node3', broken: true },
+    ]);
+  });
+});

@@ -1,0 +1,238 @@
+/**
+ * Selects and words what the Overview shows of a snapshot. The model is plain data without running clocks, so it stays equal from one
+ * heartbeat to the next and React has nothing to do.
+ */
+import { t } from '@lingui/core/macro';
+import type { Micros } from '../../../protocol/events.ts';
+import type { MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
+import { NO_SERVICE } from '../../look/identity.ts';
+import { machineNamed, nodeWithId, serviceWithId, taskWithId } from '../../state/rows.ts';
+import { cutsOf } from '../canvas/hands/cuts.ts';
+import { hasEnded, isVisible, isWantedDown } from '../canvas/task-facts.ts';
+import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
+import { containerTile, slotOf, type Tile, taskTile } from './tiles.ts';
+
+export interface NodeModel extends NodeStatus {
+  name: string;
+  /** It is a member of the Raft group, whether or not it is running. */
+  isManager: boolean;
+  power: boolean;
+  /** Clients can reach it. */
+  isReachable: boolean;
+  /** Letter of its side of a network partition. */
+  partition: string | null;
+  tiles: Tile[];
+  ports: number[];
+  /** At least one of its ports leads into the ingress network. */
+  hasMeshPort: boolean;
+}
+
+export interface NetworkModel {
+  id: string;
+  name: string;
+  /** Selects its colour. */
+  position: number | 'ingress';
+}
+
+/** Two managers that exchange Raft messages, or would if they could. */
+export interface RaftLink {
+  from: string;
+  to: string;
+  broken: boolean;
+}
+
+export interface RaftModel {
+  /** Wordings of the group's state, longest first. */
+  titles: string[];
+  hasQuorum: boolean;
+  links: RaftLink[];
+  /** A leader is sending heartbeats that the picture can show. */
+  showsHeartbeats: boolean;
+}
+
+export interface OverviewModel {
+  /** Managers first. */
+  nodes: NodeModel[];
+  /** Tasks without a node. */
+  pending: Tile[];
+  /** Top to bottom; ingress is last, next to the ports. */
+  networks: NetworkModel[];
+  raft: RaftModel | null;
+}
+
+/** The rows that pass the filter. */
+export type Shown = Pick<Snapshot, 'machines' | 'tasks'>;
+
+/** `hues` holds the colours of services by name, for containers that outlive the last manager. */
+export function overviewModel(snapshot: Snapshot, shown: Shown, hues: ReadonlyMap<string, number>): OverviewModel {
+  const tiles = tilesByMachine(snapshot, shown, hues);
+  const { letters, odd } = cutsOf(snapshot);
+  const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
+  const nodes = shown.machines
+    .map((machine): NodeModel => {
+      const { name, power } = machine;
+      const status = nodeStatus(machine, nodeWithId(snapshot, machine.nodeId), snapshot);
+      const partition = letters.get(name) ?? null;
+      return {
+        ...status,
+        notes: [...status.notes, ...linkNotes(name, partition, odd)],
+        name,
+        isManager: snapshot.quorum ? members.has(name) : machine.role === 'manager',
+        power,
+        isReachable: isAlive(machine) && machine.cable,
+        partition,
+        tiles: tiles.get(name) ?? [],
+        ...portsOf(machine, snapshot),
+      };
+    })
+    .sort((a, b) => Number(b.isManager) - Number(a.isManager));
+  return { nodes, pending: tiles.get(null) ?? [], networks: networksOf(snapshot), raft: raftOf(snapshot) };
+}
+
+function tilesByMachine(
+  snapshot: Snapshot,
+  shown: Shown,
+  hues: ReadonlyMap<string, number>,
+): Map<string | null, Tile[]> {
+  const endpoints = new Map(snapshot.network?.endpoints.map((endpoint) => [endpoint.container, endpoint]));
+  const networksOf = (container: string): string[] =>
+    endpoints.get(container)?.interfaces.flatMap(({ kind, network }) => (kind === 'overlay' ? [network] : [])) ?? [];
+  const tiles = new Map<string | null, Tile[]>();
+  const add = (machine: string | null, tile: Tile): void => {
+    if (!tiles.get(machine)?.push(tile)) tiles.set(machine, [tile]);
+  };
+
+  const tasks = currentTasks(shown.tasks, snapshot.now);
+  const updating = new Set(
+    tasks
+      .filter((task) => !isWantedDown(task) && task.image !== serviceWithId(snapshot, task.serviceId)?.image)
+      .map(({ serviceId }) => serviceId),
+  );
+  for (const task of tasks) {
+    const machine = machineNamed(snapshot, task.machine);
+    // A task on a node that was deleted is neither on a card nor waiting for one.
+    if (!machine && (task.nodeId !== null || isWantedDown(task))) continue;
+    const replacedOn = taskWithId(snapshot, task.successor)?.machine ?? null;
+    const tile = taskTile(task, {
+      service: serviceWithId(snapshot, task.serviceId),
+      machine,
+      nodeIsDown: nodeWithId(snapshot, task.nodeId)?.state === 'down',
+      replacedOn: replacedOn === task.machine ? null : replacedOn,
+      showsImage: updating.has(task.serviceId),
+      networksOf,
+    });
+    add(task.machine, tile);
+  }
+
+  if (shown.tasks !== snapshot.tasks) return tiles;
+  for (const machine of shown.machines) {
+    for (const container of machine.containers) {
+      const isUnaccounted =
+        container.taskId === null || (container.state === 'running' && !taskWithId(snapshot, container.taskId));
+      if (isUnaccounted)
+        add(
+          machine.name,
+          containerTile(container, machine, networksOf, (name) => hues.get(name) ?? NO_SERVICE),
+        );
+    }
+  }
+  return tiles;
+}
+
+/** Returns the tasks worth a tile, oldest first: the live ones, and for a while the last one that ended in each slot. */
+function currentTasks(tasks: readonly TaskView[], now: Micros): TaskView[] {
+  const visible = tasks
+    .filter((task) => isVisible(task, now))
+    .sort((a, b) => a.createdAt - b.createdAt || a.slot - b.slot);
+  const lastEnded = new Map(visible.filter(({ state }) => hasEnded(state)).map((task) => [slotOf(task), task]));
+  return visible.filter((task) => !hasEnded(task.state) || lastEnded.get(slotOf(task)) === task);
+}
+
+function linkNotes(name: string, partition: string | null, odd: ReturnType<typeof cutsOf>['odd']): Note[] {
+  const notes: Note[] = [];
+  if (partition !== null) {
+    const hint = t`It can reach only the nodes in the same partition.`;
+    notes.push({ text: t`Partition ${partition}`, tone: 'danger', hint });
+  }
+  for (const isCut of [true, false]) {
+    const links = odd.filter(({ from, to, both, cut }) => cut === isCut && (from === name || (both && to === name)));
+    if (links.length === 0) continue;
+    const peerOf = ({ from, to }: (typeof links)[number]) => (from === name ? to : from);
+    const hint = links.map((link) => `${peerOf(link)}: ${link.words}`).join('; ');
+    const peer = peerOf(links[0]!);
+    const count = links.length;
+    const one = isCut ? t`No link to ${peer}` : t`Bad link to ${peer}`;
+    const several = isCut ? t`${count} links cut` : t`${count} bad links`;
+    notes.push({ text: count === 1 ? one : several, tone: 'danger', hint });
+  }
+  return notes;
+}
+
+function portsOf(machine: MachineView, { services, network }: Snapshot): Pick<NodeModel, 'ports' | 'hasMeshPort'> {
+  const isMember = machine.role !== null;
+  const isHere = (row: { machine: string }): boolean => row.machine === machine.name;
+  const mesh = [
+    ...(isMember ? services.flatMap(({ ports }) => ports.filter(({ mode }) => mode === 'ingress')) : []),
+    // The routing mesh keeps working when no manager is left to list the services.
+    ...(network?.balancers.filter(isHere).flatMap(({ ports }) => ports) ?? []),
+  ];
+  const own = network?.endpoints.filter(isHere).flatMap(({ ports }) => ports.filter(({ mode }) => mode === 'host'));
+  const ports = new Set([...mesh, ...(own ?? [])].map(({ published }) => published).filter((port) => port > 0));
+  return { ports: [...ports].sort((a, b) => a - b), hasMeshPort: mesh.length > 0 };
+}
+
+function networksOf({ networks = [], network }: Snapshot): NetworkModel[] {
+  const known = new Map<string, { name: string; ingress: boolean; isOverlay: boolean }>();
+  for (const { id, name, ingress, driver } of networks)
+    known.set(id, { name, ingress, isOverlay: driver === 'overlay' });
+  for (const { network: id, name, ingress } of network?.overlays ?? [])
+    known.set(id, { name, ingress, isOverlay: true });
+  const all = [...known].map(([id, facts]) => ({ id, ...facts }));
+  return [
+    ...all
+      .filter(({ ingress }) => !ingress)
+      .flatMap(({ id, name, isOverlay }, position) => (isOverlay ? [{ id, name, position }] : [])),
+    ...all.filter(({ ingress }) => ingress).map(({ id, name }) => ({ id, name, position: 'ingress' as const })),
+  ];
+}
+
+function raftOf(snapshot: Snapshot): RaftModel | null {
+  const { quorum, machines } = snapshot;
+  if (!quorum) {
+    if (!machines.some(({ role }) => role === 'manager')) return null;
+    return { titles: [t`Raft: no manager is running`], hasQuorum: false, links: [], showsHeartbeats: false };
+  }
+  const { members, needed, term, leader } = quorum;
+  const total = members.length;
+  const up = members.filter(({ reachable }) => reachable).length;
+  const hasQuorum = up >= needed;
+  const isWatched = machines.some(({ known }) => known === 'node');
+  const counts = t`Raft: ${up} of ${total} managers, quorum ${needed}`;
+  let titles = isWatched ? [counts] : [t`Raft: ${up} of ${total} managers, quorum ${needed}, term ${term}`, counts];
+  if (!hasQuorum) titles = [t`Raft: quorum lost, ${up} of ${total} managers, ${needed} needed`];
+  else if (leader === null) titles = [t`Raft: no leader, ${up} of ${total} managers, quorum ${needed}`];
+  const links = raftLinks(snapshot);
+  return { titles, hasQuorum, links, showsHeartbeats: leader !== null && links.some(({ broken }) => !broken) };
+}
+
+/** Links every leader and candidate with all members, and every follower with the leader that it still believes in. */
+function raftLinks(snapshot: Snapshot): RaftLink[] {
+  const { machines, links: faults = [] } = snapshot;
+  const links = new Map<string, RaftLink>();
+  const isUp = (name: string): boolean => {
+    const machine = machineNamed(snapshot, name);
+    return machine !== undefined && isAlive(machine) && machine.cable && machine.raft !== null;
+  };
+  const add = (a: string, b: string): void => {
+    const [from, to] = a < b ? [a, b] : [b, a];
+    const isCut = faults.some((link) => link.cut && [a, b].includes(link.from) && [a, b].includes(link.to));
+    if (a !== b) links.set(`${from} ${to}`, { from, to, broken: isCut || !isUp(a) || !isUp(b) });
+  };
+  for (const machine of machines) {
+    const { name, raft } = machine;
+    if (!raft || !isAlive(machine)) continue;
+    if (raft.role !== 'follower') for (const member of raft.members) add(name, member);
+    else if (raft.leaderMachine !== undefined) add(raft.leaderMachine, name);
+  }
+  return [...links.values()];
+}

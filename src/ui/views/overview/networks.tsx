@@ -1,0 +1,117 @@
+/** The data plane: each overlay network as a named line with a wire to each member, the published ports, and the clients' line. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import { Tooltip } from '../../components/tooltip.tsx';
+import { networkColour } from '../../look/network-colour.ts';
+import { useWorld } from '../../state/world.ts';
+import { type Measure, pathOf } from './geometry.ts';
+import { useHighlight } from './highlight.ts';
+import type { Card, Layout } from './layout.ts';
+import type { NetworkModel } from './model.ts';
+import { clientRoute, nameSpotOf, trunkOf, wireOf } from './routes.ts';
+
+interface NetworkProps {
+  layout: Layout;
+  network: NetworkModel;
+}
+
+export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
+  const { id, position } = network;
+  const colour = networkColour(
+    position,
+    useWorld((state) => state.theme),
+  );
+  const highlight = useHighlight(`network:${id}`);
+  const cards = [...layout.cards.values()];
+  const heights = layout.rows.map(({ lines }) => lines.get(id) ?? 0);
+  const start = heights.length > 1 ? trunkOf(layout, id) : layout.left - 6;
+  const lines = heights.map((y) => `M${start} ${y}H${layout.right + 3}`).join('');
+  const trunk = heights.length > 1 ? `M${start} ${heights[0]}V${heights.at(-1)}` : '';
+  const wires = cards.flatMap((card) =>
+    card.tiles.flatMap((placed) => [wireOf(layout, card, placed, id)].filter((wire) => wire !== null)),
+  );
+  const stubs = position === 'ingress' ? cards.filter(({ node }) => node.hasMeshPort && node.power) : [];
+  const joints = new Map(wires.map((wire) => [pathOf(wire.slice(-1)), wire.at(-1)!]));
+  return (
+    <g stroke={colour} data-network-line={network.name}>
+      <path
+        d={lines}
+        strokeWidth={layout.density.pitch * 0.62}
+        strokeLinecap="round"
+        opacity={highlight ? 0.35 : 0.14}
+      />
+      <path d={lines + trunk} strokeWidth={2} />
+      <path
+        d={
+          wires.map(pathOf).join('') +
+          stubs.map(({ port, row }) => `M${port.x} ${port.y}V${row.lines.get(id)}`).join('')
+        }
+        strokeWidth={highlight ? 2.5 : 1.5}
+      />
+      {[...joints].map(([key, { x, y }]) => (
+        <circle key={key} cx={x} cy={y} r={3.5} strokeWidth={2} fill="var(--stage)" />
+      ))}
+    </g>
+  );
+}
+
+export function NetworkNames({ layout, network, measure }: NetworkProps & { measure: Measure }): JSX.Element {
+  const { id, name, position } = network;
+  const color = networkColour(
+    position,
+    useWorld((state) => state.theme),
+  );
+  const hint =
+    position === 'ingress'
+      ? t`The routing mesh: every node accepts a published port, and forwards each request over this network to one of the service's tasks.`
+      : t`Overlay network ${name}. The containers on this line can reach each other by name, whichever node they run on.`;
+  return (
+    <>
+      {layout.rows.map((row) => {
+        const top = row.lines.get(id);
+        const place = layout.hasNameColumn
+          ? { top, right: layout.width - layout.left + 14, translate: '0 -50%' }
+          : { top, left: nameSpotOf(layout, row, network, measure), translate: '-50% -50%' };
+        return (
+          <Tooltip key={row.top} content={hint}>
+            <span data-ref={`network:${id}`} className="overview-network" style={{ ...place, color }}>
+              {name}
+            </span>
+          </Tooltip>
+        );
+      })}
+    </>
+  );
+}
+
+export function ClientLines({ layout }: { layout: Layout }): JSX.Element {
+  const cards = [...layout.cards.values()].filter(({ node }) => node.ports.length > 0);
+  const stubs = (isReachable: boolean): string =>
+    cards
+      .filter(({ node }) => node.isReachable === isReachable)
+      .map(({ port, row }) => `M${port.x} ${port.y}V${row.clientLine}`)
+      .join('');
+  return (
+    <g strokeWidth={1.25}>
+      <path d={cards.map((card) => pathOf(clientRoute(layout, card))).join('') + stubs(true)} stroke="var(--line2)" />
+      <path d={stubs(false)} stroke="var(--danger)" strokeDasharray="3 3" />
+    </g>
+  );
+}
+
+export function PortLabel({ card: { node, port, portLabel } }: { card: Card }): JSX.Element {
+  const { name } = node;
+  const ports = node.ports.join(', ');
+  return (
+    <Tooltip content={t`Published on ${name}: ${ports}`}>
+      <span
+        data-ports={name}
+        data-closed={!node.isReachable || undefined}
+        className="overview-port"
+        style={{ left: port.x, top: port.y }}
+      >
+        {portLabel}
+      </span>
+    </Tooltip>
+  );
+}

@@ -1,0 +1,95 @@
+/** One node: its name, power button, role, notes and tasks. */
+import { t } from '@lingui/core/macro';
+import { Crown, Database, FileCog, KeyRound, Power } from 'lucide-react';
+import type { JSX } from 'react';
+import { toggleNodePower } from '../../actions/quick-actions.ts';
+import { Button } from '../../components/button.tsx';
+import { Tooltip } from '../../components/tooltip.tsx';
+import { CountdownText, ElectionRing } from './clocks.tsx';
+import type { Density } from './density.ts';
+import { useHighlight } from './highlight.ts';
+import type { Card } from './layout.ts';
+import type { Note } from './node-status.ts';
+import { TaskTile } from './task-tile.tsx';
+
+const noteIcons = { volume: Database, secret: KeyRound, config: FileCog } as const;
+const noteTones = {
+  plain: 'text-t2',
+  accent: 'font-semibold text-accent',
+  danger: 'font-semibold text-danger',
+} as const;
+
+export function NodeCard({ card, density, canKill }: { card: Card; density: Density; canKill: boolean }): JSX.Element {
+  const { node, box } = card;
+  const { name, power } = node;
+  const highlight = useHighlight(`machine:${name}`);
+  const height = density.powerButton;
+  const shape = card.labelsButton
+    ? { height, fontSize: density.status, paddingInline: 7, gap: 4 }
+    : { height, width: height };
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a card is not a form, so it is no fieldset.
+    <div
+      role="group"
+      aria-label={name}
+      data-ref={`machine:${name}`}
+      data-node={name}
+      data-tone={node.tone}
+      data-highlight={highlight}
+      className="overview-card"
+      style={{ left: box.x, top: box.y, width: box.w, height: box.h }}
+    >
+      <div className="flex items-center justify-between gap-1">
+        <button
+          type="button"
+          aria-label={`${name}, ${node.role}`}
+          aria-pressed={highlight === 'selected'}
+          className="overview-name"
+          style={{ height }}
+        >
+          {name}
+        </button>
+        {canKill && (
+          <Button
+            data-action
+            variant={power ? 'danger' : 'primary'}
+            icon={Power}
+            aria-label={power ? t`Kill ${name}` : t`Start ${name}`}
+            tooltip={power ? t`Kill ${name}: cut its power without warning` : t`Start ${name} again`}
+            style={shape}
+            onClick={() => toggleNodePower(name)}
+          >
+            {card.labelsButton ? (power ? t`Kill` : t`Start`) : undefined}
+          </Button>
+        )}
+      </div>
+      <div className="overview-line overview-role">
+        {node.tone === 'leader' && <Crown aria-hidden="true" className="overview-icon" fill="currentColor" />}
+        {node.hasTimer && <ElectionRing node={name} />}
+        <span>{node.role}</span>
+      </div>
+      {node.notes.map((note) => (
+        <NoteLine key={note.text} node={name} note={note} />
+      ))}
+      {card.tiles.map((placed) => (
+        <TaskTile key={placed.tile.ref} placed={placed} origin={box} form={density.task} canKill={canKill} />
+      ))}
+    </div>
+  );
+}
+
+function NoteLine({ node, note }: { node: string; note: Note }): JSX.Element {
+  const Icon = note.icon && noteIcons[note.icon];
+  return (
+    <Tooltip content={note.hint}>
+      <div className={`overview-line ${noteTones[note.tone]}`}>
+        {Icon && <Icon aria-hidden="true" className="overview-icon" />}
+        {note.countdown ? (
+          <CountdownText node={node} countdown={note.countdown} />
+        ) : (
+          <span className={Icon && 'truncate'}>{note.text}</span>
+        )}
+      </div>
+    </Tooltip>
+  );
+}

@@ -1,0 +1,144 @@
+/** Describes a node under its name: one role, then notes on whatever is unusual, most important first. */
+import { plural, t } from '@lingui/core/macro';
+import type { Micros } from '../../../protocol/events.ts';
+import type { MachineView, NodeView, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
+
+export type NodeTone = 'leader' | 'candidate' | 'member' | 'failed' | 'outside';
+
+export type Countdown = 'election' | 'down';
+
+export interface Note {
+  /** For a countdown, the widest text that it can have. */
+  text: string;
+  tone: 'plain' | 'accent' | 'danger';
+  /** A longer explanation for the tooltip. */
+  hint?: string;
+  countdown?: Countdown;
+  icon?: 'volume' | 'secret' | 'config';
+}
+
+export interface NodeStatus {
+  role: string;
+  tone: NodeTone;
+  /** Its Raft election timer is running. */
+  hasTimer: boolean;
+  notes: Note[];
+}
+
+/** A follower's timer is spelled out once this share of the shortest timeout has passed: it has missed a heartbeat by then. */
+const OVERDUE_SHARE = 0.2;
+const VOLUMES_NAMED = 2;
+
+export const isAlive = ({ power, daemon }: MachineView): boolean => power && daemon === 'running';
+
+export function nodeStatus(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): NodeStatus {
+  const raft = isAlive(machine) ? machine.raft : null;
+  return {
+    ...roleOf(machine, node),
+    hasTimer: raft?.role === 'follower' && raft.electionTimeout > 0,
+    notes: [
+      ...(raft ? raftNotes(raft, snapshot.now) : []),
+      ...membershipNotes(machine, node, snapshot),
+      ...(machine.power ? faultNotes(machine) : []),
+      ...storageNotes(machine),
+    ],
+  };
+}
+
+function roleOf(machine: MachineView, node: NodeView | undefined): Pick<NodeStatus, 'role' | 'tone'> {
+  if (!machine.power) return { role: t`Powered off`, tone: 'failed' };
+  if (machine.daemon === 'stopped') return { role: t`Docker stopped`, tone: 'failed' };
+  if (machine.daemon === 'starting') return { role: t`Docker starting`, tone: 'outside' };
+  if (machine.swarm === 'inactive') return { role: t`Not in a swarm`, tone: 'outside' };
+  if (machine.swarm === 'locked') return { role: t`Locked`, tone: 'failed' };
+  if (machine.swarm === 'error') return { role: t`Swarm error`, tone: 'failed' };
+  if (machine.isLeader || machine.raft?.role === 'leader') return { role: t`Leader`, tone: 'leader' };
+  if (machine.raft?.role === 'candidate') return { role: t`Candidate`, tone: 'candidate' };
+  const role = machine.role ?? node?.role;
+  if (!role) return { role: t`Joining`, tone: 'outside' };
+  return { role: role === 'manager' ? t`Manager` : t`Worker`, tone: node?.state === 'down' ? 'failed' : 'member' };
+}
+
+function raftNotes(raft: RaftView, now: Micros): Note[] {
+  if (raft.role === 'candidate') {
+    const votes = raft.votesGranted.length;
+    const needed = Math.floor(raft.members.length / 2) + 1;
+    const hint = t`A candidate needs the votes of a majority of all managers, including its own.`;
+    return [{ text: t`${votes} of ${needed} votes`, tone: 'accent', hint }];
+  }
+  if (raft.role === 'leader' || now - raft.electionTimerStarted < raft.electionTimeoutBase * OVERDUE_SHARE) return [];
+  const hint = t`It has had no heartbeat from a leader. When its election timer runs out, it becomes a candidate.`;
+  return [{ text: countdownText('election', 19_900_000), tone: 'accent', countdown: 'election', hint }];
+}
+
+/** Reports what the managers have recorded about the node. */
+function membershipNotes(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): Note[] {
+  if (machine.swarm === 'inactive' && machine.power) return [];
+  if (!node) {
+    const isStranger = machine.swarm === 'active' && machine.power && snapshot.nodes.length > 0;
+    const hint = t`The managers of the swarm that is shown have no record of this node.`;
+    return isStranger ? [{ text: t`Not in this swarm`, tone: 'plain', hint }] : [];
+  }
+  const notes = livenessNotes(machine, node, snapshot);
+  if (node.availability === 'drain')
+    notes.push({ text: 'Drain', tone: 'accent', hint: t`It gets no new tasks, and its tasks are replaced elsewhere.` });
+  if (node.availability === 'pause')
+    notes.push({ text: 'Pause', tone: 'accent', hint: t`It keeps its tasks, but gets no new ones.` });
+  if (node.becomes)
+    notes.push({ text: node.becomes === 'manager' ? t`Being promoted` : t`Being demoted`, tone: 'accent' });
+  return notes;
+}
+
+function livenessNotes(machine: MachineView, node: NodeView, { links = [] }: Snapshot): Note[] {
+  if (node.state === 'down')
+    return [{ text: t`Marked Down`, tone: 'danger', hint: t`The leader got no heartbeat from it in time.` }];
+  if (machine.isLeader) return [];
+  const isCutOff = !machine.cable || links.some(({ from, cut }) => cut && from === machine.name);
+  // A new leader sets every node to Unknown until it registers again, which a healthy node does within seconds.
+  if ((node.state === 'unknown' || node.state === 'disconnected') && isAlive(machine) && !isCutOff) {
+    const hint = t`Every node must register with a new leader. Until then, docker node ls lists it as Unknown.`;
+    return [{ text: t`Reconnecting`, tone: 'plain', hint }];
+  }
+  if (node.silence) {
+    const hint = t`The leader gets no heartbeat from it, and marks it Down when this time is up.`;
+    return [{ text: countdownText('down', 30_000_000), tone: 'danger', countdown: 'down', hint }];
+  }
+  return machine.known === 'node' && node.manager?.reachability === 'unreachable'
+    ? [{ text: t`Unreachable`, tone: 'danger' }]
+    : [];
+}
+
+function faultNotes({ cable, troubles = {}, closedPorts }: MachineView): Note[] {
+  const { paused, diskFull, diskSync, clockRate, clockOffset } = troubles;
+  const ports = closedPorts.map(({ port, protocol }) => `${port}/${protocol}`).join(', ');
+  const faults = [
+    !cable && t`Disconnected`,
+    paused && t`Docker frozen`,
+    diskFull && t`Disk full`,
+    diskSync && t`Slow disk`,
+    (clockRate || clockOffset) && t`Wrong clock`,
+    ports && t`Blocked: ${ports}`,
+  ];
+  return faults.flatMap((text) => (text ? [{ text, tone: 'danger' }] : []));
+}
+
+/** Names the volumes, because they stay behind when a task is replaced elsewhere. Anonymous volumes go with their containers. */
+function storageNotes({ volumes = [], secrets = [], configs = [] }: MachineView): Note[] {
+  const names = volumes.filter(({ anonymous }) => !anonymous).map(({ name }) => name);
+  const note = (icon: Note['icon'], text: string, hint: string): Note => ({ text, tone: 'plain', icon, hint });
+  const volumeHint = (name: string) => t`Volume ${name}. Its data stays on this node.`;
+  const notes =
+    names.length > VOLUMES_NAMED
+      ? [note('volume', plural(names.length, { one: '# volume', other: '# volumes' }), names.join(', '))]
+      : names.map((name) => note('volume', name, volumeHint(name)));
+  if (secrets.length > 0)
+    notes.push(note('secret', plural(secrets.length, { one: '# secret', other: '# secrets' }), secrets.join(', ')));
+  if (configs.length > 0)
+    notes.push(note('config', plural(configs.length, { one: '# config', other: '# configs' }), configs.join(', ')));
+  return notes;
+}
+
+export function countdownText(countdown: Countdown, left: Micros): string {
+  const seconds = Math.ceil(Math.max(0, left) / 1e6);
+  return countdown === 'down' ? t`Down in ${seconds} s` : t`Timeout in ${seconds} s`;
+}

@@ -1,0 +1,89 @@
+/** The Overview: the sidebar, and the cluster as cards. A cluster that is too large for cards is shown on the zoomable map instead. */
+import { type JSX, type RefObject, Suspense, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { part } from '../../components/part.tsx';
+import { useMedia } from '../../state/hooks.ts';
+import { layoutOverview } from './layout.ts';
+import { useMeasure } from './measure.ts';
+import { Picture } from './picture.tsx';
+import { ClientsBox } from './sidebar/clients-box.tsx';
+import { ServicesPanel } from './sidebar/services-panel.tsx';
+import { useOverviewModel } from './use-model.ts';
+
+const ClusterMap = part(() => import('../canvas/stage.tsx'));
+
+const SIDEBAR_WIDTH = { usual: 200, wide: 240 } as const;
+/** Below this width the sidebar moves under the picture; from the other on it gets wider. */
+const STACKED_BELOW = 720;
+const WIDE_FROM = 1700;
+/** Kept free when the picture scrolls, so that a scrollbar covers nothing. */
+const SCROLLBAR = 10;
+
+export function Overview(): JSX.Element {
+  const root = useRef<HTMLDivElement>(null);
+  const { width, height } = useSize(root);
+  const model = useOverviewModel();
+  const measure = useMeasure();
+  const touch = useMedia('(max-width: 720px)');
+  const isStacked = width < STACKED_BELOW;
+  const sidebar = isStacked ? 0 : width >= WIDE_FROM ? SIDEBAR_WIDTH.wide : SIDEBAR_WIDTH.usual;
+  const layout = useMemo(() => {
+    if (model === null || model === 'too large' || width === 0) return null;
+    const within = (room: number) =>
+      layoutOverview(model, { width: room, height, touch, measure, clients: isStacked ? 'below' : 'left' });
+    const whole = within(width - sidebar);
+    const scrolls = whole !== null && (isStacked || whole.height > height);
+    return scrolls && !touch ? within(width - sidebar - SCROLLBAR) : whole;
+  }, [model, width, height, sidebar, isStacked, touch, measure]);
+
+  const picture = layout ? (
+    <Picture layout={layout} measure={measure} />
+  ) : (
+    model !== null &&
+    width > 0 && (
+      <div style={{ height }}>
+        <Suspense fallback={<div aria-busy="true" />}>
+          <ClusterMap />
+        </Suspense>
+      </div>
+    )
+  );
+  return (
+    <div
+      ref={root}
+      data-overview
+      className={`relative h-full overflow-x-hidden bg-stage ${isStacked ? 'overflow-y-auto' : 'flex overflow-y-hidden'}`}
+    >
+      {!isStacked && (
+        <div className="flex flex-none flex-col justify-between gap-2 py-1.5 pl-3" style={{ width: sidebar }}>
+          <ServicesPanel />
+          <ClientsBox />
+        </div>
+      )}
+      <div className={isStacked ? undefined : 'min-w-0 flex-1 overflow-x-hidden overflow-y-auto'}>{picture}</div>
+      {isStacked && (
+        <div className="flex flex-col gap-3 px-1 pb-3">
+          <ClientsBox />
+          <ServicesPanel />
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** Returns the element's size in its own pixels, which differ from the window's in presentation mode. */
+function useSize(element: RefObject<HTMLElement | null>): { width: number; height: number } {
+  const [size, setSize] = useState({ width: 0, height: 0 });
+  useLayoutEffect(() => {
+    const target = element.current!;
+    const read = (): void => {
+      // Sizes are rounded; one pixel less keeps a fraction from causing a scrollbar.
+      const [width, height] = [target.offsetWidth, target.offsetHeight - 1];
+      setSize((before) => (before.width === width && before.height === height ? before : { width, height }));
+    };
+    read();
+    const observer = new ResizeObserver(read);
+    observer.observe(target);
+    return () => observer.disconnect();
+  }, [element]);
+  return size;
+}

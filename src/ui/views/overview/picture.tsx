@@ -1,0 +1,139 @@
+/** Draws a layout. From back to front: Raft band, cards, lines, tiles and labels, flights. */
+import { plural, t } from '@lingui/core/macro';
+import { Trans } from '@lingui/react/macro';
+import { type CSSProperties, type JSX, useLayoutEffect, useRef } from 'react';
+import { useCanFault } from '../../actions/quick-actions.ts';
+import { useMedia } from '../../state/hooks.ts';
+import { tileInset } from './card-layout.ts';
+import type { Density } from './density.ts';
+import { FlightLayer } from './flight-layer.ts';
+import type { Measure } from './geometry.ts';
+import type { Layout, Tray } from './layout.ts';
+import { ClientLines, NetworkLine, NetworkNames, PortLabel } from './networks.tsx';
+import { NodeCard } from './node-card.tsx';
+import { pictureHandlers } from './pointer.ts';
+import { RaftArcs, RaftBands } from './raft-group.tsx';
+import { TaskTile } from './task-tile.tsx';
+import { useTileMotion } from './tile-motion.ts';
+import './overview.css';
+
+export function Picture({ layout, measure }: { layout: Layout; measure: Measure }): JSX.Element {
+  const { model, density, width, height, tray } = layout;
+  const canKill = useCanFault();
+  const reducedMotion = useMedia('(prefers-reduced-motion: reduce)');
+  const root = useRef<HTMLDivElement>(null);
+  const markers = useRef<HTMLDivElement>(null);
+  const trails = useRef<SVGGElement>(null);
+  const flights = useRef<FlightLayer | null>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: later layouts go to the running layer, below.
+  useLayoutEffect(() => {
+    const layer = new FlightLayer(markers.current!, trails.current!, layout, measure, reducedMotion);
+    flights.current = layer;
+    return () => layer.dispose();
+  }, [measure, reducedMotion]);
+  useLayoutEffect(() => flights.current?.setLayout(layout), [layout]);
+  useTileMotion(root, layout, reducedMotion);
+
+  const cards = [...layout.cards.values()];
+  return (
+    <div
+      ref={root}
+      data-density={density.name}
+      className="overview"
+      style={{ width, height, ...sizesOf(density) }}
+      {...pictureHandlers}
+    >
+      <RaftBands layout={layout} />
+      {!model.raft && <NoSwarmHint layout={layout} />}
+      {cards.map((card) => (
+        <NodeCard key={card.node.name} card={card} density={density} canKill={canKill} />
+      ))}
+      <svg aria-hidden="true" width={width} height={height} fill="none" className="overview-lines">
+        <RaftArcs layout={layout} />
+        <ClientLines layout={layout} />
+        {model.networks.map((network) => (
+          <NetworkLine key={network.id} layout={layout} network={network} />
+        ))}
+        <Partitions layout={layout} />
+        <g ref={trails} />
+      </svg>
+      {model.networks.map((network) => (
+        <NetworkNames key={network.id} layout={layout} network={network} measure={measure} />
+      ))}
+      {cards.map((card) => card.portLabel && <PortLabel key={card.node.name} card={card} />)}
+      {tray && <PendingTray tray={tray} />}
+      <div ref={markers} aria-hidden="true" data-transient className="overview-flights" />
+    </div>
+  );
+}
+
+function sizesOf(density: Density): CSSProperties {
+  const sizes = {
+    '--padding': density.padding,
+    '--inset': tileInset(density),
+    '--node-name': density.nodeName,
+    '--status': density.status,
+    '--status-line': density.statusLine,
+    '--task-name': density.taskName,
+    '--task-state': density.taskState,
+    '--label': density.label,
+    '--kill': density.killButton,
+  };
+  return Object.fromEntries(Object.entries(sizes).map(([name, size]) => [name, `${size}px`]));
+}
+
+/** Draws a dashed line between neighbours that are in different partitions. */
+function Partitions({ layout }: { layout: Layout }): JSX.Element {
+  const cards = [...layout.cards.values()].filter(({ node }) => node.partition !== null);
+  const cuts = cards.flatMap(({ node, box, row }, index) => {
+    const left = cards[index - 1];
+    if (left?.row !== row || left.node.partition === node.partition) return [];
+    return [`M${box.x - layout.density.gap / 2} ${row.top - 14}V${row.bottom + 10}`];
+  });
+  return <path d={cuts.join('')} stroke="var(--danger)" strokeWidth={3} strokeDasharray="7 5" />;
+}
+
+function PendingTray({ tray: { box, title, tiles, more, density } }: { tray: Tray }): JSX.Element {
+  const count = tiles.length + more;
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: the tray is not a form, so it is no fieldset.
+    <div
+      role="group"
+      aria-label={plural(count, { one: '# task without a node', other: '# tasks without a node' })}
+      className="overview-tray"
+      style={{ left: box.x, top: box.y, width: box.w, height: box.h, ...sizesOf(density) }}
+    >
+      <span>{title}</span>
+      {tiles.map((placed) => (
+        <TaskTile key={placed.tile.ref} placed={placed} origin={box} form="chip" canKill={false} />
+      ))}
+      {more > 0 && <span>+{more}</span>}
+    </div>
+  );
+}
+
+function NoSwarmHint({ layout: { left, rows, density, model } }: { layout: Layout }): JSX.Element {
+  const command = 'docker swarm init';
+  return (
+    <p
+      className="absolute right-3 flex items-center text-t2"
+      style={{
+        left,
+        top: (rows[0]?.top ?? density.band) - density.band,
+        height: density.band,
+        fontSize: density.status,
+      }}
+    >
+      <span>
+        {model.nodes.length === 0 ? (
+          t`There is no node to show.`
+        ) : (
+          <Trans>
+            There is no swarm yet. Type <code className="font-semibold text-t1">{command}</code> in the terminal to
+            create one.
+          </Trans>
+        )}
+      </span>
+    </p>
+  );
+}

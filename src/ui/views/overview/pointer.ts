@@ -1,0 +1,42 @@
+/** Handles selection, hover and the context menu for every element with a `data-ref`, at the picture's root. */
+import type { DOMAttributes, MouseEvent } from 'react';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import { usePanels } from '../../state/panels.ts';
+import { useWorld } from '../../state/world.ts';
+
+/** Tooltips are portals, whose events bubble through React although they lie outside the picture. */
+function targetOf({ target, currentTarget }: MouseEvent): Element | null {
+  return target instanceof Element && currentTarget.contains(target) ? target : null;
+}
+
+function refAt(event: MouseEvent): ObjectRef | null {
+  return (targetOf(event)?.closest('[data-ref]')?.getAttribute('data-ref') as ObjectRef | undefined) ?? null;
+}
+
+const isAction = (event: MouseEvent): boolean => targetOf(event)?.closest('[data-action]') !== null;
+
+export const pictureHandlers: DOMAttributes<HTMLElement> = {
+  onClick(event) {
+    if (isAction(event)) return;
+    const ref = refAt(event);
+    const { select, togglePick } = useWorld.getState();
+    if (!event.shiftKey) select(ref);
+    else if (ref) togglePick(ref);
+  },
+  onDoubleClick(event) {
+    const card = isAction(event) ? null : targetOf(event)?.closest<HTMLElement>('[data-node]');
+    if (card) usePanels.getState().set({ terminalHost: card.dataset.node, terminalFolded: false });
+  },
+  onContextMenu(event) {
+    const ref = refAt(event);
+    if (!ref) return;
+    event.preventDefault();
+    useWorld.getState().openMenu(ref, event.clientX, event.clientY);
+  },
+  onPointerOver(event) {
+    if (event.pointerType !== 'touch') useWorld.getState().setHover(refAt(event));
+  },
+  onPointerLeave() {
+    useWorld.getState().setHover(null);
+  },
+};

@@ -1,0 +1,81 @@
+/** The Raft group: a band behind the managers with its state in words, and an arc between the managers that talk to each other. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import { Tooltip } from '../../components/tooltip.tsx';
+import { lengthOf, pathOf, pointAlong } from './geometry.ts';
+import type { Layout } from './layout.ts';
+import { raftRoute } from './routes.ts';
+
+export function RaftBands({ layout }: { layout: Layout }): JSX.Element | null {
+  const { model, rows, density, cards } = layout;
+  const { raft } = model;
+  if (!raft) return null;
+  return (
+    <>
+      {rows.map((row, index) => {
+        const { band } = row;
+        const last = [...cards.values()].findLast((card) => card.row === row && card.node.isManager);
+        if (!band || !last) return null;
+        const depth = density.padding + density.powerButton + density.statusLine + 4;
+        const width = last.box.x + last.box.w + density.gap / 2 - band.x;
+        const tone = raft.hasQuorum ? 'bg-accent-soft' : 'bg-danger-soft';
+        return (
+          <div key={row.top}>
+            <div
+              className={`absolute rounded-area ${tone}`}
+              style={{ left: band.x, top: band.y, width, height: band.h + depth }}
+            />
+            {index === 0 && (
+              <div
+                className={`absolute flex items-start justify-between rounded-area px-3 pt-1 font-semibold whitespace-nowrap ${tone}`}
+                style={{ left: band.x, top: band.y, width: band.w, height: band.h - 2 }}
+              >
+                <Tooltip
+                  content={t`The managers replicate the cluster's state with Raft. Electing a leader and changing anything takes a majority of them: the quorum.`}
+                >
+                  <span data-raft-title className={raft.hasQuorum ? 'text-t2' : 'text-danger'}>
+                    {layout.raftTitle}
+                  </span>
+                </Tooltip>
+                {layout.hasLegend && raft.showsHeartbeats && (
+                  <span className="flex items-center gap-1.5 text-accent">
+                    <span className="size-2.5 rounded-full bg-accent" />
+                    {t`heartbeat`}
+                  </span>
+                )}
+              </div>
+            )}
+          </div>
+        );
+      })}
+    </>
+  );
+}
+
+export function RaftArcs({ layout }: { layout: Layout }): JSX.Element {
+  return (
+    <g>
+      {layout.model.raft?.links.map(({ from, to, broken }) => {
+        const line = raftRoute(layout, from, to);
+        if (!line) return null;
+        const { x, y } = pointAlong(line, lengthOf(line) / 2);
+        return (
+          <g
+            key={`${from} ${to}`}
+            data-raft-link={`${from} ${to}`}
+            data-broken={broken || undefined}
+            stroke={broken ? 'var(--danger)' : 'var(--accent)'}
+          >
+            <path
+              d={pathOf(line)}
+              strokeWidth={broken ? 1.5 : 2}
+              strokeDasharray={broken ? '4 4' : undefined}
+              opacity={0.6}
+            />
+            {broken && <path d={`M${x - 4} ${y - 4}l8 8m0 -8l-8 8`} strokeWidth={2} strokeLinecap="round" />}
+          </g>
+        );
+      })}
+    </g>
+  );
+}

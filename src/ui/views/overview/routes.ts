@@ -1,0 +1,176 @@
+/** Computes the lines of a layout: the wires of tasks, the arcs between managers, and the way that a request takes along them. */
+import type { RequestView } from '../../../protocol/network-view.ts';
+import { type PlacedTile, WIRE_PITCH } from './card-layout.ts';
+import { type Box, lengthOf, type Measure, type Point, type Polyline } from './geometry.ts';
+import { type Card, CLIENT_TRUNK, type Layout, type Row } from './layout.ts';
+import type { NetworkModel } from './model.ts';
+
+const ARC_SEGMENTS = 28;
+
+/** Returns the wire from a tile to a network's line, or null if its container is not on that network. */
+export function wireOf(layout: Layout, card: Card, { tile, box }: PlacedTile, network: string): Polyline | null {
+  const y = card.row.lines.get(network);
+  if (y === undefined || !tile.networks.includes(network)) return null;
+  const ids = layout.model.networks.map(({ id }) => id);
+  if (layout.density.task === 'cell') {
+    // Cells are too many for a wire each: one wire per network leaves the block.
+    const { box: last } = card.tiles.at(-1)!;
+    const x = card.box.x + 12 + ids.indexOf(network) * 2 * WIRE_PITCH;
+    return [
+      { x, y: last.y + last.h },
+      { x, y },
+    ];
+  }
+  const own = ids.filter((id) => tile.networks.includes(id));
+  const share = (own.indexOf(network) + 1) / (own.length + 1);
+  if (!card.hasGutter) {
+    const x = Math.round(box.x + box.w * share);
+    return [
+      { x, y: box.y + box.h },
+      { x, y },
+    ];
+  }
+  // The lowest line gets the outermost wire and the highest stub, so that wires cross as little as possible.
+  const used = ids.filter((id) => card.tiles.some((other) => other.tile.networks.includes(id)));
+  const x = box.x - (used.indexOf(network) + 1) * WIRE_PITCH - 1;
+  const stub = Math.round(box.y + box.h * (1 - share));
+  return [
+    { x: box.x, y: stub },
+    { x, y: stub },
+    { x, y },
+  ];
+}
+
+/** Returns the x of the vertical line that joins a network's lines in several rows. */
+export function trunkOf(layout: Layout, network: string): number {
+  return layout.left - 5 - layout.model.networks.findIndex(({ id }) => id === network) * WIRE_PITCH;
+}
+
+/** Returns the centre of the first stretch of a network's line that is free for its name, or else of the longest stretch. */
+export function nameSpotOf(layout: Layout, row: Row, network: NetworkModel, measure: Measure): number {
+  const cards = [...layout.cards.values()].filter((card) => card.row === row);
+  const wires = cards.flatMap((card) => [
+    ...card.tiles.flatMap((placed) => wireOf(layout, card, placed, network.id)?.at(-1)?.x ?? []),
+    ...(network.position === 'ingress' && card.node.hasMeshPort ? [card.port.x] : []),
+  ]);
+  const stops = [layout.left, ...wires, layout.right].sort((a, b) => a - b);
+  const needed = measure(network.name, layout.density.label, 700) + 22;
+  const gaps = stops.slice(1).map((end, index) => ({ start: stops[index]!, length: end - stops[index]! }));
+  const gap = gaps.find(({ length }) => length >= needed) ?? gaps.reduce((a, b) => (b.length > a.length ? b : a));
+  return gap.start + Math.min(gap.length, needed) / 2;
+}
+
+/** Returns the way from one manager to another, the same in both directions; null if one of them is not in the Raft band. */
+export function raftRoute(layout: Layout, from: string, to: string): Polyline | null {
+  const [a, b] = [layout.cards.get(from), layout.cards.get(to)];
+  if (!a?.row.band || !b?.row.band || !a.node.isManager || !b.node.isManager) return null;
+  const [start, end] = [a, b].map(({ box }) => ({ x: box.x + box.w / 2, y: box.y })) as [Point, Point];
+  if (a.row !== b.row) {
+    const x = layout.right + 7;
+    const [over, under] = [start.y - 10, end.y - 10];
+    return [start, { x: start.x, y: over }, { x, y: over }, { x, y: under }, { x: end.x, y: under }, end];
+  }
+  const { band } = a.row;
+  const widest = Math.max(a.box.w, band.w - a.box.w);
+  const rise = (band.h - layout.density.label - 12) * Math.min(1, 0.25 + (0.75 * Math.abs(end.x - start.x)) / widest);
+  return Array.from({ length: ARC_SEGMENTS + 1 }, (_, index) => {
+    const share = index / ARC_SEGMENTS;
+    return { x: start.x + (end.x - start.x) * share, y: start.y - 4 * rise * share * (1 - share) };
+  });
+}
+
+/** Returns the way from the Clients box to the point below a node's port. */
+export function clientRoute({ clients }: Layout, { row, port }: Card): Polyline {
+  const y = row.clientLine;
+  return [clients, { x: CLIENT_TRUNK, y: clients.y }, { x: CLIENT_TRUNK, y }, { x: port.x, y }];
+}
+
+export interface RequestRoute {
+  line: Polyline;
+  /** From this distance on, a label would cover the task, so the request is drawn as a dot. */
+  labelledFor: number;
+  /** The tile that got the request. */
+  target: Box | null;
+  /** The port through which it entered. */
+  entry: Point | null;
+}
+
+/** Returns the way of a request as far as it really got; null if it began or ended outside the picture. */
+export function requestRoute(layout: Layout, request: RequestView): RequestRoute | null {
+  const { origin, server } = request;
+  const sender = origin.kind === 'container' ? tileOf(layout, origin.machine, origin.container) : null;
+  const receiver = server && tileOf(layout, server.machine, server.container);
+  const entry = request.entry === null ? undefined : layout.cards.get(request.entry);
+  if ((origin.kind === 'container' && !sender) || (server && !receiver && !request.failure)) return null;
+
+  const line: Point[] = [];
+  let network = request.network;
+  let at: Card;
+  if (entry) {
+    at = entry;
+    const source = origin.kind === 'outside' ? undefined : layout.cards.get(origin.machine);
+    line.push(...approach(layout, source, entry));
+    if (!request.entered) return finished(line);
+    line.push(entry.port);
+    network = layout.model.networks.find(({ position }) => position === 'ingress')?.id ?? null;
+  } else if (sender) {
+    at = sender.card;
+    const wire = network === null ? null : wireOf(layout, at, sender.placed, network);
+    if (!wire) return request.failure ? finished([below(sender.placed.box, 0), below(sender.placed.box, 14)]) : null;
+    line.push(...wire);
+  } else return null;
+
+  const port = entry?.port ?? null;
+  const wire = receiver && network !== null ? wireOf(layout, receiver.card, receiver.placed, network) : null;
+  if (receiver && !wire) {
+    // A port published in host mode leads straight to its container.
+    const { box } = receiver.placed;
+    if (receiver.card !== entry) return request.failure ? finished(line, port) : null;
+    const labelledFor = lengthOf(line);
+    line.push({ x: entry.port.x, y: below(box, 6).y }, below(box, 6), below(box, 0));
+    return { line, labelledFor, target: box, entry: port };
+  }
+  const destination = receiver?.card ?? layout.cards.get(request.lostTowards ?? '');
+  if (!destination || network === null) return finished(line, port);
+  const [fromY, toY] = [at.row.lines.get(network), destination.row.lines.get(network)];
+  if (fromY === undefined || toY === undefined) return null;
+  line.push({ x: line.at(-1)!.x, y: fromY });
+  if (at.row !== destination.row) {
+    const x = trunkOf(layout, network);
+    line.push({ x, y: fromY }, { x, y: toY });
+  }
+  if (!receiver || !wire) return finished([...line, { x: destination.port.x, y: toY }], port);
+  line.push(wire.at(-1)!);
+  const labelledFor = lengthOf(line);
+  return { line: [...line, ...wire.toReversed()], labelledFor, target: receiver.placed.box, entry: port };
+}
+
+/** Leads from the Clients box, or from the node on which the request was typed, to the point below the entry node's port. */
+function approach(layout: Layout, source: Card | undefined, entry: Card): Polyline {
+  if (!source) return clientRoute(layout, entry);
+  const end = { x: entry.port.x, y: entry.row.clientLine };
+  const y = source.row.clientLine;
+  const x = source.box.x + 12;
+  const trunk =
+    source.row === entry.row
+      ? []
+      : [
+          { x: CLIENT_TRUNK, y },
+          { x: CLIENT_TRUNK, y: end.y },
+        ];
+  return [{ x, y: source.row.bottom }, { x, y }, ...trunk, end];
+}
+
+function finished(line: Polyline, entry: Point | null = null): RequestRoute {
+  return { line, labelledFor: Number.POSITIVE_INFINITY, target: null, entry };
+}
+
+function below(box: Box, distance: number): Point {
+  return { x: box.x + box.w / 2, y: box.y + box.h + distance };
+}
+
+function tileOf(layout: Layout, machine: string, container: string): { card: Card; placed: PlacedTile } | null {
+  const card = layout.cards.get(machine);
+  const placed = card?.tiles.find(({ tile }) => tile.container === container);
+  return card && placed ? { card, placed } : null;
+}

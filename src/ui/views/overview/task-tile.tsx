@@ -1,0 +1,86 @@
+/** One task or container: its name, its state and the button that kills it. */
+import { t } from '@lingui/core/macro';
+import { Check, Hourglass, type LucideIcon, Minus, Plus, TriangleAlert, X } from 'lucide-react';
+import type { CSSProperties, JSX } from 'react';
+import { killContainer, killTask } from '../../actions/quick-actions.ts';
+import { Tooltip } from '../../components/tooltip.tsx';
+import { serviceIdentity } from '../../look/identity.ts';
+import { splitRef } from '../../state/rows.ts';
+import { useWorld } from '../../state/world.ts';
+import type { PlacedTile } from './card-layout.ts';
+import type { Density } from './density.ts';
+import type { Point } from './geometry.ts';
+import { useTileHighlight } from './highlight.ts';
+import type { Tile, TileLook } from './tiles.ts';
+
+/** Stand for the state where its word has no room. */
+const icons: Partial<Record<TileLook, LucideIcon>> = {
+  starting: Hourglass,
+  pending: Hourglass,
+  failed: TriangleAlert,
+  ended: Check,
+  comes: Plus,
+  goes: Minus,
+};
+
+interface Props {
+  placed: PlacedTile;
+  /** Position of the element that contains the tile. */
+  origin: Point;
+  form: Density['task'];
+  canKill: boolean;
+}
+
+export function TaskTile({ placed: { tile, box, state }, origin, form, canKill }: Props): JSX.Element {
+  const theme = useWorld((world) => world.theme);
+  const highlight = useTileHighlight(tile);
+  const { fill, edge, ink } = serviceIdentity(tile.hueIndex, theme);
+  const { name } = tile;
+  const hasButton = canKill && tile.canBeKilled && form !== 'cell';
+  const Icon = state === '' && !hasButton && form !== 'cell' ? icons[tile.look] : undefined;
+  const style = { left: box.x - origin.x, top: box.y - origin.y, width: box.w, height: box.h };
+  const description = `${name}, ${tile.states[0]}`;
+  return (
+    <div
+      data-ref={tile.ref}
+      data-look={tile.look}
+      data-form={form}
+      data-outdated={tile.outdated || undefined}
+      data-highlight={highlight}
+      className="overview-tile"
+      style={{ ...style, '--fill': fill, '--edge': edge, '--ink': ink } as CSSProperties}
+    >
+      <Tooltip content={[description, ...tile.facts].join(' · ')}>
+        <button
+          type="button"
+          aria-label={description}
+          aria-pressed={highlight === 'selected'}
+          className="overview-tile-text"
+        >
+          <b>{form === 'cell' ? tile.initial : tile.label}</b>
+          {state && <span>{state}</span>}
+          {Icon && <Icon aria-hidden="true" size={13} className="flex-none" />}
+        </button>
+      </Tooltip>
+      {hasButton && (
+        <Tooltip content={t`Kill ${name}`}>
+          <button
+            type="button"
+            data-action
+            aria-label={t`Kill ${name}`}
+            className="overview-tile-kill"
+            onClick={() => kill(tile)}
+          >
+            <X aria-hidden="true" strokeWidth={2.5} />
+          </button>
+        </Tooltip>
+      )}
+    </div>
+  );
+}
+
+function kill({ ref }: Tile): void {
+  const { kind, id } = splitRef(ref);
+  if (kind === 'task') killTask(id);
+  else killContainer(id);
+}

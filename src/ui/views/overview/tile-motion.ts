@@ -1,0 +1,47 @@
+/** Animates tiles from one layout to the next, so that a replacement is seen to come from the task that it replaces. */
+import { type RefObject, useLayoutEffect, useRef } from 'react';
+import { useWorld } from '../../state/world.ts';
+import type { PlacedTile } from './card-layout.ts';
+import type { Layout } from './layout.ts';
+
+const SHIFT_MS = 200;
+const APPEAR_MS = 300;
+const TRAVEL_MS = 1100;
+
+interface Located extends PlacedTile {
+  /** Null in the Pending tray. */
+  node: string | null;
+}
+
+function tilesOf({ cards, tray }: Layout): Located[] {
+  return [
+    ...[...cards.values()].flatMap(({ tiles, node }) => tiles.map((placed) => ({ ...placed, node: node.name }))),
+    ...(tray?.tiles.map((placed) => ({ ...placed, node: null })) ?? []),
+  ];
+}
+
+export function useTileMotion(root: RefObject<HTMLElement | null>, layout: Layout, reducedMotion: boolean): void {
+  const last = useRef<{ tiles: Located[]; width: number; cluster: number } | null>(null);
+  useLayoutEffect(() => {
+    const { time, worldNumber } = useWorld.getState();
+    const before = last.current;
+    const tiles = tilesOf(layout);
+    last.current = { tiles, width: layout.width, cluster: worldNumber };
+    if (reducedMotion || !time.playing || before?.cluster !== worldNumber || before.width !== layout.width) return;
+    const byRef = new Map(before.tiles.map((one) => [one.tile.ref, one]));
+    const bySlot = new Map(before.tiles.map((one) => [one.tile.slot, one]));
+    for (const { tile, box, node } of tiles) {
+      const from = byRef.get(tile.ref) ?? bySlot.get(tile.slot);
+      if (from && from.box.x === box.x && from.box.y === box.y) continue;
+      const element = root.current?.querySelector(`[data-ref="${tile.ref}"]`);
+      if (!from) {
+        element?.animate({ scale: [0.6, 1], opacity: [0, 1] }, { duration: APPEAR_MS, easing: 'ease-out' });
+        continue;
+      }
+      const translate = [`${from.box.x - box.x}px ${from.box.y - box.y}px`, '0 0'];
+      const duration = from.node === node ? SHIFT_MS : TRAVEL_MS;
+      // Adding to a running animation keeps a tile from jumping when its destination shifts on the way.
+      element?.animate({ translate }, { duration, easing: 'ease-in-out', composite: 'add' });
+    }
+  }, [root, layout, reducedMotion]);
+}

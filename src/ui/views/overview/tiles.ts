@@ -1,0 +1,163 @@
+/**
+ * Turns tasks and containers into the tiles of the Overview. A tile shows what really runs: where the managers' record and the node's
+ * container disagree, the container decides how it looks.
+ */
+import { t } from '@lingui/core/macro';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import type { ContainerView, MachineView, ServiceView, TaskView } from '../../../protocol/snapshot.ts';
+import { NO_SERVICE } from '../../look/identity.ts';
+import { taskName } from '../../state/rows.ts';
+import { hasEnded, isWantedDown, type PreviewedTask } from '../canvas/task-facts.ts';
+
+/** `ailing` runs but is unhealthy, paused or given up by the managers. `comes` and `goes` belong to the preview of a command. */
+export type TileLook = 'running' | 'ailing' | 'starting' | 'pending' | 'failed' | 'ended' | 'comes' | 'goes';
+
+export interface Tile {
+  ref: ObjectRef;
+  /** The same for a task and its replacement. */
+  slot: string;
+  /** `web.3` */
+  label: string;
+  /** Unique on the page: a global service's task is `agent on node1`. */
+  name: string;
+  /** Stands for the label where only a square fits. */
+  initial: string;
+  serviceId: string | null;
+  hueIndex: number;
+  look: TileLook;
+  /** Wordings of its state, longest first. The layout takes the first that fits. */
+  states: string[];
+  /** Image, error and other facts for the tooltip. */
+  facts: string[];
+  /** It runs an image other than the one its service now specifies. */
+  outdated: boolean;
+  container: string | null;
+  /** Ids of the overlay networks that its container is attached to. */
+  networks: readonly string[];
+  canBeKilled: boolean;
+}
+
+type State = Pick<Tile, 'look' | 'states'>;
+
+export interface TaskContext {
+  service: ServiceView | undefined;
+  machine: MachineView | undefined;
+  /** The managers have marked the task's node as Down. */
+  nodeIsDown: boolean;
+  /** Node of the task that replaced this one. */
+  replacedOn: string | null;
+  /** The service's tasks differ in their images, so each names its own. */
+  showsImage: boolean;
+  networksOf(container: string): readonly string[];
+}
+
+export function taskTile(task: TaskView, context: TaskContext): Tile {
+  const { service, machine } = context;
+  const container = machine?.containers.find(({ taskId }) => taskId === task.id);
+  const runs = machine?.power === true && (container?.state === 'running' || container?.state === 'paused');
+  return {
+    ref: `task:${task.id}`,
+    slot: slotOf(task),
+    label: task.slot > 0 || !task.serviceName ? taskName(task) : task.serviceName,
+    name: taskName(task),
+    initial: task.slot > 0 ? String(task.slot) : task.serviceName.slice(0, 1),
+    serviceId: task.serviceId,
+    hueIndex: service?.hueIndex ?? NO_SERVICE,
+    ...taskState(task, container, context),
+    facts: [task.image, task.err].filter(Boolean),
+    outdated: service !== undefined && task.image !== service.image,
+    container: container?.id ?? null,
+    networks: runs ? context.networksOf(container.id) : [],
+    canBeKilled: runs,
+  };
+}
+
+export function slotOf(task: TaskView): string {
+  return `${task.serviceId}.${task.slot > 0 ? task.slot : task.nodeId}`;
+}
+
+function taskState(task: TaskView, container: ContainerView | undefined, context: TaskContext): State {
+  const { machine, nodeIsDown, replacedOn } = context;
+  const { preview } = task as Partial<PreviewedTask>;
+  if (preview === 'comes') return { look: 'comes', states: [t`Would be added`, t`New`] };
+  if (preview === 'goes') return { look: 'goes', states: [t`Would be stopped`, t`Would stop`] };
+  const replaced = replacedOn === null ? [] : [t`Replaced on ${replacedOn}`, `→ ${replacedOn}`];
+  const dockerState = task.state.charAt(0).toUpperCase() + task.state.slice(1);
+  if (task.state === 'failed' || task.state === 'rejected') return { look: 'failed', states: [dockerState] };
+  if (hasEnded(task.state)) return { look: 'ended', states: [...replaced, dockerState] };
+  if (!machine) return { look: 'pending', states: task.err ? [t`No suitable node`, dockerState] : [dockerState] };
+  const hasExited = container?.state === 'exited' || container?.state === 'dead';
+  if (hasExited && isWantedDown(task) && !nodeIsDown) return { look: 'ended', states: [...replaced, t`Stopped`] };
+  if (hasExited || (!machine.power && container)) return { look: 'failed', states: [...replaced, t`Stopped`] };
+  if (nodeIsDown && container?.state === 'running') return { look: 'ailing', states: [t`Still running`, t`Running`] };
+  if (nodeIsDown || !machine.power) return { look: 'failed', states: [...replaced, t`Lost`] };
+  if (isWantedDown(task)) return { look: 'starting', states: [t`Stopping`] };
+  if (task.state === 'ready' && task.desiredState === 'ready')
+    return { look: 'starting', states: [t`Waiting to start`, t`Waiting`] };
+  const trouble = container && troubleOf(container);
+  if (trouble) return trouble;
+  // The agent cannot report while there is no leader, so a container may run before its task does.
+  if (task.state !== 'running' && container?.state !== 'running') return { look: 'starting', states: [dockerState] };
+  if (context.showsImage) return { look: 'running', states: imageNames(task.image) };
+  return { look: 'running', states: [container?.health === 'healthy' ? t`Healthy` : t`Running`] };
+}
+
+function troubleOf({ state, health }: ContainerView): State | null {
+  if (state === 'paused') return { look: 'ailing', states: [t`Paused`] };
+  if (state !== 'running') return null;
+  if (health === 'unhealthy') return { look: 'ailing', states: [t`Unhealthy`] };
+  return health === 'starting' ? { look: 'starting', states: [t`Health: starting`, t`Starting`] } : null;
+}
+
+/** `registry/shop/api:2.1` becomes `api:2.1`, then `2.1`. */
+function imageNames(image: string): string[] {
+  const name = image.slice(image.lastIndexOf('/') + 1);
+  return [name, name.slice(name.indexOf(':') + 1)];
+}
+
+/**
+ * Returns the tile of a container that no known task accounts for: one started by `docker run` or Compose, or a task's container while no
+ * manager is left to describe the task. `hueOf` recalls a service's colour by its name.
+ */
+export function containerTile(
+  container: ContainerView,
+  machine: MachineView,
+  networksOf: TaskContext['networksOf'],
+  hueOf: (service: string) => number,
+): Tile {
+  const { id, compose, taskId } = container;
+  const [, service, slot] = (taskId !== null && /^(.+)\.([^.]+)\.[^.]+$/.exec(container.name)) || [];
+  const taskLabel = service && (/^\d+$/.test(slot!) ? `${service}.${slot}` : service);
+  const label = taskLabel ?? (compose ? `${compose.service}-${compose.number}` : container.name);
+  const runs = machine.power && (container.state === 'running' || container.state === 'paused');
+  return {
+    ref: `container:${id}`,
+    slot: id,
+    label,
+    name: label,
+    initial: label.slice(0, 1),
+    serviceId: null,
+    hueIndex: service ? hueOf(service) : NO_SERVICE,
+    ...containerState(container, machine.power),
+    facts: [container.image, ...(taskId === null ? [t`A standalone container: the swarm does not manage it.`] : [])],
+    outdated: false,
+    container: id,
+    networks: runs ? networksOf(id) : [],
+    canBeKilled: runs,
+  };
+}
+
+function containerState(container: ContainerView, power: boolean): State {
+  const { state, exitCode } = container;
+  if (state === 'exited' || state === 'dead' || state === 'removing') {
+    // SIGTERM and SIGKILL are how `docker stop` ends a container.
+    const look = [0, 137, 143].includes(exitCode) ? 'ended' : 'failed';
+    return { look, states: [t`Exited (${exitCode})`, t`Exited`] };
+  }
+  if (!power) return { look: 'failed', states: [t`Stopped`] };
+  if (state === 'created') return { look: 'starting', states: [t`Created`] };
+  if (state === 'restarting') return { look: 'starting', states: [t`Restarting`] };
+  return (
+    troubleOf(container) ?? { look: 'running', states: [container.health === 'healthy' ? t`Healthy` : t`Running`] }
+  );
+}
