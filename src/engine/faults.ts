@@ -24,8 +24,7 @@ export function applyFault(cluster: Cluster, fault: Fault): FaultResult {
   const objects: ObjectRef[] = names.map((name) => `machine:${name}` as const);
   const reason = wrongNumber(fault) ?? whyNot(cluster, fault, machines);
   if (reason) return refused('invalid', reason);
-  const { kind, ...facts } = fault;
-  kernel.begin('input.fault', names[0], objects, { ...facts, kind }, 0);
+  kernel.begin('input.fault', names[0], objects, { ...fault }, 0);
   perform(cluster, fault, machines[0]!);
   kernel.cause = 0;
   return { ok: true };

@@ -99,7 +99,11 @@ function makeObjects(cluster: Cluster, manager: string, requests: readonly Start
     const name = (body as { Name?: unknown } | null)?.Name;
     if (status >= 400)
       cluster.kernel.because(0, () =>
-        cluster.kernel.emit('start.refused', undefined, [], { path, name, message: made?.message }),
+        cluster.kernel.emit('start.refused', undefined, [], {
+          path,
+          name: typeof name === 'string' ? name : '',
+          message: made?.message ?? '',
+        }),
       );
     else if (typeof name === 'string' && made?.ID) ids.set(`${path} ${name}`, made.ID);
   }

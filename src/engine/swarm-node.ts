@@ -492,7 +492,7 @@ export class SwarmNode {
     this.saveIdentity({ ...identity, certificate });
     this.scheduleRenewal();
     if (reply.role !== identity.role) this.roleChanged(reply);
-    if (isNewIssuer) this.agent?.reregister('certificate changed');
+    if (isNewIssuer) this.agent?.reregister({ code: 'certificate-changed' });
   }
 
   /** The managers trust a new root. */
@@ -503,7 +503,7 @@ export class SwarmNode {
     this.kernel.begin('certificate.root', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {
       digest: rootCa.digest,
     });
-    this.agent?.reregister('root certificate changed');
+    this.agent?.reregister({ code: 'root-changed' });
   }
 
   /** The key of the cluster object locks this manager's disk. `swarmkit: manager/manager.go updateKEK` */

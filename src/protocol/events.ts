@@ -2,6 +2,7 @@
  * The trace: everything that happens in the simulated world, each event with its cause.
  * Walking `cause` back from any event ends in an input (a command, a button, a failure) or in the start of the world.
  */
+import type { EventPayloads } from './event-payloads.ts';
 
 /** Virtual time in microseconds since the world began. */
 export type Micros = number;
@@ -12,20 +13,39 @@ export type EventId = number;
 /** A thing an event is about: `kind:id`, for example `node:ykvop4...`, `task:...`, `machine:node3`, `service:...`. */
 export type ObjectRef = `${string}:${string}`;
 
+export type EventKind = keyof EventPayloads;
+
+/** An event of one kind, or the union of several. Narrow by `kind` to read `data`. */
+export type EventOf<Kind extends EventKind> = {
+  [One in Kind]: {
+    id: EventId;
+    at: Micros;
+    kind: One;
+    /** The event that made this one happen; 0 for inputs and the start. */
+    cause: EventId;
+    /** The host on which it happened, if any. */
+    machine?: string;
+    objects: ObjectRef[];
+    data: Readonly<EventPayloads[One]>;
+  };
+}[Kind];
+
 /** One thing that happened. */
 export interface TraceEvent {
   id: EventId;
   at: Micros;
-  /** Dotted, lower case, broad part first: `raft.election.started`, `task.state`, `fault.power-off`, `net.dropped`. */
   kind: string;
-  /** The event that made this one happen; 0 for inputs and the start. */
   cause: EventId;
-  /** Host on which it happened, if on one. */
   machine?: string;
   objects: ObjectRef[];
-  /** Plain facts of this event (ids, numbers, words); never whole objects. */
   data?: Readonly<Record<string, unknown>>;
 }
+
+/** Returns a type guard for events of these kinds, for `filter` and `find`. */
+export const isKind =
+  <Kind extends EventKind>(...kinds: Kind[]) =>
+  (event: TraceEvent): event is TraceEvent & EventOf<Kind> =>
+    (kinds as string[]).includes(event.kind);
 
 /** Broad lanes of the timeline and of the event list's filter. */
 export type EventLane = 'you' | 'raft' | 'nodes' | 'scheduling' | 'tasks' | 'network' | 'runtime';

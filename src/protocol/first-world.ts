@@ -13,7 +13,8 @@ export interface FirstWorld {
  * An event on its way to the page. Its id is its place in the list, from 1; `at` counts from the event before, `cause` back from itself: small
  * numbers that are alike take few bytes.
  */
-export type PackedEvent = Omit<TraceEvent, 'id'>;
+export type PackedEvent = WithoutId<TraceEvent>;
+type WithoutId<Event> = Event extends unknown ? Omit<Event, 'id'> : never;
 
 /** `events`: all of a world, from its first one on. */
 export function packEvents(events: readonly TraceEvent[]): PackedEvent[] {

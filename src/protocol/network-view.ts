@@ -4,6 +4,7 @@
  */
 import type { ConnectionView, RequestTraceView } from './connection-view.ts';
 import type { EventId, Micros } from './events.ts';
+import type { DropDetail, HopRule } from './hop-rules.ts';
 import type { CallFailure } from './network-call.ts';
 
 /** Where a flow begins. */
@@ -38,6 +39,15 @@ export type Room =
   | 'wire'
   | 'task'
   | 'app';
+
+/** Why an exchange came to nothing. */
+export type FlowFailureReason =
+  | 'name not found'
+  | 'connection refused'
+  | 'timed out'
+  | 'host unreachable'
+  | 'network unreachable'
+  | 'connection reset';
 
 /** Why a packet went no further. */
 export type DropReason =
@@ -94,6 +104,7 @@ export interface Hop {
   readonly room: Room;
   /** What was done, in one line. */
   readonly rule: string;
+  readonly ruleCode: HopRule;
   readonly before: PacketHeader;
   readonly after: PacketHeader;
   readonly network?: string;
@@ -109,6 +120,7 @@ export interface Hop {
   readonly reason?: DropReason;
   /** The fault behind it, in words: `port 4789/udp is closed on node2`. */
   readonly detail?: string;
+  readonly detailCode?: DropDetail;
   readonly event: EventId;
 }
 
@@ -178,6 +190,7 @@ export interface LoadFailure {
   readonly room: Room | '';
   readonly reason: string;
   readonly detail: string;
+  readonly detailCode?: DropDetail;
   readonly count: number;
   readonly lastAt: Micros;
 }

@@ -3,8 +3,10 @@
  * Rows are immutable: a row that did not change is the same object in the worker and is not sent again.
  * Facts only: everything the page shows is stated here, nothing is worked out in the page.
  */
+
 import type { EventId, Micros } from './events.ts';
 import type { NetworkView } from './network-view.ts';
+import type { LinkFailure, VoteRefusal } from './reasons.ts';
 
 /** Names of task states, as Docker spells them. */
 export type TaskStateName =
@@ -52,7 +54,7 @@ export interface RaftView {
   votesGranted: string[];
   votesRejected: string[];
   /** Why, in words, by host name: `log behind: (6,41) < (6,44)`. */
-  refusals: { machine: string; reason: string }[];
+  refusals: { machine: string; reason: string; reasonCode?: VoteRefusal }[];
   /** It was away for so long that it got a snapshot up to this entry in place of the entries, and when. Absent: never, since it was started. */
   restored?: { index: number; at: Micros };
   /** Members of the configuration in force (host names). */
@@ -248,7 +250,7 @@ export interface MessageView {
   /** Replies: yes or no. */
   ok?: boolean;
   /** It will never arrive: where and why it is dropped is known when it meets the cut. */
-  dropped?: { at: Micros; reason: string };
+  dropped?: { at: Micros; reason: string; reasonCode?: LinkFailure };
 }
 
 /** Something that must hold of the swarm, and what is seen of it. */

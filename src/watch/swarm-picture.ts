@@ -3,7 +3,9 @@
  * changed and stay the same objects otherwise, so that differences are found by identity. A cause is named where swarm's rules leave no
  * other: a task's next state follows from its last, a new task from the end of the one before it in its slot or from its service's change.
  */
-import type { EventId, Micros, ObjectRef, TraceEvent } from '../protocol/events.ts';
+
+import type { EventPayloads, SpecChanges, UpdateStateName } from '../protocol/event-payloads.ts';
+import type { EventId, EventKind, Micros, ObjectRef, TraceEvent } from '../protocol/events.ts';
 import type {
   MachineView,
   NodeView,
@@ -12,8 +14,10 @@ import type {
   Snapshot,
   SnapshotDelta,
   SwarmNetworkView,
+  TaskStateName,
   TaskView,
 } from '../protocol/snapshot.ts';
+import { failedTaskOf } from '../protocol/update-message.ts';
 import type { NodeRow, ServiceRow, TaskRow } from './swarm-rows.ts';
 
 /** Tasks that belong to no service (containers attached to networks) are kept under this name. */
@@ -113,7 +117,8 @@ export class SwarmPicture {
       return;
     }
     this.#stale = reason === null ? null : { since: this.#now, reason };
-    this.#tell(reason === null ? 'watch.returned' : 'watch.lost', [], 0, reason === null ? {} : { reason });
+    if (reason === null) this.#tell('watch.returned', [], 0, {});
+    else this.#tell('watch.lost', [], 0, { reason });
   }
 
   /** Everything has been read once; from now on changes are told as events. */
@@ -437,10 +442,10 @@ export class SwarmPicture {
 
   // --- events ---------------------------------------------------------------------------------------------------------------
 
-  #tell(kind: string, objects: ObjectRef[], cause: EventId, data: Record<string, unknown>): EventId {
+  #tell<Kind extends EventKind>(kind: Kind, objects: ObjectRef[], cause: EventId, data: EventPayloads[Kind]): EventId {
     if (this.#isFirst && !kind.startsWith('watch.')) return 0;
     this.#lastId += 1;
-    this.#events.push({ id: this.#lastId, at: this.#now, kind, cause, objects, data });
+    this.#events.push({ id: this.#lastId, at: this.#now, kind, cause, objects, data } as TraceEvent);
     return this.#lastId;
   }
 
@@ -457,7 +462,8 @@ export class SwarmPicture {
       this.#tell('node.state', refs, 0, { hostname, state: node.state, from: was.state, message: node.message });
     if (was.availability !== node.availability)
       this.#tell('node.availability', refs, 0, { hostname, availability: node.availability, from: was.availability });
-    if (was.role !== node.role) this.#tell('node.role', refs, 0, { hostname, role: node.role, from: was.role });
+    if (was.role !== node.role)
+      this.#tell('node.role', refs, 0, { hostname, role: node.role, from: was.role, to: node.role });
     if (!was.manager?.leader && node.manager?.leader) this.#tell('manager.leader.started', refs, 0, { hostname });
   }
 
@@ -466,10 +472,16 @@ export class SwarmPicture {
     const { name, image, updateStatus } = next.view;
     const status = updateStatus?.state;
     const was = old?.view.updateStatus?.state;
-    if (!old) next.lastEvent = this.#tell('service.created', refs, 0, { name, image });
-    else if (old.row.spec !== next.row.spec) next.lastEvent = this.#tell('service.updated', refs, 0, { name, image });
+    if (!old) next.lastEvent = this.#tell('service.created', refs, 0, { name, image, mode: next.view.mode });
+    else if (old.row.spec !== next.row.spec)
+      next.lastEvent = this.#tell('service.updated', refs, 0, { name, ...specChanges(old.view, next.view) });
     if (updateStatus && status !== was)
-      next.lastEvent = this.#tell('service.update-status', refs, next.lastEvent, { service: name, ...updateStatus });
+      next.lastEvent = this.#tell('service.update-status', refs, next.lastEvent, {
+        service: name,
+        state: updateStatus.state as UpdateStateName,
+        message: updateStatus.message,
+        failedTask: failedTaskOf(updateStatus.message),
+      });
   }
 
   #tellTask(
@@ -484,13 +496,14 @@ export class SwarmPicture {
     if (!old) {
       const before = [...tasks.values()].filter(({ view: other }) => other.successor === view.id);
       const cause = Math.max(0, service?.lastEvent ?? 0, ...before.map(({ lastEvent }) => lastEvent));
-      next.lastEvent = this.#tell('task.created', refs, cause, facts);
+      next.lastEvent = this.#tell('task.created', refs, cause, { ...facts, desired: view.desiredState });
     }
     if (old && old.view.desiredState !== view.desiredState) {
       const cause = Math.max(service?.lastEvent ?? 0, next.lastEvent);
       next.lastEvent = this.#tell('task.desired', refs, cause, {
         ...facts,
         desired: view.desiredState,
+        to: view.desiredState,
         from: old.view.desiredState,
       });
     }
@@ -501,7 +514,7 @@ export class SwarmPicture {
   }
 
   /** `since`: when it had come to the state before. */
-  #tellState(known: KnownTask, from: string, since?: Micros): void {
+  #tellState(known: KnownTask, from: TaskStateName, since?: Micros): void {
     const { serviceName: service, slot, machine: hostname, state, message, err, exitCode } = known.view;
     const data = {
       service,
@@ -516,6 +529,14 @@ export class SwarmPicture {
     };
     known.lastEvent = this.#tell('task.state', taskRefs(known.view), known.lastEvent, data);
   }
+}
+
+function specChanges(old: ServiceView, next: ServiceView): SpecChanges {
+  const isScaled = next.mode === 'replicated' && old.desired !== next.desired;
+  return {
+    ...(isScaled && { replicas: { from: old.desired, to: next.desired } }),
+    ...(old.image !== next.image && { image: { from: old.image, to: next.image } }),
+  };
 }
 
 /** As people count: node2 before node10. */

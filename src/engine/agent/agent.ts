@@ -7,6 +7,7 @@
  */
 
 import type { EventId, Micros } from '../../protocol/events.ts';
+import type { SessionEnd } from '../../protocol/reasons.ts';
 import { NEW_CONNECTION, OPEN_CONNECTION } from '../hardware/channel.ts';
 import { diskSet } from '../hardware/disk.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
@@ -41,6 +42,7 @@ import {
 } from '../store/objects.ts';
 import type { Executor, OperationResult, TaskOperation } from './executor.ts';
 import { type ResourceCall, ResourceClient, type ResourceClientState } from './resource-client.ts';
+import { sessionEndText } from './session-end.ts';
 
 /** So long a machine is asked for its hardware address before it counts as not there, and gRPC's pause before it dials again. */
 const ARP_TIME: Micros = seconds(3);
@@ -227,14 +229,14 @@ export class Agent {
 
   sessionTimeout(attempt: number): void {
     const { session } = this.state;
-    if (session && session.attempt === attempt && session.id === '') this.closeSession('no answer');
+    if (session && session.attempt === attempt && session.id === '') this.closeSession({ code: 'no-answer' });
   }
 
   /** Sends a beat, if the session of this attempt is still open. */
   heartbeat(attempt: number): void {
     const { session } = this.state;
     if (!session?.id || session.attempt !== attempt) return;
-    if (session.broken) return this.closeSession('connection lost');
+    if (session.broken) return this.closeSession({ code: 'connection-lost' });
     this.send('dispatcher.heartbeat', { origin: this.machine, nodeId: this.state.nodeId, sessionId: session.id });
     this.state.heartbeatTimeout = this.kernel.schedule(RPC_TIMEOUT, 'agent.heartbeat-timeout', this.owner, {
       machine: this.machine,
@@ -243,7 +245,7 @@ export class Agent {
   }
 
   heartbeatTimedOut(attempt: number): void {
-    if (this.state.session?.attempt === attempt) this.closeSession('heartbeat without answer');
+    if (this.state.session?.attempt === attempt) this.closeSession({ code: 'heartbeat-unanswered' });
   }
 
   /** A message for the agent. */
@@ -255,7 +257,8 @@ export class Agent {
     if (!session) return;
     const { sessionId } = envelope.payload as { sessionId: string };
     if (sessionId !== session.id) return;
-    if (kind === 'dispatcher.refusal') this.closeSession((envelope.payload as { message: string }).message);
+    if (kind === 'dispatcher.refusal')
+      this.closeSession({ code: 'refused', message: (envelope.payload as { message: string }).message });
     else if (kind === 'dispatcher.heartbeat-reply') {
       this.kernel.cancel(this.state.heartbeatTimeout);
       this.kernel.schedule((envelope.payload as HeartbeatReply).period, 'agent.heartbeat', this.owner, {
@@ -267,7 +270,7 @@ export class Agent {
 
   /** Nobody listens where a message of ours went: the session is broken. */
   refused(envelope: Envelope): void {
-    if (this.state.session?.with === envelope.to) this.closeSession('connection refused');
+    if (this.state.session?.with === envelope.to) this.closeSession({ code: 'connection-refused' });
   }
 
   /** A report is lost, and with it the connection: the next beat finds out, and the new session reports everything anew. */
@@ -293,11 +296,11 @@ export class Agent {
 
   /** The local manager has started or stopped: the session moves. */
   reconnect(): void {
-    if (this.state.session) this.closeSession('manager changed');
+    if (this.state.session) this.closeSession({ code: 'manager-changed' });
   }
 
   /** What the node tells of itself has changed: a new session tells it, at once. `swarmkit: agent/agent.go updateNode` */
-  reregister(reason: string): void {
+  reregister(reason: SessionEnd): void {
     // One that is being opened has told already what is no longer so.
     if (!this.state.session) return;
     this.endSession(reason);
@@ -345,13 +348,13 @@ export class Agent {
     }
   }
 
-  private closeSession(reason: string): void {
+  private closeSession(reason: SessionEnd): void {
     if (!this.state.session) return;
     this.endSession(reason);
     this.retryLater();
   }
 
-  private endSession(reason: string): void {
+  private endSession(reason: SessionEnd): void {
     const session = this.state.session!;
     this.state.session = null;
     this.observe(session.with, -KNOWN);
@@ -362,7 +365,7 @@ export class Agent {
       'agent.session.closed',
       this.machine,
       [`machine:${this.machine}`],
-      { manager: session.with, reason },
+      { manager: session.with, reason: sessionEndText(reason), reasonCode: reason },
       why,
     );
   }

@@ -14,6 +14,7 @@
 
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { EngineSettings } from '../../protocol/faults.ts';
+import type { LinkFailure } from '../../protocol/reasons.ts';
 import type { MessageView } from '../../protocol/snapshot.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
@@ -21,6 +22,7 @@ import type { Channel } from './channel.ts';
 import { type ClockState, monotonicTime, trueClock, wallTime } from './clock.ts';
 import { type DiskState, diskFlush, diskLosePower, diskSynced, diskWipe, emptyDisk } from './disk.ts';
 import { endConnections, isStalled, mendWire, type Stalls, stall } from './lasting-connections.ts';
+import { linkFailureText } from './link-failure.ts';
 
 /** What a machine is made of and the state it is in. */
 export interface MachineHardware {
@@ -69,7 +71,7 @@ export interface Envelope {
   arrives: Micros;
   cause: EventId;
   /** Set when it is known that it will not arrive. */
-  dropped: { at: Micros; reason: string } | null;
+  dropped: { at: Micros; reason: string; reasonCode: LinkFailure } | null;
   /** What the page shows of it besides its kind. */
   label: MessageLabel;
   /** Too frequent to be of note: its loss leaves no trace event, and the page does not draw it. */
@@ -383,7 +385,7 @@ export class Hardware {
   }
 
   /** Why a message would not get through right now, or null. */
-  blocked(from: string, to: string, port: number, protocol: 'tcp' | 'udp'): string | null {
+  blocked(from: string, to: string, port: number, protocol: 'tcp' | 'udp'): LinkFailure | null {
     return obstacle(this.machine(from), this.link(from, to), this.machine(to), port, protocol);
   }
 
@@ -403,7 +405,7 @@ export class Hardware {
     if (!reason && from !== to && link.loss > 0) {
       let lost = 0;
       while (lost <= MAX_RETRANSMITS && dice.chance(link.loss)) lost++;
-      if (protocol === 'udp' ? lost > 0 : lost > MAX_RETRANSMITS) reason = 'lost on the way';
+      if (protocol === 'udp' ? lost > 0 : lost > MAX_RETRANSMITS) reason = { code: 'packet-loss' };
       else for (let i = 0; i < lost; i++) travel += RETRANSMIT << i;
     }
     const canOvertake = protocol === 'udp' || channel.unordered;
@@ -428,9 +430,9 @@ export class Hardware {
   }
 
   /** Why a lasting connection over a whole wire takes nothing yet, or null. */
-  private stalled(from: string, to: string): string | null {
+  private stalled(from: string, to: string): LinkFailure | null {
     if (!isStalled(this.state.stalls, from, to, this.kernel.now)) return null;
-    return `the connection from ${from} to ${to} has not been tried again yet`;
+    return { code: 'backoff', from, to };
   }
 
   /**
@@ -474,7 +476,7 @@ export class Hardware {
     let waiting = 0;
     if (inFlight.size >= CLOG_CAPACITY)
       for (const other of inFlight.values()) if (other.waiting && other.from === from && other.to === to) waiting++;
-    if (waiting >= CLOG_CAPACITY) return this.drop(envelope, `link from ${from} to ${to} is clogged`, envelope.arrives);
+    if (waiting >= CLOG_CAPACITY) return this.drop(envelope, { code: 'link-congested', from, to }, envelope.arrives);
     envelope.waiting = true;
     inFlight.set(envelope.id, envelope);
   }
@@ -506,13 +508,15 @@ export class Hardware {
     if (this.blocked(envelope.to, envelope.from, 0, 'tcp') === null) this.onRefused(envelope);
   }
 
-  private drop(envelope: Envelope, reason: string, at: Micros): void {
-    envelope.dropped = { at, reason };
+  private drop(envelope: Envelope, reasonCode: LinkFailure, at: Micros): void {
+    const reason = linkFailureText(reasonCode);
+    envelope.dropped = { at, reason, reasonCode };
     if (!envelope.quiet) {
       this.kernel.emit('net.dropped', envelope.from, [`machine:${envelope.from}`, `machine:${envelope.to}`], {
         message: envelope.kind,
         to: envelope.to,
         reason,
+        reasonCode,
       });
       this.kernel.schedule(at - this.kernel.now + GHOST_TIME, 'net.forget', 'world', envelope.id);
     }
@@ -546,14 +550,14 @@ function obstacle(
   receiver: MachineHardware,
   port: number,
   protocol: 'tcp' | 'udp',
-): string | null {
+): LinkFailure | null {
   if (sender === receiver) return null;
-  if (!sender.cable) return `cable of ${sender.name} is out`;
-  if (!receiver.cable) return `cable of ${receiver.name} is out`;
-  if (link.cut) return `link from ${sender.name} to ${receiver.name} is cut`;
-  if (!receiver.power) return `${receiver.name} has no power`;
+  if (!sender.cable) return { code: 'disconnected', node: sender.name };
+  if (!receiver.cable) return { code: 'disconnected', node: receiver.name };
+  if (link.cut) return { code: 'link-cut', from: sender.name, to: receiver.name };
+  if (!receiver.power) return { code: 'powered-off', node: receiver.name };
   for (const closed of receiver.closedPorts)
     if (closed.port === port && closed.protocol === protocol)
-      return `port ${port}/${protocol} is closed on ${receiver.name}`;
+      return { code: 'port-closed', node: receiver.name, port, protocol };
   return null;
 }

@@ -7,7 +7,8 @@
  * that life has ended (`endLife`), as the timers of a machine without power are. Owners `a`, `a/b` and `a/c` are of one *group*,
  * `a`, which has a clock of its own (`setRate`) and can be held still (`freeze`).
  */
-import type { EventId, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
+import type { EventPayloads } from '../../protocol/event-payloads.ts';
+import type { EventId, EventKind, EventOf, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import { type EventQueue, earliestHeap, enqueue, type Life, type PendingEvent, popEvent } from './event-queue.ts';
 import { Random, type RandomState, seedStream } from './random.ts';
 import { foldExecuted, initialTrace, record, type TraceState } from './trace.ts';
@@ -106,8 +107,8 @@ export class Kernel {
   }
 
   /** Hears the trace events of one kind, after those who hear all. */
-  onEventOf(kind: string, listener: Listener): void {
-    this.listenersOfKind.set(kind, [...(this.listenersOfKind.get(kind) ?? []), listener]);
+  onEventOf<Kind extends EventKind>(kind: Kind, listener: (event: EventOf<Kind>) => void): void {
+    this.listenersOfKind.set(kind, [...(this.listenersOfKind.get(kind) ?? []), listener as Listener]);
   }
 
   /**
@@ -209,14 +210,14 @@ export class Kernel {
   }
 
   /** Records that something happened, caused by what is going on now. Returns its id. */
-  emit(
-    kind: string,
+  emit<Kind extends EventKind>(
+    kind: Kind,
     machine: string | undefined,
     objects: ObjectRef[],
-    facts?: Readonly<Record<string, unknown>>,
+    data: EventPayloads[Kind],
     cause: EventId = this.cause,
   ): EventId {
-    const event = record(this.state.trace, this.state.now, kind, cause, machine, objects, facts);
+    const event = record(this.state.trace, this.state.now, kind, cause, machine, objects, data);
     for (const listener of this.listeners) listener(event);
     const ofKind = this.listenersOfKind.get(kind);
     if (ofKind) for (const listener of ofKind) listener(event);
@@ -224,14 +225,14 @@ export class Kernel {
   }
 
   /** As `emit`, and all that follows while this queue event is handled is caused by it. */
-  begin(
-    kind: string,
+  begin<Kind extends EventKind>(
+    kind: Kind,
     machine: string | undefined,
     objects: ObjectRef[],
-    facts?: Readonly<Record<string, unknown>>,
+    data: EventPayloads[Kind],
     cause: EventId = this.cause,
   ): EventId {
-    this.cause = this.emit(kind, machine, objects, facts, cause);
+    this.cause = this.emit(kind, machine, objects, data, cause);
     return this.cause;
   }
 

@@ -3,7 +3,8 @@
  * Routine (heartbeats, messages that arrive) leaves no event, so that a quiet hour does not push a failure out of
  * memory. An event hash over everything makes two runs comparable.
  */
-import type { EventId, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
+import type { EventPayloads } from '../../protocol/event-payloads.ts';
+import type { EventId, EventKind, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 
 /** Events kept. Older ones are forgotten, oldest first: the stated cap on the history of a world. */
 export const TRACE_CAPACITY = 40_000;
@@ -28,21 +29,20 @@ export function initialTrace(): TraceState {
 }
 
 /** Appends an event and folds it into the hash. */
-export function record(
+export function record<Kind extends EventKind>(
   state: TraceState,
   at: Micros,
-  kind: string,
+  kind: Kind,
   cause: EventId,
   machine: string | undefined,
   objects: ObjectRef[],
-  facts: Readonly<Record<string, unknown>> | undefined,
+  data: EventPayloads[Kind],
 ): TraceEvent {
   const id = ++state.lastId;
-  // Nearly all have both: made at once, they are one object each.
-  const event: TraceEvent =
-    machine !== undefined && facts !== undefined
-      ? { id, at, kind, cause, objects, machine, data: facts }
-      : { id, at, kind, cause, objects, ...(machine !== undefined && { machine }), ...(facts && { data: facts }) };
+  // The compiler cannot relate a generic kind to its member of the union; the signature has checked the pair.
+  const event = (
+    machine === undefined ? { id, at, kind, cause, objects, data } : { id, at, kind, cause, objects, machine, data }
+  ) as TraceEvent;
   let hash = mix(mix(state.hash, kind), machine ?? '');
   for (const object of objects) hash = mix(hash, object);
   state.hash = mixNumber(mixNumber(hash, at), cause);

@@ -729,8 +729,8 @@ export class Manager {
       cancel: (handle) => kernel.cancel(handle),
       random: (purpose: string): Random => kernel.random(purpose),
       newId: () => swarmId(kernel.random('ids')),
-      emit: (kind: string, objects: ObjectRef[], facts?, cause?) => kernel.emit(kind, machine, objects, facts, cause),
-      begin: (kind: string, objects: ObjectRef[], facts?, cause?) =>
+      emit: (kind, objects, facts, cause) => kernel.emit(kind, machine, objects, facts, cause),
+      begin: (kind, objects, facts, cause) =>
         this.attribute(objects, kernel.begin(kind, machine, objects, facts, cause)),
       attribute: (object, event) => {
         this.attribute([object], event);

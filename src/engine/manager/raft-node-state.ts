@@ -2,14 +2,16 @@
  * What a manager's member of the raft group remembers, and how it comes by it: as a founder, as one who joins, or from its disk.
  * `swarmkit: manager/state/raft/storage.go`
  */
+
 import type { Micros } from '../../protocol/events.ts';
+import type { RaftView } from '../../protocol/snapshot.ts';
 import type { TimingProfile } from '../../protocol/start.ts';
 import { diskSet } from '../hardware/disk.ts';
 import type { Hardware } from '../hardware/hardware.ts';
 import { forceNewCluster } from '../raft/force-new-cluster.ts';
 import { lastIndex } from '../raft/log.ts';
 import { type Durable, initialState, type RaftState, restoredState } from '../raft/state.ts';
-import type { Entry, HardState, Message, RaftId, Ready, Snapshot } from '../raft/types.ts';
+import type { Entry, HardState, Message, RaftId, Ready, Role, Snapshot } from '../raft/types.ts';
 import type { RaftJoinRequest } from './messages.ts';
 
 /** What a member remembers of another one besides Raft's own book-keeping. */
@@ -39,11 +41,11 @@ export interface RaftNodeState {
   /** Host name of the last leader this member knew. */
   lastLeader: string | null;
   /** Last role and term told to the trace. */
-  told: { role: string; term: number };
+  told: { role: Role; term: number };
   /** Machines that have said yes in the present candidacy, itself first. */
   grantedBy: string[];
   /** Machines that have said no, and why. */
-  refusals: { machine: string; reason: string }[];
+  refusals: RaftView['refusals'];
   /** Votes and places asked for by who has not yet answered to a health check, by its number. `of`: the machine that was asked. */
   unchecked: Record<number, { of: string; message: Message | null; join: RaftJoinRequest | null; until: Micros }>;
   nextCheck: number;

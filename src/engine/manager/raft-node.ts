@@ -10,6 +10,7 @@
  */
 
 import type { Micros } from '../../protocol/events.ts';
+import type { VoteRefusal } from '../../protocol/reasons.ts';
 import type { TimingProfile } from '../../protocol/start.ts';
 import { channel } from '../hardware/channel.ts';
 import { diskAppend, diskSet } from '../hardware/disk.ts';
@@ -29,6 +30,7 @@ import type {
   Ready,
   Snapshot,
 } from '../raft/types.ts';
+import { refusalFields } from '../raft/vote-refusal.ts';
 import { MANAGER_PORT, type RaftJoinRequest } from './messages.ts';
 import { DISK, type MemberContext, type Peer, type RaftNodeState } from './raft-node-state.ts';
 import type { RaftMember } from './subsystem.ts';
@@ -566,30 +568,25 @@ export class RaftNode {
       });
       return;
     }
+    const refusal = message.reasonCode && refusalFields(this.withHostName(message.reasonCode));
     if (message.term === this.raft.state.term) {
       if (message.granted) this.state.grantedBy.push(envelope.from);
-      else
-        this.state.refusals = [
-          ...this.state.refusals,
-          { machine: envelope.from, reason: this.withNames(message.reason ?? '') },
-        ];
+      else if (refusal) this.state.refusals = [...this.state.refusals, { machine: envelope.from, ...refusal }];
     }
     const facts = {
       voter: envelope.from,
       candidate: this.machine,
       term: message.term,
       granted: message.granted,
-      reason: message.reason === undefined ? null : this.withNames(message.reason),
+      reason: refusal?.reason ?? null,
+      reasonCode: refusal?.reasonCode ?? null,
     };
     this.kernel.begin('raft.vote', this.machine, [...objects], facts);
   }
 
-  /** Raft ids in a text replaced by the names of their machines. */
-  private withNames(text: string): string {
-    let named = text;
-    for (const raftId of this.raft.state.configuration.members.keys())
-      named = named.replaceAll(raftId, this.machineOf(raftId) ?? raftId);
-    return named;
+  /** Replaces the Raft id in a refusal by the member's host name. */
+  private withHostName(refusal: VoteRefusal): VoteRefusal {
+    return 'member' in refusal ? { ...refusal, member: this.machineOf(refusal.member) ?? refusal.member } : refusal;
   }
 
   /** Tells the trace of a new role or term. */
@@ -606,7 +603,12 @@ export class RaftNode {
       this.state.refusals = [];
       const { lastLeader } = this.state;
       const why = lastLeader === null ? 0 : this.hardware.silenceBetween(lastLeader, this.machine);
-      const facts = { term, silentFor: this.silence(), lastLeader };
+      const facts = {
+        term,
+        silentFor: this.silence(),
+        lastLeader,
+        members: this.raft.state.configuration.members.size,
+      };
       this.kernel.begin('raft.election.started', this.machine, objects, facts, why || this.kernel.cause);
     } else if (role === 'leader') {
       if (!this.state.grantedBy.includes(this.machine)) this.state.grantedBy = [this.machine];

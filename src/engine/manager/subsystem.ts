@@ -9,9 +9,18 @@
  * All that a subsystem remembers between events is in its `state`, plain data; it is created anew with each leadership
  * (`start`), and handed to the constructor when a cloned world is put together again (then `start` is not called).
  */
-import type { EventId, Micros, ObjectRef } from '../../protocol/events.ts';
+import type { EventPayloads } from '../../protocol/event-payloads.ts';
+import type { EventId, EventKind, Micros, ObjectRef } from '../../protocol/events.ts';
 import type { Random } from '../kernel/random.ts';
 import type { Store, StoreEvent, Transaction } from '../store/store.ts';
+
+/** Records an event on the manager's host and returns its id. */
+export type Emit = <Kind extends EventKind>(
+  kind: Kind,
+  objects: ObjectRef[],
+  data: EventPayloads[Kind],
+  cause?: EventId,
+) => EventId;
 
 /** A member of the raft group as the leader sees it. */
 export interface RaftMember {
@@ -50,8 +59,8 @@ export interface LeaderContext {
   /** A fresh id of 25 base36 characters. */
   newId(): string;
   /** Traces what a subsystem did; see `Kernel.emit` and `Kernel.begin`. */
-  emit(kind: string, objects: ObjectRef[], facts?: Readonly<Record<string, unknown>>, cause?: EventId): EventId;
-  begin(kind: string, objects: ObjectRef[], facts?: Readonly<Record<string, unknown>>, cause?: EventId): EventId;
+  emit: Emit;
+  begin: Emit;
   /** Members of the raft group. */
   members(): RaftMember[];
   /** Could this member be removed without losing the quorum. `swarmkit: raft.go CanRemoveMember` */

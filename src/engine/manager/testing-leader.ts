@@ -2,7 +2,9 @@
  * For tests: a leader without a raft group. It runs the subsystems on one store, commits each turn 2 ms later, and can play
  * the agents of all nodes: tasks go through their states as on a real node, with fates that a test decides.
  */
-import type { Micros, TraceEvent } from '../../protocol/events.ts';
+
+import type { EventKind, EventOf, Micros } from '../../protocol/events.ts';
+import { isKind } from '../../protocol/events.ts';
 import { swarmId } from '../kernel/ids.ts';
 import { initialKernel, Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
@@ -200,8 +202,8 @@ export class TestLeader {
       });
   }
 
-  events(kind: string): TraceEvent[] {
-    return [...remembered(this.kernel.state.trace)].filter((event) => event.kind === kind);
+  events<Kind extends EventKind>(kind: Kind): EventOf<Kind>[] {
+    return [...remembered(this.kernel.state.trace)].filter(isKind(kind));
   }
 
   // ---- machinery

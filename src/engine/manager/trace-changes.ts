@@ -1,11 +1,11 @@
 /** Tells the trace what a committed entry means: tasks and nodes in another state, services come, changed and gone. */
+
 import type { EventId, ObjectRef } from '../../protocol/events.ts';
+import { failedTaskOf } from '../../protocol/update-message.ts';
 import { type Node, type Service, type Task, taskStateName } from '../store/objects.ts';
 import type { Store, StoreEvent } from '../store/store.ts';
 import { taskRefs } from './orchestrator/task.ts';
-
-/** Emits an event because of another one (absent: of the commit) and returns its id. */
-type Emit = (kind: string, objects: ObjectRef[], facts: Readonly<Record<string, unknown>>, cause?: EventId) => EventId;
+import type { Emit } from './subsystem.ts';
 
 /** `causes`: what the writer told of each object. Every change gets the event that tells of it as its `cause`. */
 export function traceChanges(
@@ -84,5 +84,6 @@ function traceService(event: StoreEvent, emit: Emit): void {
     service: name,
     state: updateStatus.state,
     message: updateStatus.message,
+    failedTask: failedTaskOf(updateStatus.message),
   });
 }

@@ -330,7 +330,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     }
   }
 
-  private told(kind: string, sandbox: Sandbox): EventId {
+  private told(kind: 'endpoint.enabled' | 'endpoint.disabled', sandbox: Sandbox): EventId {
     const refs: `${string}:${string}`[] = [`container:${sandbox.container}`, `machine:${this.machine}`];
     if (sandbox.task) refs.push(`task:${sandbox.task}`);
     if (sandbox.service) refs.push(`service:${sandbox.service.id}`);

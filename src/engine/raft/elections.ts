@@ -3,6 +3,8 @@
  * is heard (4.2.3). Source: etcd-io/raft `raft.go` hup, campaign, poll, Step (MsgVote).
  * Invariants: one vote per term, durable before it is sent; no vote for a log that is behind; only answers of the current term count.
  */
+
+import type { VoteRefusal } from '../../protocol/reasons.ts';
 import { hasUnappliedConfChange, isUpToDate, lastIndex, lastTerm } from './log.ts';
 import { tallyVotes } from './quorum.ts';
 import { broadcastAppend } from './replication.ts';
@@ -16,6 +18,7 @@ import {
   send,
 } from './roles.ts';
 import type { PreVoteReply, PreVoteRequest, RaftId, RequestResult, VoteReply, VoteRequest } from './types.ts';
+import { refusalFields } from './vote-refusal.ts';
 
 /** Starts an election, unless this member may not lead now. `transfer`: the leader asked for it. */
 export function startElection(raft: RaftContext, transfer: boolean): RequestResult {
@@ -98,7 +101,7 @@ export function handleVoteRequest(raft: RaftContext, message: VoteRequest): stri
   const reason = voteRefusal(raft, message);
   const reply = { type: 'vote-reply', from: config.id, to: message.from, term: state.term } as const;
   if (reason !== null) {
-    send(raft, { ...reply, granted: false, reason });
+    send(raft, { ...reply, granted: false, ...refusalFields(reason) });
     return null;
   }
   state.vote = message.from;
@@ -108,29 +111,36 @@ export function handleVoteRequest(raft: RaftContext, message: VoteRequest): stri
   return null;
 }
 
-function voteRefusal(raft: RaftContext, message: VoteRequest): string | null {
+function voteRefusal(raft: RaftContext, message: VoteRequest): VoteRefusal | null {
   const { state } = raft;
   if (state.vote !== null && state.vote !== message.from)
-    return `already voted for ${state.vote} in term ${state.term}`;
-  if (state.vote === null && state.leader !== null) return `already following ${state.leader} in term ${state.term}`;
+    return { code: 'already-voted', member: state.vote, term: state.term };
+  if (state.vote === null && state.leader !== null)
+    return { code: 'has-leader', member: state.leader, term: state.term };
   return logRefusal(raft, message);
 }
 
 /** Raft 5.4.1, the election restriction. */
-function logRefusal(raft: RaftContext, message: VoteRequest | PreVoteRequest): string | null {
+function logRefusal(raft: RaftContext, message: VoteRequest | PreVoteRequest): VoteRefusal | null {
   const { log } = raft.state;
   if (isUpToDate(log, message.lastIndex, message.lastTerm)) return null;
-  return `log behind: (${message.lastTerm},${message.lastIndex}) < (${lastTerm(log)},${lastIndex(log)})`;
+  return {
+    code: 'log-behind',
+    candidate: { term: message.lastTerm, index: message.lastIndex },
+    voter: { term: lastTerm(log), index: lastIndex(log) },
+  };
 }
 
 export function handlePreVoteRequest(raft: RaftContext, message: PreVoteRequest): string | null {
   const { state, config } = raft;
   const { from: to } = message;
-  const reason =
-    message.term > state.term ? logRefusal(raft, message) : `term ${message.term} has been reached (${state.term})`;
+  const reason: VoteRefusal | null =
+    message.term > state.term
+      ? logRefusal(raft, message)
+      : { code: 'term-reached', term: message.term, current: state.term };
   const base = { type: 'pre-vote-reply', from: config.id, to } as const;
   if (reason === null) send(raft, { ...base, term: message.term, granted: true });
-  else send(raft, { ...base, term: state.term, granted: false, reason });
+  else send(raft, { ...base, term: state.term, granted: false, ...refusalFields(reason) });
   return null;
 }
 

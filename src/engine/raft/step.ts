@@ -2,6 +2,7 @@
  * What a message does: first the rules about terms that hold for all (Raft 5.1), then the handler of its kind.
  * Source: etcd-io/raft `raft.go` Step, stepLeader, stepCandidate, stepFollower.
  */
+
 import {
   handlePreVoteReply,
   handlePreVoteRequest,
@@ -14,6 +15,7 @@ import { handleAppendReply, handleHeartbeatReply } from './replication.ts';
 import { becomeFollower, type RaftContext, send } from './roles.ts';
 import { handleTimeoutNow } from './transfer.ts';
 import type { AppendRequest, Heartbeat, InstallSnapshot, Message } from './types.ts';
+import { refusalFields } from './vote-refusal.ts';
 
 /** Returns null, or in words why the message had no effect. */
 export function step(raft: RaftContext, message: Message): string | null {
@@ -96,14 +98,14 @@ function handleFromLeader(raft: RaftContext, message: AppendRequest | Heartbeat 
 /** Raft 5.1: requests of an older term are refused, so that their sender learns of the newer one; old answers mean nothing. */
 function refuseStale(raft: RaftContext, message: Message): string | null {
   const { state, config } = raft;
-  const reason = `stale term ${message.term} < ${state.term}`;
+  const { reason, reasonCode } = refusalFields({ code: 'stale-term', term: message.term, current: state.term });
   const base = { from: config.id, to: message.from, term: state.term };
   switch (message.type) {
     case 'vote-request':
-      send(raft, { ...base, type: 'vote-reply', granted: false, reason });
+      send(raft, { ...base, type: 'vote-reply', granted: false, reason, reasonCode });
       break;
     case 'pre-vote-request':
-      send(raft, { ...base, type: 'pre-vote-reply', granted: false, reason });
+      send(raft, { ...base, type: 'pre-vote-reply', granted: false, reason, reasonCode });
       break;
     case 'heartbeat':
       send(raft, { ...base, type: 'heartbeat-reply' });

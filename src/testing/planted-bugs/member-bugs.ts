@@ -225,8 +225,8 @@ export const memberBugs: readonly PlantedBug[] = [
   bug(
     'who gets another role with a certificate by the new root does not tell of that',
     'src/engine/swarm-node.ts',
-    "if (isNewIssuer) this.agent?.reregister('certificate changed');",
-    "else if (isNewIssuer) this.agent?.reregister('certificate changed');",
+    "if (isNewIssuer) this.agent?.reregister({ code: 'certificate-changed' });",
+    "else if (isNewIssuer) this.agent?.reregister({ code: 'certificate-changed' });",
     ['N8 root certificate'],
     { profile: 'roles', seed: 9 },
   ),

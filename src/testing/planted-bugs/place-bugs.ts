@@ -162,8 +162,8 @@ export const placeBugs: readonly PlantedBug[] = [
   bug(
     'subnets that are asked for may overlap others',
     ALLOCATOR,
-    "if (used.some((other) => overlaps(other, subnet))) return 'Pool",
-    "if (used.length > 1e6) return 'Pool",
+    'if (used.some((other) => overlaps(other, subnet)))',
+    'if (used.length > 1e6)',
     ['N1 addresses'],
     { profile: 'network' },
   ),

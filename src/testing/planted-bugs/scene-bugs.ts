@@ -640,8 +640,8 @@ const slips: readonly Omit<PlantedBug, 'source'>[] = [
   {
     name: 'an agent ignores that its session is refused',
     file: 'src/engine/agent/agent.ts',
-    find: "if (kind === 'dispatcher.refusal') this",
-    replace: 'if (false) this',
+    find: "if (kind === 'dispatcher.refusal')\n",
+    replace: 'if (false)\n',
     invariants: ['N8 sessions'],
     profile: 'mixed',
   },

@@ -67,15 +67,15 @@ export const slotBugs: readonly PlantedBug[] = [
   bug(
     'tasks that are scaled away are stopped, and never deleted',
     REPLICATED,
-    "task, TaskState.remove, 'the service was scaled down'",
-    "task, TaskState.shutdown, 'the service was scaled down'",
+    "task, TaskState.remove, { code: 'scaled-down' }",
+    "task, TaskState.shutdown, { code: 'scaled-down' }",
     ['S9 healthy tasks go on', 'S13 nothing is forgotten', 'S10 history', 'S4 as many as asked for', 'S11 start-first'],
   ),
   bug(
     'tasks of a removed service are stopped, and never deleted',
     SERVICE,
-    "task, TaskState.remove, 'its service was removed'",
-    "task, TaskState.shutdown, 'its service was removed'",
+    "task, TaskState.remove, { code: 'service-removed' }",
+    "task, TaskState.shutdown, { code: 'service-removed' }",
     ['S2 tasks have a service', 'removal', 'S13 nothing is forgotten'],
   ),
   bug(
@@ -101,7 +101,7 @@ export const slotBugs: readonly PlantedBug[] = [
   bug(
     'a global service that is updated leaves tasks where it no longer goes',
     GLOBAL,
-    "if (!fitsNode(service, node))\n        this.shutDown(transaction, tasks, 'its node does not satisfy the constraints', cause);\n      else if",
+    "if (!fitsNode(service, node)) this.shutDown(transaction, tasks, { code: 'constraints-unmet' }, cause);\n      else if",
     'if (!fitsNode(service, node)) continue;\n      else if',
     ['S13 nothing is forgotten', 'S5 global services'],
   ),

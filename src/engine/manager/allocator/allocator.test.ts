@@ -43,6 +43,7 @@ describe('networks', () => {
     expect(l.store.get('network', 'wide')!.allocated).toBeNull();
     expect(l.events('allocator.waiting')[0]!.data).toEqual({
       why: 'Pool overlaps with other one on this address space',
+      reasonCode: { code: 'subnet-overlaps' },
     });
     expect(l.store.get('network', 'own')!.allocated!.configs[0]).toEqual({
       subnet: '172.30.0.0/16',

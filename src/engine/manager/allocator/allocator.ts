@@ -8,6 +8,7 @@
  * The books (who owns what) follow from the store: they are read from it when first needed and then follow each commit, so
  * no address in use is ever given. Owners: VIPs of services, tasks up to RUNNING, attachments of nodes, gateways.
  */
+
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
 import { seconds } from '../../kernel/time.ts';
 import type {
@@ -35,6 +36,7 @@ import {
   parseSubnet,
   type Subnet,
 } from './address-book.ts';
+import { type Blocked, blocked, networkPending, subnetFull } from './blocked.ts';
 import { PortBook, type PortCursors, portsAllocated } from './port-book.ts';
 
 const RETRY_INTERVAL: Micros = seconds(5 * 60);
@@ -111,7 +113,7 @@ export class Allocator implements Subsystem<AllocatorState> {
 
   write(transaction: Transaction): void {
     // Each returns why it has to wait, or null.
-    const work: Record<Allocated, (id: string, cause: EventId) => string | null> = {
+    const work: Record<Allocated, (id: string, cause: EventId) => Blocked | null> = {
       network: (id, cause) => this.allocateNetwork(transaction, id, cause),
       node: (id, cause) => this.allocateNode(transaction, id, cause),
       service: (id, cause) => this.allocateService(transaction, id, cause),
@@ -129,7 +131,7 @@ export class Allocator implements Subsystem<AllocatorState> {
         const why = work[kind](id, cause);
         if (why === null) continue;
         waiting[kind].set(id, cause);
-        if (!waited) this.context.emit('allocator.waiting', [`${kind}:${id}`], { why }, cause);
+        if (!waited) this.context.emit('allocator.waiting', [`${kind}:${id}`], why, cause);
       }
     }
   }
@@ -223,13 +225,14 @@ export class Allocator implements Subsystem<AllocatorState> {
 
   // ---- networks
 
-  private allocateNetwork(transaction: Transaction, id: string, cause: EventId): string | null {
+  private allocateNetwork(transaction: Transaction, id: string, cause: EventId): Blocked | null {
     const network = transaction.get('network', id);
     if (!network || network.allocated) return null;
     if (isNodeLocal(network)) return this.commitNetwork(transaction, network, { configs: [], vni: null }, cause);
-    if (network.spec.ingress && this.ingress(transaction)) return 'another ingress network is already present';
+    if (network.spec.ingress && this.ingress(transaction))
+      return blocked('another ingress network is already present', { code: 'ingress-exists' });
     const configs = this.subnetsFor(transaction, network);
-    if (typeof configs === 'string') return configs;
+    if ('why' in configs) return configs;
     return this.commitNetwork(transaction, network, { configs, vni: this.nextVni(transaction) }, cause);
   }
 
@@ -252,7 +255,7 @@ export class Allocator implements Subsystem<AllocatorState> {
   }
 
   /** The subnets of a network: those asked for, else the next free one. Or why there is none. */
-  private subnetsFor(transaction: Transaction, network: Network): readonly IpamConfig[] | string {
+  private subnetsFor(transaction: Transaction, network: Network): readonly IpamConfig[] | Blocked {
     const used: Subnet[] = [];
     for (const other of transaction.all('network'))
       for (const config of other.allocated?.configs ?? []) used.push(parseSubnet(config.subnet));
@@ -261,8 +264,12 @@ export class Allocator implements Subsystem<AllocatorState> {
     for (const config of wanted.length > 0 ? wanted : [{ subnet: '', range: '', gateway: '' }]) {
       const subnet = config.subnet ? parseSubnet(config.subnet) : this.nextSubnet(transaction, used);
       if (!subnet)
-        return 'could not find an available, non-overlapping IPv4 address pool among the defaults to assign to the network';
-      if (used.some((other) => overlaps(other, subnet))) return 'Pool overlaps with other one on this address space';
+        return blocked(
+          'could not find an available, non-overlapping IPv4 address pool among the defaults to assign to the network',
+          { code: 'no-free-subnet' },
+        );
+      if (used.some((other) => overlaps(other, subnet)))
+        return blocked('Pool overlaps with other one on this address space', { code: 'subnet-overlaps' });
       used.push(subnet);
       configs.push({
         subnet: `${formatAddress(subnet.base)}/${subnet.bits}`,
@@ -299,11 +306,11 @@ export class Allocator implements Subsystem<AllocatorState> {
 
   // ---- services
 
-  private allocateService(transaction: Transaction, id: string, cause: EventId): string | null {
+  private allocateService(transaction: Transaction, id: string, cause: EventId): Blocked | null {
     const service = transaction.get('service', id);
     if (!service || this.isServiceAllocated(transaction, service)) return null;
     const endpoint = this.endpointFor(transaction, service);
-    if (typeof endpoint === 'string') return endpoint;
+    if ('why' in endpoint) return endpoint;
     transaction.update({ ...service, endpoint });
     // What it has given up is out of the books already: the commit will show nothing to strike.
     if (service.endpoint) this.state.freed = true;
@@ -337,16 +344,17 @@ export class Allocator implements Subsystem<AllocatorState> {
   }
 
   /** What the service is to have, or why it cannot be had (then the books are as before). */
-  private endpointFor(transaction: Transaction, service: Service): Endpoint | string {
+  private endpointFor(transaction: Transaction, service: Service): Endpoint | Blocked {
     const { addresses, ports: portBook } = this.books;
     const spec = service.spec.endpoint ?? DEFAULT_ENDPOINT;
     const { endpoint: before } = service;
-    if (needsIngress(service) && !this.ingress(transaction)) return 'ingress network is missing';
+    if (needsIngress(service) && !this.ingress(transaction))
+      return blocked('ingress network is missing', { code: 'ingress-missing' });
     const wanted = this.vipNetworks(transaction, service);
     const missing = wanted.find((networkId) => !addresses.has(networkId));
-    if (missing) return `network ${missing} is not allocated yet`;
+    if (missing) return networkPending(`network ${missing} is not allocated yet`, transaction, missing);
     const ports = portBook.allocate(spec, before, service.id, this.state.portCursors);
-    if (!ports) return 'a published port is in use';
+    if (!ports) return blocked('a published port is in use', { code: 'port-in-use' });
     const owner = vipOwner(service);
     const kept = (before?.virtualIps ?? []).filter(({ networkId }) => wanted.includes(networkId));
     const virtualIps = [...kept];
@@ -357,7 +365,7 @@ export class Allocator implements Subsystem<AllocatorState> {
         for (const vip of virtualIps.slice(kept.length)) addresses.release(vip.networkId, vip.address, owner);
         portBook.release(ports, service.id);
         portBook.claim(before?.ports ?? [], service.id);
-        return 'could not find an available IP while allocating VIP';
+        return subnetFull('could not find an available IP while allocating VIP', transaction, networkId);
       }
       virtualIps.push({ networkId, address });
     }
@@ -368,15 +376,17 @@ export class Allocator implements Subsystem<AllocatorState> {
 
   // ---- tasks
 
-  private allocateTask(transaction: Transaction, id: string, cause: EventId): string | null {
+  private allocateTask(transaction: Transaction, id: string, cause: EventId): Blocked | null {
     const task = transaction.get('task', id);
     if (task?.status.state !== TaskState.new) return null;
     const service = transaction.get('service', task.serviceId);
     if (!service && task.serviceId !== '') return null;
     if (service && !this.isServiceAllocated(transaction, service))
-      return `service ${service.id} to which task ${id} belongs has pending allocations`;
+      return blocked(`service ${service.id} to which task ${id} belongs has pending allocations`, {
+        code: 'service-pending',
+      });
     const networks = this.attach(transaction, task, service);
-    if (typeof networks === 'string') return networks;
+    if ('why' in networks) return networks;
     const status = {
       ...task.status,
       state: TaskState.pending,
@@ -397,7 +407,7 @@ export class Allocator implements Subsystem<AllocatorState> {
     transaction: Transaction,
     task: Task,
     service: Service | undefined,
-  ): readonly NetworkAttachment[] | string {
+  ): readonly NetworkAttachment[] | Blocked {
     const { addresses } = this.books;
     const ingress = service && needsIngress(service) ? this.ingress(transaction) : undefined;
     const own = task.spec.networks;
@@ -411,8 +421,8 @@ export class Allocator implements Subsystem<AllocatorState> {
         for (const given of networks)
           for (const used of given.addresses) addresses.release(given.networkId, used, taskOwner(task));
         return address === null
-          ? 'could not find an available IP'
-          : `network ${target} attached to task ${task.id} not allocated yet`;
+          ? subnetFull('could not find an available IP', transaction, target)
+          : networkPending(`network ${target} attached to task ${task.id} not allocated yet`, transaction, target);
       }
       const predefined = network.predefined && { predefined: network.spec.annotations.name };
       networks.push({ networkId: target, addresses: address === '' ? [] : [address], aliases, ...predefined });
@@ -428,18 +438,18 @@ export class Allocator implements Subsystem<AllocatorState> {
 
   // ---- nodes
 
-  private allocateNode(transaction: Transaction, id: string, cause: EventId): string | null {
+  private allocateNode(transaction: Transaction, id: string, cause: EventId): Blocked | null {
     const node = transaction.get('node', id);
     if (!node) return null;
     const { addresses } = this.books;
     const needed = this.networksOfNode(transaction, node);
     const attachments: Record<string, string> = {};
     let changed = false;
-    let why: string | null = null;
+    let why: Blocked | null = null;
     for (const networkId of needed) {
       const kept = node.attachments[networkId];
       const address = kept ?? addresses.next(networkId, nodeOwner(node), this.state.cursors);
-      if (address === null) why = 'could not find an available IP';
+      if (address === null) why = subnetFull('could not find an available IP', transaction, networkId);
       else attachments[networkId] = address;
       changed ||= kept === undefined && address !== null;
     }

@@ -2,6 +2,7 @@
  * The cluster object: its settings, join tokens and unlock key. `swarmkit: manager/controlapi/cluster.go`,
  * `ca/config.go`, `manager/encryption/encryption.go`
  */
+import type { SettingChanges } from '../../../protocol/event-payloads.ts';
 import type { ClusterSettings } from '../../../protocol/snapshot.ts';
 import type { Random } from '../../kernel/random.ts';
 import { seconds } from '../../kernel/time.ts';
@@ -49,9 +50,9 @@ export function updateCluster({ tx, leader }: WriteContext, request: Update): Co
   if (!root.ok) return root;
   leader.begin('cluster.updated', [`cluster:${cluster.id}`], {
     rotated: [
-      ...(request.rotateWorkerToken ? ['worker token'] : []),
-      ...(request.rotateManagerToken ? ['manager token'] : []),
-      ...(request.rotateUnlockKey ? ['unlock key'] : []),
+      ...(request.rotateWorkerToken ? ['worker token' as const] : []),
+      ...(request.rotateManagerToken ? ['manager token' as const] : []),
+      ...(request.rotateUnlockKey ? ['unlock key' as const] : []),
     ],
     ...changes(settingsOf(cluster.spec), settingsOf(request.spec)),
   });
@@ -96,7 +97,7 @@ export function settingsOf({
 }
 
 /** The settings that are others now, for the trace. */
-function changes(old: ClusterSettings, now: ClusterSettings): Record<string, { from: unknown; to: unknown }> {
+function changes(old: ClusterSettings, now: ClusterSettings): SettingChanges {
   const keys = Object.keys(now) as (keyof ClusterSettings)[];
   return Object.fromEntries(
     keys.filter((key) => old[key] !== now[key]).map((key) => [key, { from: old[key], to: now[key] }]),

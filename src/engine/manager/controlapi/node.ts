@@ -2,6 +2,7 @@
  * Nodes: list with their place in the raft group, change of role, availability and labels, removal.
  * `swarmkit: manager/controlapi/node.go`. A node's role here is what is wanted; the role manager brings it about.
  */
+import type { NodeChanges } from '../../../protocol/event-payloads.ts';
 import { extended } from '../../kernel/extended.ts';
 import { type Node, type NodeSpec, type Task, TaskState } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
@@ -85,8 +86,8 @@ function checkDemotion({ tx, leader }: WriteContext, node: Node): Refusal | null
 }
 
 /** What changed, for the trace. */
-function changes(old: NodeSpec, spec: NodeSpec): Record<string, unknown> {
-  const facts: Record<string, unknown> = {};
+function changes(old: NodeSpec, spec: NodeSpec): NodeChanges {
+  const facts: NodeChanges = {};
   if (old.availability !== spec.availability) facts.availability = { from: old.availability, to: spec.availability };
   if (old.desiredRole !== spec.desiredRole) facts.role = { from: old.desiredRole, to: spec.desiredRole };
   return facts;

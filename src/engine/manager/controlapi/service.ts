@@ -4,6 +4,7 @@
  * The spec that an update replaces is kept as `previousSpec`, so that a rollback can swap the two. `specVersion` is the
  * version the client had read; it names the version of the spec, and tasks copy it. It is not the object's own version.
  */
+import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import { type Service, type ServiceSpec, type Task, TaskState } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
 import type { ControlRequest, ControlResult, Filters, ServiceWithCounts } from './control-request.ts';
@@ -164,8 +165,8 @@ function nextIteration(service: Service, now: number): Service {
 }
 
 /** What an update was about, for the trace. */
-function changes(old: ServiceSpec, spec: ServiceSpec): Record<string, unknown> {
-  const facts: Record<string, unknown> = {};
+function changes(old: ServiceSpec, spec: ServiceSpec): SpecChanges {
+  const facts: SpecChanges = {};
   if (old.mode.kind === 'replicated' && spec.mode.kind === 'replicated' && old.mode.replicas !== spec.mode.replicas)
     facts.replicas = { from: old.mode.replicas, to: spec.mode.replicas };
   if (old.task.container.image !== spec.task.container.image)

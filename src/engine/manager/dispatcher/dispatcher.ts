@@ -342,7 +342,12 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     delete this.state.sessions[nodeId];
     const { context } = this;
     if (!context.store.get('node', nodeId)) return;
-    const facts = { hostname: session.agent.origin, periods: GRACE_PERIODS };
+    const facts = {
+      hostname: session.agent.origin,
+      periods: GRACE_PERIODS,
+      period: this.period(),
+      afterElection: false,
+    };
     context.begin(
       'node.silent',
       [`node:${nodeId}`, `machine:${session.agent.origin}`],
@@ -357,7 +362,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     const { context } = this;
     const hostname = context.store.get('node', nodeId)?.description?.hostname;
     if (hostname === undefined || context.store.get('node', nodeId)?.status.state !== 'unknown') return;
-    const facts = { hostname, periods: GRACE_PERIODS_UNKNOWN };
+    const facts = { hostname, periods: GRACE_PERIODS_UNKNOWN, period: this.period(), afterElection: true };
     context.begin(
       'node.silent',
       [`node:${nodeId}`, `machine:${hostname}`],
@@ -368,8 +373,11 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
 
   /** 5 s (or as the cluster is set) give or take half a second, drawn for each beat. */
   private drawPeriod(): Micros {
-    const period = this.cluster()?.spec.dispatcherHeartbeat || DEFAULT_HEARTBEAT;
-    return period + this.context.random('dispatcher').between(-HEARTBEAT_EPSILON, HEARTBEAT_EPSILON);
+    return this.period() + this.context.random('dispatcher').between(-HEARTBEAT_EPSILON, HEARTBEAT_EPSILON);
+  }
+
+  private period(): Micros {
+    return this.cluster()?.spec.dispatcherHeartbeat || DEFAULT_HEARTBEAT;
   }
 
   private cluster(): Cluster | undefined {

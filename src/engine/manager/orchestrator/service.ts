@@ -44,7 +44,7 @@ export function removeServiceTasks(
   for (const task of transaction.tasksOfService(serviceId)) {
     if (task.desiredState >= TaskState.remove) continue;
     if (transaction.size >= CHANGES_PER_TURN) return false;
-    setDesiredState(context, transaction, task, TaskState.remove, 'its service was removed', cause);
+    setDesiredState(context, transaction, task, TaskState.remove, { code: 'service-removed' }, cause);
   }
   return true;
 }

@@ -2,13 +2,16 @@
  * What all orchestrators know of tasks: how one is made from a service, when it is out of date, when its node no longer
  * counts. Source: `swarmkit: manager/orchestrator/task.go`. States and desired states only ever rise.
  */
+
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
+import type { TaskReason } from '../../../protocol/reasons.ts';
 import type { EndpointSpec, Node, Service, Task, TaskSpec, TaskStateValue } from '../../store/objects.ts';
 import { TaskState, taskStateName } from '../../store/objects.ts';
 import type { Transaction } from '../../store/store.ts';
 import { acceptedConstraints, nodeMatches } from '../constraint/constraint.ts';
 import type { LeaderContext } from '../subsystem.ts';
 import { same } from './same.ts';
+import { reasonFields } from './task-reason.ts';
 
 /** What a service without an endpoint spec has. */
 export const DEFAULT_ENDPOINT: EndpointSpec = { mode: 'vip', ports: [] };
@@ -52,7 +55,7 @@ export function createTask(
   context: LeaderContext,
   transaction: Transaction,
   task: Task,
-  why: string,
+  why: TaskReason,
   cause: EventId,
 ): EventId {
   transaction.create(task);
@@ -60,7 +63,7 @@ export function createTask(
     service: task.serviceAnnotations.name,
     slot: task.slot,
     desired: taskStateName(task.desiredState),
-    why,
+    ...reasonFields(why),
   };
   return context.begin('task.created', taskRefs(task), facts, cause);
 }
@@ -71,7 +74,7 @@ export function setDesiredState(
   transaction: Transaction,
   task: Task,
   desiredState: TaskStateValue,
-  why: string,
+  why: TaskReason,
   cause: EventId,
 ): void {
   if (task.desiredState >= desiredState) return;
@@ -81,7 +84,7 @@ export function setDesiredState(
     slot: task.slot,
     from: taskStateName(task.desiredState),
     to: taskStateName(desiredState),
-    why,
+    ...reasonFields(why),
   };
   context.begin('task.desired', taskRefs(task), facts, cause);
 }

@@ -3,10 +3,11 @@
  * begin again whenever a node passes, so that they explain only a search that ended in nothing.
  * Source: `swarmkit: manager/scheduler/pipeline.go`.
  */
+import type { RejectedNode } from '../../../protocol/event-payloads.ts';
 import type { Task } from '../../store/objects.ts';
 import { type Check, explainFilter, FILTER_NAMES, FILTERS, type FilterName, type FilterSources } from './filter.ts';
 import { hostname, type NodeInfo } from './node-info.ts';
-import { type RefusedNode, refusalWords } from './refusal.ts';
+import { rejectionOf, rejectionText } from './refusal.ts';
 
 export class Pipeline {
   private readonly filters: { readonly name: FilterName; readonly check: Check; failures: number }[] = [];
@@ -43,14 +44,14 @@ export class Pipeline {
   }
 
   /** Those of the nodes that are refused, each with the first filter that does, and with those that would, too. */
-  refusals(nodes: Iterable<NodeInfo>, most: number): RefusedNode[] {
-    const refused: RefusedNode[] = [];
+  refusals(nodes: Iterable<NodeInfo>, most: number): RejectedNode[] {
+    const refused: RejectedNode[] = [];
     for (const node of nodes) {
-      const [first, ...also] = this.filters
-        .filter((filter) => !filter.check(node))
-        .map(({ name }): [FilterName, string] => [name, refusalWords(name, this.task, node)]);
+      const failing = this.filters.filter((filter) => !filter.check(node)).map(({ name }) => name);
+      const codes = failing.map((name) => rejectionOf(name, this.task, node));
+      const [first, ...also] = failing.map((name, i): [FilterName, string] => [name, rejectionText(codes[i]!)]);
       if (!first) continue;
-      refused.push([hostname(node), ...first, also]);
+      refused.push([hostname(node), ...first, also, codes]);
       if (refused.length >= most) break;
     }
     return refused;

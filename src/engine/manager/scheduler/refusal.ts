@@ -2,71 +2,116 @@
  * The scheduler's refusals in words, for the trace: which filter refused a node first, by which two values, and which others would have refused
  * it too. Swarmkit itself only counts the first ones (`filter.go`, `Explain`).
  */
+import type { NodeRejection, TaskRequirement } from '../../../protocol/reasons.ts';
 import type { Task } from '../../store/objects.ts';
 import { acceptedConstraints, constraintValue, nodeMatches } from '../constraint/constraint.ts';
 import type { FilterName } from './filter.ts';
 import { hostPorts, type NodeInfo } from './node-info.ts';
 
-/** `[hostname, first filter that refused, why in words, filters that would refuse, too, each with its words]`. */
-export type RefusedNode = [
-  hostname: string,
-  filter: FilterName,
-  words: string,
-  also: [filter: FilterName, words: string][],
-];
-
-/** Why this filter refuses this node. */
-export function refusalWords(filter: FilterName, task: Task, info: NodeInfo): string {
+/** Returns why this filter rejects this node. */
+export function rejectionOf(filter: FilterName, task: Task, info: NodeInfo): NodeRejection {
   const { node } = info;
   const { placement, reservations } = task.spec;
   switch (filter) {
     case 'ready':
       return node.status.state === 'ready'
-        ? `availability is ${node.spec.availability}`
-        : `the node is ${node.status.state}`;
+        ? { code: 'availability', availability: node.spec.availability }
+        : { code: 'not-ready', state: node.status.state };
     case 'resources': {
       const { nanoCpus, memoryBytes } = reservations;
-      if (memoryBytes > info.freeMemory) return `needs ${mebibytes(memoryBytes)}, free ${mebibytes(info.freeMemory)}`;
-      if (nanoCpus > info.freeCpus) return `needs ${cpus(nanoCpus)}, free ${cpus(info.freeCpus)}`;
-      return 'needs other resources than it has';
+      if (memoryBytes > info.freeMemory)
+        return { code: 'memory', neededBytes: memoryBytes, freeBytes: info.freeMemory };
+      if (nanoCpus > info.freeCpus) return { code: 'cpus', neededNanoCpus: nanoCpus, freeNanoCpus: info.freeCpus };
+      return { code: 'generic-resources' };
     }
     case 'constraints': {
       const failing = acceptedConstraints(placement.constraints).find((one) => !nodeMatches([one], node));
-      if (!failing) return 'a constraint is not satisfied';
+      if (!failing) return { code: 'constraints' };
       const { key, operator, value } = failing;
-      return `${key}${operator}${value}, it is ${constraintValue(failing, node) || 'not set'}`;
+      return { code: 'constraint', key, operator, value, actual: constraintValue(failing, node) || '' };
     }
     case 'platform': {
       const actual = node.description?.platform;
       const [wanted] = placement.platforms;
-      return `needs ${wanted?.os ?? ''}/${wanted?.architecture ?? ''}, is ${actual ? `${actual.os}/${actual.architecture}` : 'unknown'}`;
+      const needed = `${wanted?.os ?? ''}/${wanted?.architecture ?? ''}`;
+      return { code: 'platform', needed, actual: actual ? `${actual.os}/${actual.architecture}` : null };
     }
     case 'host-ports':
-      return `port ${hostPorts(task)
-        .filter((port) => info.usesHostPort(port))
-        .map(portWords)
-        .join(', ')} is in use`;
+      return {
+        code: 'host-ports',
+        ports: hostPorts(task)
+          .filter((port) => info.usesHostPort(port))
+          .map(portWords),
+      };
     case 'max-replicas':
-      return `has ${info.activeOf(task.serviceId)} of at most ${placement.maxReplicas}`;
+      return { code: 'max-replicas', count: info.activeOf(task.serviceId), limit: placement.maxReplicas };
     case 'plugins':
-      return 'lacks a plugin';
+      return { code: 'plugin' };
     case 'volumes':
+      return { code: 'csi' };
+  }
+}
+
+/** The text that events carry beside the code. */
+export function rejectionText(rejection: NodeRejection): string {
+  switch (rejection.code) {
+    case 'availability':
+      return `availability is ${rejection.availability}`;
+    case 'not-ready':
+      return `the node is ${rejection.state}`;
+    case 'memory':
+      return `needs ${mebibytes(rejection.neededBytes)}, free ${mebibytes(rejection.freeBytes)}`;
+    case 'cpus':
+      return `needs ${cpus(rejection.neededNanoCpus)}, free ${cpus(rejection.freeNanoCpus)}`;
+    case 'generic-resources':
+      return 'needs other resources than it has';
+    case 'constraints':
+      return 'a constraint is not satisfied';
+    case 'constraint':
+      return `${rejection.key}${rejection.operator}${rejection.value}, it is ${rejection.actual || 'not set'}`;
+    case 'platform':
+      return `needs ${rejection.needed}, is ${rejection.actual ?? 'unknown'}`;
+    case 'host-ports':
+      return `port ${rejection.ports.join(', ')} is in use`;
+    case 'max-replicas':
+      return `has ${rejection.count} of at most ${rejection.limit}`;
+    case 'plugin':
+      return 'lacks a plugin';
+    case 'csi':
       return 'has no CSI plugin';
   }
 }
 
-/** What a task asks of a node, ready to read: `256 MiB`, `node.labels.zone==b`, `:80 host`, `max 2 per node`. */
-export function demandsOf(task: Task): string[] {
+/** Returns what a task requires of a node. */
+export function requirementsOf(task: Task): TaskRequirement[] {
   const { placement, reservations } = task.spec;
-  const demands: string[] = [];
-  if (reservations.memoryBytes > 0) demands.push(mebibytes(reservations.memoryBytes));
-  if (reservations.nanoCpus > 0) demands.push(cpus(reservations.nanoCpus));
+  const all: TaskRequirement[] = [];
+  if (reservations.memoryBytes > 0) all.push({ code: 'memory', bytes: reservations.memoryBytes });
+  if (reservations.nanoCpus > 0) all.push({ code: 'cpus', nanoCpus: reservations.nanoCpus });
   for (const { key, operator, value } of acceptedConstraints(placement.constraints))
-    demands.push(`${key}${operator}${value}`);
-  for (const port of hostPorts(task)) demands.push(`:${port.split('/')[1] ?? ''} host`);
-  if (placement.maxReplicas > 0) demands.push(`max ${placement.maxReplicas} per node`);
-  for (const preference of placement.preferences) demands.push(`spread ${preference}`);
-  return demands;
+    all.push({ code: 'constraint', expression: `${key}${operator}${value}` });
+  for (const port of hostPorts(task)) all.push({ code: 'host-port', port: port.split('/')[1] ?? '' });
+  if (placement.maxReplicas > 0) all.push({ code: 'max-replicas', limit: placement.maxReplicas });
+  for (const descriptor of placement.preferences) all.push({ code: 'spread', descriptor });
+  return all;
+}
+
+/** The text that events carry beside the code: `256 MiB`, `node.labels.zone==b`, `:80 host`, `max 2 per node`. */
+export function requirementText(requirement: TaskRequirement): string {
+  switch (requirement.code) {
+    case 'memory':
+      return mebibytes(requirement.bytes);
+    case 'cpus':
+      return cpus(requirement.nanoCpus);
+    case 'constraint':
+      return requirement.expression;
+    case 'host-port':
+      return `:${requirement.port} host`;
+    case 'max-replicas':
+      return `max ${requirement.limit} per node`;
+    case 'spread':
+      return `spread ${requirement.descriptor}`;
+  }
 }
 
 /** `tcp/80` -> `80/tcp`. */

@@ -7,6 +7,7 @@
  *
  * Remembered: who waits, and failures. Counts of nodes follow from the store and are built when first needed.
  */
+import type { EventPayloads, RankedNode } from '../../../protocol/event-payloads.ts';
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
 import type { Node, Task } from '../../store/objects.ts';
@@ -18,7 +19,9 @@ import { bestNode, buildTree, type DecisionTree, orderedNodes, spread } from './
 import type { FilterName } from './filter.ts';
 import { hostname, NodeInfo } from './node-info.ts';
 import { Pipeline } from './pipeline.ts';
-import { demandsOf } from './refusal.ts';
+import { requirementsOf, requirementText } from './refusal.ts';
+
+type Decision = EventPayloads['scheduler.decision'];
 
 /** Quiet time after a commit before scheduling, and the longest it is put off. */
 const DEBOUNCE: Micros = milliseconds(50);
@@ -361,12 +364,13 @@ export class Scheduler implements Subsystem<SchedulerState> {
 
   private decide(transaction: Transaction, group: Group, task: Task, info: NodeInfo, nodes: readonly NodeInfo[]): void {
     const { state, context } = this;
-    const facts: Record<string, unknown> = { node: hostname(info), candidates: group.candidates };
+    const facts: Decision = { node: hostname(info), candidates: group.candidates };
     if (this.tracing >= nodes.length) {
       this.tracing -= nodes.length;
       facts.filters = group.refusals;
       facts.gates = group.pipeline.names;
-      facts.demands = demandsOf(task);
+      facts.requirements = requirementsOf(task);
+      facts.demands = facts.requirements.map(requirementText);
       // A node that the group has just filled up refuses now, and did not before.
       if (Object.keys(group.refusals).length > 0) {
         const refused = group.pipeline.refusals(this.nodes.values(), TRACED_REFUSALS);
@@ -382,7 +386,12 @@ export class Scheduler implements Subsystem<SchedulerState> {
   }
 
   /** The best nodes of those that still pass, the chosen one before its equals, and whether it has any. */
-  private ranking({ level, pipeline }: Group, task: Task, chosen: NodeInfo, nodes: readonly NodeInfo[]): object {
+  private ranking(
+    { level, pipeline }: Group,
+    task: Task,
+    chosen: NodeInfo,
+    nodes: readonly NodeInfo[],
+  ): Pick<Decision, 'ranking' | 'tie'> {
     const open = nodes.filter((info) => info !== chosen && pipeline.firstRefusal(info) === null);
     const levels = new Map(open.map((info) => [info, level(info)]));
     const others = open.sort((a, b) => levels.get(a)! - levels.get(b)!);
@@ -396,7 +405,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
   }
 
   /** `[hostname, recent failures, tasks of the service, tasks in all]`: what nodes are compared by. */
-  private rank(info: NodeInfo, task: Task): [string, number, number, number] {
+  private rank(info: NodeInfo, task: Task): RankedNode {
     const failures = this.recentFailures(info.node.id, failureKey(task));
     return [hostname(info), failures, info.activeOf(task.serviceId), info.activeTasks];
   }
@@ -440,19 +449,22 @@ export class Scheduler implements Subsystem<SchedulerState> {
   private shutDownStale(transaction: Transaction, task: Task, cause: EventId): void {
     const status = { ...task.status, state: TaskState.shutdown, err: '', timestamp: this.context.wallClock };
     transaction.update({ ...task, status });
-    this.context.begin('scheduler.dropped', [`task:${task.id}`, `service:${task.serviceId}`], undefined, cause);
+    this.context.begin('scheduler.dropped', [`task:${task.id}`, `service:${task.serviceId}`], {}, cause);
   }
 
   private unfit(transaction: Transaction, task: Task, pipeline: Pipeline, explanation: string, cause: EventId): void {
     if (task.status.err === explanation) return;
     const status = { ...task.status, err: explanation, timestamp: this.context.wallClock };
     transaction.update({ ...task, status });
-    const facts: Record<string, unknown> = { explanation };
+    const facts: EventPayloads['scheduler.unfit'] = { explanation };
     if (this.tracing > 0) {
       const own = task.nodeId === '' ? undefined : this.nodes.get(task.nodeId);
       const refused = pipeline.refusals(own ? [own] : this.nodes.values(), TRACED_REFUSALS);
       this.tracing -= refused.length;
-      Object.assign(facts, { refused, gates: pipeline.names, demands: demandsOf(task) });
+      facts.refused = refused;
+      facts.gates = pipeline.names;
+      facts.requirements = requirementsOf(task);
+      facts.demands = facts.requirements.map(requirementText);
     }
     this.context.begin('scheduler.unfit', taskRefs({ ...task, nodeId: '' }), facts, cause);
   }

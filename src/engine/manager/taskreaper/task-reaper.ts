@@ -5,7 +5,9 @@
  * A slot is looked at when a task is created in it: every 250 ms, or at once with more than 1000 things to look at. The limit
  * counts the running task too; a limited number of restarts overrides it, as history is needed to count them.
  */
+
 import type { Micros } from '../../../protocol/events.ts';
+import type { TaskReason } from '../../../protocol/reasons.ts';
 import { milliseconds } from '../../kernel/time.ts';
 import type { Service, Task } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
@@ -13,6 +15,7 @@ import type { StoreEvent, StoreReader, Transaction } from '../../store/store.ts'
 import { CHANGES_PER_TURN, isJob } from '../orchestrator/service.ts';
 import { bySlot, slotKey } from '../orchestrator/slot.ts';
 import { isTerminal, taskRefs, taskTimestamp } from '../orchestrator/task.ts';
+import { reasonFields } from '../orchestrator/task-reason.ts';
 import type { LeaderContext, Subsystem } from '../subsystem.ts';
 
 const MAX_DIRTY = 1000;
@@ -85,7 +88,7 @@ export class TaskReaper implements Subsystem<TaskReaperState> {
       state.cleanup.delete(id);
       const task = transaction.get('task', id);
       // It may have been given to a node since: then it goes when it has stopped there.
-      if (task && isRemovable(task)) this.remove(transaction, task, 'it was to be removed');
+      if (task && isRemovable(task)) this.remove(transaction, task, { code: 'marked-for-removal' });
     }
     const slots: SlotsByService = new Map();
     for (const [key, slot] of state.dirty) {
@@ -116,16 +119,16 @@ export class TaskReaper implements Subsystem<TaskReaperState> {
         running++;
         continue;
       }
-      this.remove(transaction, task, `the history of a slot is limited to ${limit} tasks`);
+      this.remove(transaction, task, { code: 'history-limit', limit });
       surplus--;
       if (surplus <= 0) break;
     }
     return running <= 1;
   }
 
-  private remove(transaction: Transaction, task: Task, why: string): void {
+  private remove(transaction: Transaction, task: Task, why: TaskReason): void {
     transaction.remove('task', task.id);
-    const facts = { service: task.serviceAnnotations.name, slot: task.slot, why };
+    const facts = { service: task.serviceAnnotations.name, slot: task.slot, ...reasonFields(why) };
     this.context.emit('task.reaped', taskRefs(task), facts);
   }
 }

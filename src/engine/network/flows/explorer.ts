@@ -5,7 +5,9 @@
  *
  * Simplified: handshake and question are one packet; ARP is asked of the peer table without delay.
  */
+
 import type { Micros } from '../../../protocol/events.ts';
+import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
 import type { DropReason, Encapsulation, Hop, Room } from '../../../protocol/network-view.ts';
 import type { Random } from '../../kernel/random.ts';
 import type { AppResponse, FlowFailureReason, ResolveResult, Transport } from '../../runtime/programs/sockets.ts';
@@ -39,14 +41,14 @@ export interface Ground {
   /** Notes a hop; the packet's addresses change as told. */
   hop(flow: Flow, walk: Walk, path: Path, facts: HopFacts): void;
   /** The packet goes no further, and nobody hears of it: the client waits until it gives up. */
-  vanish(flow: Flow, walk: Walk, path: Path, room: Room, rule: string, reason: DropReason, detail: string): Go;
+  vanish(flow: Flow, walk: Walk, path: Path, room: Room, rule: HopRule, reason: DropReason, detail?: DropDetail): Go;
   /** The packet is turned away: the refusal goes back the way it came. */
   refuse(
     flow: Flow,
     walk: Walk,
     path: Path,
     room: Room,
-    rule: string,
+    rule: HopRule,
     reason: DropReason,
     refusal: FlowFailureReason,
   ): Go;
@@ -59,11 +61,18 @@ export interface Ground {
   answer(flow: Flow, walk: Walk, response: AppResponse): Go;
 }
 
-export interface HopFacts extends Partial<Omit<Hop, 'flow' | 'step' | 'at' | 'way' | 'machine' | 'before' | 'after'>> {
+export interface HopFacts
+  extends Partial<
+    Omit<
+      Hop,
+      'flow' | 'step' | 'at' | 'way' | 'machine' | 'before' | 'after' | 'rule' | 'ruleCode' | 'detail' | 'detailCode'
+    >
+  > {
   readonly room: Room;
-  readonly rule: string;
+  readonly rule: HopRule;
   /** What is undone or done here on the way back. */
-  readonly back?: string | null;
+  readonly back?: HopRule | null;
+  readonly detail?: DropDetail;
   readonly change?: Partial<Packet>;
   readonly wire?: Wire;
 }
@@ -121,7 +130,7 @@ function resolve(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   if (failed) {
     ground.hop(flow, walk, path, {
       room: 'resolver',
-      rule: `nobody knows the name ${host}`,
+      rule: { code: 'dns-unknown', name: host },
       result: 'dropped',
       reason: 'name not found',
     });
@@ -147,11 +156,10 @@ function lookUp(ground: Ground, flow: Flow, host: string): ResolveResult {
   return resolveName(node, sandbox ?? null, host, { hosts: true, outside, dice: ground.dice });
 }
 
-function resolverRule(host: string, answer: ResolveResult & { ok: true }): string {
+function resolverRule(host: string, answer: ResolveResult & { ok: true }): HopRule {
   const { addresses, network, source } = answer;
-  if (source === 'outside') return `127.0.0.11: ${host} is no name of docker's; asked outside: ${addresses[0] ?? ''}`;
-  const order = addresses.length > 1 ? ' (shuffled at every query)' : '';
-  return `127.0.0.11: ${host} on ${network} is ${addresses.join(', ')}${order}`;
+  if (source === 'outside') return { code: 'dns-forwarded', name: host, address: addresses[0] ?? '' };
+  return { code: 'dns-answer', name: host, network: String(network), addresses };
 }
 
 /** Routing in the client's own namespace. */
@@ -169,7 +177,11 @@ function leave(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   if (dst.startsWith('127.') || sandbox.interfaces.some(({ address }) => address === dst)) {
     start(dst);
     path.container = sandbox.container;
-    ground.hop(flow, walk, path, { room: 'client', rule: `${sandbox.name} talks to itself`, back: 'answer arrives' });
+    ground.hop(flow, walk, path, {
+      room: 'client',
+      rule: { code: 'loopback', container: sandbox.name },
+      back: { code: 'reply-arrives' },
+    });
     return next(path, 'app');
   }
   const route = sandbox.interfaces.find(({ subnet }) => isWithin(dst, subnet));
@@ -178,8 +190,8 @@ function leave(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
     path.network = route.network;
     ground.hop(flow, walk, path, {
       room: 'client',
-      rule: `${sandbox.name} sends by ${route.device}: ${dst} is on ${route.networkName}`,
-      back: `answer arrives at ${sandbox.name}`,
+      rule: { code: 'route', container: sandbox.name, device: route.device, address: dst, network: route.networkName },
+      back: { code: 'reply-at-container', container: sandbox.name },
       network: route.networkName,
       container: sandbox.container,
     });
@@ -191,7 +203,7 @@ function leave(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   if (!way) {
     ground.hop(flow, walk, path, {
       room: 'client',
-      rule: `${sandbox.name} has no route to ${dst}: it is on ${namesOf(sandbox)}, which is internal`,
+      rule: { code: 'no-route', container: sandbox.name, address: dst, networks: namesOf(sandbox) },
       result: 'dropped',
       reason: 'not on this network',
     });
@@ -200,8 +212,8 @@ function leave(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   start(way.address);
   ground.hop(flow, walk, path, {
     room: 'client',
-    rule: `${dst} is on none of ${namesOf(sandbox)}: default route by ${way.device}`,
-    back: `answer arrives at ${sandbox.name}`,
+    rule: { code: 'default-route', address: dst, networks: namesOf(sandbox), device: way.device },
+    back: { code: 'reply-at-container', container: sandbox.name },
     container: sandbox.container,
   });
   return next(path, 'gateway');
@@ -222,8 +234,8 @@ function leaveHost(ground: Ground, flow: Flow, walk: Walk, path: Path, node: Nod
   flow.local = { address: src, port: path.packet.srcPort };
   ground.hop(flow, walk, path, {
     room: 'client',
-    rule: isLocal ? `a process on ${path.machine} asks its own host` : `a process on ${path.machine} sends by eth0`,
-    back: `answer arrives on ${path.machine}`,
+    rule: isLocal ? { code: 'host-local', node: path.machine } : { code: 'host-sends', node: path.machine },
+    back: { code: 'reply-at-node', node: path.machine },
   });
   return isLocal ? next(path, 'nat') : routeFromHost(ground, flow, walk, path);
 }
@@ -245,9 +257,9 @@ function routeFromHost(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
     walk,
     path,
     'eth0',
-    `${dst} is no machine of this network: default route, and nobody answers`,
+    { code: 'unroutable', address: dst },
     'not on this network',
-    isOverlayAddress(node, dst) ? 'addresses of overlays mean nothing outside of them' : '',
+    isOverlayAddress(node, dst) ? { code: 'overlay-address' } : undefined,
   );
 }
 
@@ -264,8 +276,8 @@ function leaveOutside(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   flow.local = { address: src, port: path.packet.srcPort };
   ground.hop(flow, walk, path, {
     room: 'client',
-    rule: `a client outside the cluster sends to ${machine.name}`,
-    back: 'answer arrives at the client',
+    rule: { code: 'client-sends', node: machine.name },
+    back: { code: 'reply-at-client' },
   });
   return next(path, 'send-plain');
 }
@@ -289,21 +301,22 @@ function gateway(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
       walk,
       path,
       'docker_gwbridge',
-      `filter DOCKER-ISOLATION-STAGE-1: ${own} is internal: DROP`,
+      { code: 'iptables', rule: `filter DOCKER-ISOLATION-STAGE-1: ${own} is internal: DROP` },
       'not on this network',
-      '',
     );
   if (other !== null) {
-    const rule =
+    const rule: HopRule =
       other === own
-        ? `${own}: its containers may not talk to each other (enable_icc=false)`
-        : `filter DOCKER-ISOLATION-STAGE-2: from ${own} to ${other}: DROP`;
-    return ground.vanish(flow, walk, path, 'docker_gwbridge', rule, 'not on this network', '');
+        ? { code: 'icc-disabled', bridge: other }
+        : { code: 'iptables', rule: `filter DOCKER-ISOLATION-STAGE-2: from ${own} to ${other}: DROP` };
+    return ground.vanish(flow, walk, path, 'docker_gwbridge', rule, 'not on this network');
   }
   ground.hop(flow, walk, path, {
     room: 'docker_gwbridge',
-    rule: isOwn ? `${own}: ${dst} is this host` : `nat POSTROUTING MASQUERADE: ${src} becomes ${node.address}`,
-    back: isOwn ? null : `masquerade undone: ${node.address} becomes ${src}`,
+    rule: isOwn
+      ? { code: 'bridge-host', bridge: String(own), address: dst }
+      : { code: 'nat', target: 'MASQUERADE', from: src, to: node.address },
+    back: isOwn ? null : { code: 'nat-undone', target: 'MASQUERADE', from: node.address, to: src },
     change: isOwn ? {} : { src: node.address },
   });
   return isOwn ? next(path, 'nat') : routeFromHost(ground, flow, walk, path);
@@ -331,8 +344,8 @@ function sendPlain(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   };
   ground.hop(flow, walk, path, {
     room: 'wire',
-    rule: `${from || 'client'} to ${to.name}`,
-    back: `${to.name} to ${from || 'client'}`,
+    rule: { code: 'wire', from, to: to.name },
+    back: { code: 'wire', from: to.name, to: from },
     wire,
   });
   path.machine = to.name;
@@ -346,8 +359,8 @@ function sendOutside(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   const wire: Wire = { from, to: '', port: dstPort, protocol: protocol === 'udp' ? 'udp' : 'tcp', encapsulation: null };
   ground.hop(flow, walk, path, {
     room: 'wire',
-    rule: `${from} to the internet, by the default route`,
-    back: `the internet to ${from}`,
+    rule: { code: 'to-internet', node: from },
+    back: { code: 'from-internet', node: from },
     wire,
   });
   path.machine = '';
@@ -359,14 +372,25 @@ function internet(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   const { protocol, dst, dstPort } = path.packet;
   const answer = walk.cargo.kind === 'question' ? answerFromOutside(walk.cargo.payload, protocol, dstPort) : null;
   if (!answer)
-    return ground.vanish(flow, walk, path, 'app', `${dst} drops it: port ${dstPort} is closed`, 'port closed', '');
-  const rule = `${flow.target.host} on the internet answers`;
+    return ground.vanish(
+      flow,
+      walk,
+      path,
+      'app',
+      { code: 'internet-closed', address: dst, port: dstPort },
+      'port closed',
+    );
+  const rule: HopRule = { code: 'internet-replies', host: flow.target.host };
   ground.hop(flow, walk, path, { room: 'app', rule, result: 'delivered' });
   return ground.answer(flow, walk, answer);
 }
 
 function eth0(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  ground.hop(flow, walk, path, { room: 'eth0', rule: `arrives at ${path.machine}`, back: `leaves ${path.machine}` });
+  ground.hop(flow, walk, path, {
+    room: 'eth0',
+    rule: { code: 'node-in', node: path.machine },
+    back: { code: 'node-out', node: path.machine },
+  });
   return next(path, 'nat');
 }
 
@@ -383,8 +407,11 @@ function nat(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
     const to = node.state.ingressGateway;
     ground.hop(flow, walk, path, {
       room: 'nat',
-      rule: `DOCKER-INGRESS: ${protocol} dpt:${dstPort} DNAT to ${to}:${dstPort} (ingress_sbox)`,
-      back: `DNAT undone: ${to} becomes ${dst}`,
+      rule: {
+        code: 'iptables',
+        rule: `DOCKER-INGRESS: ${protocol} dpt:${dstPort} DNAT to ${to}:${dstPort} (ingress_sbox)`,
+      },
+      back: { code: 'nat-undone', target: 'DNAT', from: to, to: dst },
       change: { dst: to },
     });
     path.network = ingress.id;
@@ -401,7 +428,11 @@ function nat(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   const process = ground.hostProcess(path.machine, dstPort, protocol);
   if (process !== null) {
     // Simplified: it takes the connection, and has nothing to say to strangers.
-    ground.hop(flow, walk, path, { room: 'app', rule: `${process} listens on port ${dstPort}`, result: 'delivered' });
+    ground.hop(flow, walk, path, {
+      room: 'app',
+      rule: { code: 'host-process', process, port: dstPort },
+      result: 'delivered',
+    });
     return ground.answer(flow, walk, { status: 0, headers: {}, body: '' });
   }
   return ground.refuse(
@@ -409,7 +440,7 @@ function nat(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
     walk,
     path,
     'nat',
-    `no rule for ${protocol} port ${dstPort}, and nothing listens on it`,
+    { code: 'port-unpublished', protocol, port: dstPort },
     'port not published',
     'connection refused',
   );
@@ -421,19 +452,14 @@ function natToContainer(ground: Ground, flow: Flow, walk: Walk, path: Path, hold
   const mapping = holder.hostPorts.find((one) => isHeld(one, dstPort, protocol, dst))!;
   const to = holder.interfaces.find(({ kind }) => kind !== 'overlay');
   if (!to)
-    return ground.refuse(
-      flow,
-      walk,
-      path,
-      'nat',
-      'its container has no interface on this host',
-      'port not published',
-      'connection refused',
-    );
+    return ground.refuse(flow, walk, path, 'nat', { code: 'no-interface' }, 'port not published', 'connection refused');
   ground.hop(flow, walk, path, {
     room: 'nat',
-    rule: `DOCKER: ${protocol} dpt:${dstPort} DNAT to ${to.address}:${mapping.target} (${holder.name})`,
-    back: `DNAT undone: ${to.address}:${mapping.target} becomes ${dst}:${dstPort}`,
+    rule: {
+      code: 'iptables',
+      rule: `DOCKER: ${protocol} dpt:${dstPort} DNAT to ${to.address}:${mapping.target} (${holder.name})`,
+    },
+    back: { code: 'nat-undone', target: 'DNAT', from: `${to.address}:${mapping.target}`, to: `${dst}:${dstPort}` },
     change: { dst: to.address, dstPort: mapping.target },
   });
   path.container = holder.container;
@@ -445,8 +471,8 @@ function publishedBridge(ground: Ground, flow: Flow, walk: Walk, path: Path): Go
   const name = sandbox?.interfaces.find(({ kind }) => kind !== 'overlay')?.networkName ?? 'docker_gwbridge';
   ground.hop(flow, walk, path, {
     room: 'docker_gwbridge',
-    rule: `${name}: to ${sandbox ? sandbox.name : 'ingress_sbox'}`,
-    back: `${name}: out of ${sandbox ? sandbox.name : 'ingress_sbox'}`,
+    rule: { code: 'bridge-to', bridge: name, container: sandbox ? sandbox.name : 'ingress_sbox' },
+    back: { code: 'bridge-from', bridge: name, container: sandbox ? sandbox.name : 'ingress_sbox' },
   });
   return next(path, path.container ? 'task' : 'ingress-sandbox');
 }
@@ -455,8 +481,8 @@ function ingressSandbox(ground: Ground, flow: Flow, walk: Walk, path: Path): Go 
   path.mesh = true;
   ground.hop(flow, walk, path, {
     room: 'ingress_sbox',
-    rule: 'enters the ingress sandbox by eth1',
-    back: 'leaves the ingress sandbox by eth1',
+    rule: { code: 'ingress-in' },
+    back: { code: 'ingress-out' },
   });
   return next(path, 'mark');
 }
@@ -472,8 +498,8 @@ function balancer(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   path.service = service.service;
   ground.hop(flow, walk, path, {
     room: 'lb',
-    rule: `lb-${overlay.name}: ${path.packet.dst} is the virtual IP of ${service.name}, held by this node's load balancer`,
-    back: `lb-${overlay.name}: out to the client`,
+    rule: { code: 'vip', network: overlay.name, address: path.packet.dst, service: service.name },
+    back: { code: 'lb-out', network: overlay.name },
     network: overlay.name,
   });
   return path.packet.protocol === 'icmp' ? ground.deliver(flow, walk, path, null) : next(path, 'mark');
@@ -486,7 +512,7 @@ function mark(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   const what = path.mesh ? `PREROUTING: ${protocol} dpt:${dstPort}` : `INPUT: destination ${dst}`;
   ground.hop(flow, walk, path, {
     room: 'mark',
-    rule: `mangle ${what} MARK set ${service.mark} (0x${service.mark.toString(16)})`,
+    rule: { code: 'iptables', rule: `mangle ${what} MARK set ${service.mark} (0x${service.mark.toString(16)})` },
     mark: service.mark,
   });
   return next(path, 'ipvs');
@@ -503,8 +529,14 @@ function ipvs(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   const { dst } = path.packet;
   ground.hop(flow, walk, path, {
     room: 'ipvs',
-    rule: `FWM ${service.mark} rr: ${service.destinations.length} destination${service.destinations.length === 1 ? '' : 's'}, next is ${chosen.name} ${chosen.address}`,
-    back: `IPVS undone: ${chosen.address} becomes ${dst}`,
+    rule: {
+      code: 'ipvs',
+      mark: service.mark,
+      count: service.destinations.length,
+      container: chosen.name,
+      address: chosen.address,
+    },
+    back: { code: 'nat-undone', target: 'IPVS', from: chosen.address, to: dst },
     change: { dst: chosen.address },
     ...(candidates && { candidates, choice: chosen.endpoint, mark: service.mark }),
   });
@@ -512,7 +544,7 @@ function ipvs(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
 }
 
 function noBackend(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  return ground.refuse(flow, walk, path, 'ipvs', 'no destination with a weight', 'no backend', 'connection refused');
+  return ground.refuse(flow, walk, path, 'ipvs', { code: 'no-backend' }, 'no backend', 'connection refused');
 }
 
 function serviceOf(ground: Ground, path: Path): VirtualService | null {
@@ -529,8 +561,8 @@ function snat(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   const to = node.state.present.get(path.network ?? '')?.balancer || path.packet.src;
   ground.hop(flow, walk, path, {
     room: 'snat',
-    rule: `nat POSTROUTING ipvs SNAT: ${path.packet.src} becomes ${to}, so that the answer comes back here`,
-    back: `SNAT undone: ${to} becomes ${path.packet.src}`,
+    rule: { code: 'nat', target: 'SNAT', from: path.packet.src, to },
+    back: { code: 'nat-undone', target: 'SNAT', from: to, to: path.packet.src },
     change: { src: to, srcPort: node.nextPort() },
   });
   return next(path, 'bridge');
@@ -549,8 +581,8 @@ function bridge(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
     path.container = sandbox.container;
     ground.hop(flow, walk, path, {
       room: 'bridge',
-      rule: `br0: ${dst} is ${sandbox.name}, on this machine`,
-      back: 'br0: back to where it came from',
+      rule: { code: 'bridge-local', address: dst, container: sandbox.name },
+      back: { code: 'bridge-back' },
       ...(overlay && { network: overlay.name }),
     });
     return next(path, 'task');
@@ -560,7 +592,7 @@ function bridge(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   if (!overlay || node.tunnelTo(network, dst) === null) {
     ground.hop(flow, walk, path, {
       room: 'bridge',
-      rule: `nobody on this network is known to have ${dst}`,
+      rule: { code: 'address-unknown', address: dst },
       result: 'dropped',
       reason: 'no such address',
     });
@@ -576,11 +608,10 @@ function encapsulate(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   if (peer === null) return next(path, 'bridge');
   const encapsulation = encapsulationOf(node, overlay, peer);
   const { encrypted, port } = encapsulation;
-  const esp = encrypted ? `, then ESP (protocol 50) with SPI 0x${encrypted.spi}, key ${encrypted.key}` : '';
   ground.hop(flow, walk, path, {
     room: 'vxlan',
-    rule: `vxlan0: ${path.packet.dst} is behind ${peer}: wrapped in UDP ${port}, VNI ${overlay.vni}${esp}`,
-    back: 'vxlan0: unwrapped',
+    rule: { code: 'encapsulate', address: path.packet.dst, peer, port, vni: overlay.vni, esp: encrypted },
+    back: { code: 'decapsulate-reply' },
     network: overlay.name,
     encapsulation,
   });
@@ -607,15 +638,14 @@ function sendTunnel(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   const peer = overlay ? node.tunnelTo(overlay.id, path.packet.dst) : null;
   const to = peer === null ? null : ground.machineNamed(peer);
   if (!overlay || peer === null || !to)
-    return ground.vanish(flow, walk, path, 'vxlan', 'the peer is gone', 'no such address', '');
+    return ground.vanish(flow, walk, path, 'vxlan', { code: 'peer-gone' }, 'no such address');
   const encapsulation = encapsulationOf(node, overlay, peer);
   const { port, encrypted } = encapsulation;
-  const outer = encrypted ? `ESP around UDP ${port}` : `UDP ${port}`;
   const wire: Wire = { from: path.machine, to: to.name, port, protocol: 'udp', encapsulation };
   ground.hop(flow, walk, path, {
     room: 'wire',
-    rule: `${path.machine} to ${to.name}: ${outer}, VNI ${overlay.vni}`,
-    back: `${to.name} to ${path.machine}: ${outer}, VNI ${overlay.vni}`,
+    rule: { code: 'tunnel', from: path.machine, to: to.name, port, vni: overlay.vni, encrypted: encrypted !== null },
+    back: { code: 'tunnel', from: to.name, to: path.machine, port, vni: overlay.vni, encrypted: encrypted !== null },
     network: overlay.name,
     encapsulation,
     wire,
@@ -628,25 +658,16 @@ function sendTunnel(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
 function decapsulate(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   const node = ground.node(path.machine);
   const overlay = node.state.present.get(path.network ?? '');
-  if (!overlay)
-    return ground.vanish(
-      flow,
-      walk,
-      path,
-      'vxlan',
-      'this machine has no such network (any more)',
-      'network not here',
-      '',
-    );
+  if (!overlay) return ground.vanish(flow, walk, path, 'vxlan', { code: 'network-absent' }, 'network not here');
   ground.hop(flow, walk, path, {
     room: 'vxlan',
-    rule: `vxlan0: VNI ${overlay.vni} is ${overlay.name}: unwrapped`,
-    back: `vxlan0: wrapped for the way back, VNI ${overlay.vni}`,
+    rule: { code: 'decapsulate', vni: overlay.vni, network: overlay.name },
+    back: { code: 'encapsulate-reply', vni: overlay.vni },
     network: overlay.name,
   });
   const { dst } = path.packet;
   if (node.at(overlay.id, dst) || path.packet.protocol === 'icmp') return next(path, 'bridge');
-  return ground.vanish(flow, walk, path, 'bridge', `br0: nobody here has ${dst} any more`, 'no such address', '');
+  return ground.vanish(flow, walk, path, 'bridge', { code: 'address-gone', address: dst }, 'no such address');
 }
 
 // ---- the task
@@ -654,14 +675,14 @@ function decapsulate(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
 /** In the task's namespace: what came by the mesh is redirected to the target port. */
 function task(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   const sandbox = ground.node(path.machine).state.sandboxes.get(path.container ?? '');
-  if (!sandbox) return ground.vanish(flow, walk, path, 'task', 'the container is gone', 'no such address', '');
+  if (!sandbox) return ground.vanish(flow, walk, path, 'task', { code: 'container-gone' }, 'no such address');
   const { dstPort, protocol } = path.packet;
   const facts = { container: sandbox.container, ...(sandbox.task !== null && { task: sandbox.task }) };
   if (!path.mesh) {
     ground.hop(flow, walk, path, {
       room: 'task',
-      rule: `arrives in ${sandbox.name}`,
-      back: `leaves ${sandbox.name}`,
+      rule: { code: 'container-in', container: sandbox.name },
+      back: { code: 'container-out', container: sandbox.name },
       ...facts,
     });
     return next(path, 'app');
@@ -673,14 +694,14 @@ function task(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
       walk,
       path,
       'task',
-      `${sandbox.name} takes no port ${dstPort} from ingress`,
+      { code: 'no-ingress-port', container: sandbox.name, port: dstPort },
       'connection refused',
       'connection refused',
     );
   ground.hop(flow, walk, path, {
     room: 'task',
-    rule: `nat PREROUTING REDIRECT: port ${dstPort} becomes ${port.target}`,
-    back: `REDIRECT undone: port ${port.target} becomes ${dstPort}`,
+    rule: { code: 'nat', target: 'REDIRECT', from: String(dstPort), to: String(port.target) },
+    back: { code: 'nat-undone', target: 'REDIRECT', from: String(port.target), to: String(dstPort) },
     change: { dstPort: port.target },
     ...facts,
   });
@@ -689,7 +710,7 @@ function task(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
 
 function app(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   const sandbox = ground.node(path.machine).state.sandboxes.get(path.container ?? '');
-  if (!sandbox) return ground.vanish(flow, walk, path, 'app', 'the container is gone', 'no such address', '');
+  if (!sandbox) return ground.vanish(flow, walk, path, 'app', { code: 'container-gone' }, 'no such address');
   const { dstPort, protocol, dst } = path.packet;
   if (protocol === 'icmp') return ground.deliver(flow, walk, path, sandbox);
   if (!ground.isListening(path.machine, sandbox.container, dstPort, protocol))
@@ -698,19 +719,11 @@ function app(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
       walk,
       path,
       'app',
-      `nothing listens on ${endText(protocol, dst, dstPort)}`,
+      { code: 'not-listening', address: endText(protocol, dst, dstPort) },
       'connection refused',
       'connection refused',
     );
   if (ground.isFrozen(path.machine, sandbox.container))
-    return ground.vanish(
-      flow,
-      walk,
-      path,
-      'app',
-      `${sandbox.name} is paused: it takes the connection, and says nothing`,
-      'does not answer',
-      '',
-    );
+    return ground.vanish(flow, walk, path, 'app', { code: 'paused', container: sandbox.name }, 'does not answer');
   return ground.deliver(flow, walk, path, sandbox);
 }

@@ -11,6 +11,7 @@
  */
 
 import type { Micros } from '../../../protocol/events.ts';
+import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
 import type { DropReason, FlowView, Hop, LoadView, PacketHeader, Room } from '../../../protocol/network-view.ts';
 import { channel } from '../../hardware/channel.ts';
 import type { Envelope, Hardware } from '../../hardware/hardware.ts';
@@ -46,6 +47,7 @@ import {
   type Walk,
   type Wire,
 } from './flow-state.ts';
+import { detailFields, hopRuleText } from './hop-text.ts';
 import { type ClientTargets, Loads } from './loads.ts';
 import { noteRequest } from './recent-requests.ts';
 import { RequestTraces } from './request-traces.ts';
@@ -279,8 +281,7 @@ export class Fabric implements FabricApi, Ground {
     const { server } = flow;
     flow.server = null;
     const waiting = flow.state === 'serving' || flow.state === 'out';
-    if (waiting && server)
-      this.noteDrop(flow, server.machine, 'app', 'connection reset', 'who was to answer has ended the connection');
+    if (waiting && server) this.noteDrop(flow, server.machine, 'app', 'connection reset', { code: 'server-closed' });
     this.sendBack(flow, waiting ? { kind: 'refusal', reason: 'connection reset' } : { kind: 'close' });
   }
 
@@ -290,7 +291,7 @@ export class Fabric implements FabricApi, Ground {
       if (originMachine(flow) === machine) this.forget(flow, 'gone');
       else if (flow.server?.machine === machine) {
         flow.server = null;
-        this.noteDrop(flow, machine, 'app', 'node unreachable', `${machine} has no power`);
+        this.noteDrop(flow, machine, 'app', 'node unreachable', { code: 'powered-off', node: machine });
       }
     }
   }
@@ -357,7 +358,7 @@ export class Fabric implements FabricApi, Ground {
     const [before, after] = back ? [turned(leg.after), turned(leg.before)] : [leg.before, leg.after];
     const facts: HopFacts = {
       room: leg.room,
-      rule: back ? leg.back! : `as the connection before: ${leg.rule}`,
+      rule: back ? leg.back! : { code: 'conntrack', rule: leg.rule },
       ...(leg.network !== null && { network: leg.network }),
       ...(wire?.encapsulation && { encapsulation: wire.encapsulation }),
     };
@@ -416,8 +417,8 @@ export class Fabric implements FabricApi, Ground {
     const key = wire?.encapsulation?.encrypted?.key;
     if (!flow || !wire || key === undefined || this.node(wire.to).canDecrypt(key)) return true;
     const keys = this.node(wire.to).state.keys.filter(({ subsystem }) => subsystem === 'networking:ipsec');
-    const known = keys.map(({ lamportTime }) => lamportTime).join(', ');
-    this.lost(flow, walk, wire, 'not decrypted', `${wire.from} sends with key ${key}, ${wire.to} knows ${known}`);
+    const known = keys.map(({ lamportTime }) => lamportTime);
+    this.lost(flow, walk, wire, 'not decrypted', { code: 'key-mismatch', from: wire.from, to: wire.to, key, known });
     return false;
   }
 
@@ -431,10 +432,16 @@ export class Fabric implements FabricApi, Ground {
     const closed =
       wire.from === '' &&
       machine.closedPorts.some(({ port, protocol }) => port === wire.port && protocol === wire.protocol);
-    if (!machine.power) this.lost(flow, walk, wire, 'node unreachable', `${machine.name} has no power`);
-    else if (!machine.cable) this.lost(flow, walk, wire, 'node unreachable', `cable of ${machine.name} is out`);
+    if (!machine.power) this.lost(flow, walk, wire, 'node unreachable', { code: 'powered-off', node: machine.name });
+    else if (!machine.cable)
+      this.lost(flow, walk, wire, 'node unreachable', { code: 'disconnected', node: machine.name });
     else if (closed)
-      this.lost(flow, walk, wire, 'port closed', `port ${wire.port}/${wire.protocol} is closed on ${machine.name}`);
+      this.lost(flow, walk, wire, 'port closed', {
+        code: 'port-closed',
+        node: machine.name,
+        port: wire.port,
+        protocol: wire.protocol,
+      });
     else if (wire.from === '' && walk.way === 'out' && !machine.listening) this.unheard(flow, walk, machine.name);
     else this.crossed(id);
   }
@@ -445,19 +452,18 @@ export class Fabric implements FabricApi, Ground {
     const flow = walk && this.state.flows.get(walk.flow);
     if (!walk || !flow) return;
     const wire = this.wireOf(flow, walk);
-    if (wire.encapsulation)
-      this.lost(flow, walk, wire, 'network not here', `the daemon of ${envelope.to} does not run`);
+    if (wire.encapsulation) this.lost(flow, walk, wire, 'network not here', { code: 'daemon-down', node: envelope.to });
     else this.unheard(flow, walk, envelope.to);
   }
 
   private unheard(flow: Flow, walk: Walk, machine: string): void {
-    const detail = `the daemon of ${machine} does not run`;
+    const detail: DropDetail = { code: 'daemon-down', node: machine };
     this.noteDrop(flow, machine, 'eth0', 'connection refused', detail);
     const arrived = walk.path ? header(walk.path.packet) : EMPTY;
     if (flow.recorded && walk.way === 'out')
       this.record(flow, walk, machine, arrived, arrived, {
         room: 'eth0',
-        rule: 'nothing listens on this machine',
+        rule: { code: 'node-not-listening' },
         result: 'dropped',
         reason: 'connection refused',
         detail,
@@ -470,25 +476,26 @@ export class Fabric implements FabricApi, Ground {
     const walk = this.walkOf(envelope);
     const flow = walk && this.state.flows.get(walk.flow);
     if (!walk || !flow) return;
-    const detail = envelope.dropped!.reason;
-    const reason: DropReason = /^port /.test(detail)
-      ? 'port closed'
-      : /^lost/.test(detail)
-        ? 'lost on the way'
-        : 'node unreachable';
+    const detail = envelope.dropped!.reasonCode;
+    const reason: DropReason =
+      detail.code === 'port-closed'
+        ? 'port closed'
+        : detail.code === 'packet-loss'
+          ? 'lost on the way'
+          : 'node unreachable';
     this.lost(flow, walk, this.wireOf(flow, walk), reason, detail);
   }
 
   /** A packet is gone; what TCP carries is sent again. */
-  private lost(flow: Flow, walk: Walk, wire: Wire, reason: DropReason, detail: string): void {
-    flow.dropped = { machine: wire.from || wire.to, room: 'wire', reason, detail };
+  private lost(flow: Flow, walk: Walk, wire: Wire, reason: DropReason, detail: DropDetail): void {
+    this.noteDrop(flow, wire.from || wire.to, 'wire', reason, detail);
     const legAt = walk.path ? flow.legs.at(-1) : flow.legs[walk.at];
-    const outside = flow.origin.kind === 'outside' ? 'the client' : 'the internet';
+    const outside = flow.origin.kind === 'outside' ? 'client' : 'internet';
     if (flow.recorded) {
       const packet = legAt ? header(walk.way === 'out' ? legAt.after : turned(legAt.after)) : EMPTY;
       this.record(flow, walk, wire.from || wire.to, packet, packet, {
         room: 'wire',
-        rule: `lost between ${wire.from || outside} and ${wire.to || outside}: ${detail}`,
+        rule: { code: 'lost', from: wire.from, to: wire.to, outside, detail },
         result: 'dropped',
         reason,
         detail,
@@ -516,7 +523,7 @@ export class Fabric implements FabricApi, Ground {
       const packet = header(walk.way === 'out' ? leg.after : turned(leg.after));
       this.record(flow, walk, wire.from || wire.to, packet, packet, {
         room: 'wire',
-        rule: `sent again (${walk.attempts + 1}. time)`,
+        rule: { code: 'retransmit', attempt: walk.attempts + 1 },
       });
     }
     this.transmit(flow, walk, wire);
@@ -546,12 +553,12 @@ export class Fabric implements FabricApi, Ground {
       room: sandbox ? 'app' : path.service ? 'lb' : 'eth0',
       rule: isPing
         ? sandbox
-          ? `${sandbox.name} answers the ping`
+          ? { code: 'ping-reply', by: sandbox.name }
           : path.service
-            ? 'the load balancer itself answers the ping: that says nothing about tasks'
-            : `${path.machine} answers the ping`
-        : `${sandbox?.name ?? path.machine} takes the connection`,
-      back: sandbox ? `${sandbox.name} answers` : 'answers',
+            ? { code: 'lb-ping-reply' }
+            : { code: 'ping-reply', by: path.machine }
+        : { code: 'accepted', by: sandbox?.name ?? path.machine },
+      back: sandbox ? { code: 'container-replies', container: sandbox.name } : { code: 'replies' },
       result: 'delivered',
       ...(sandbox && { container: sandbox.container }),
       ...(sandbox?.task && { task: sandbox.task }),
@@ -705,7 +712,7 @@ export class Fabric implements FabricApi, Ground {
     const walk = this.walk(flow, 'out', { kind: 'question', payload: choice.question }, path);
     if (flow.recorded) {
       const packet = header(path.packet);
-      const rule = `${remote.address}: ${reason}; the client takes the next address of ${flow.target.host}: ${address}`;
+      const rule: HopRule = { code: 'next-address', tried: remote.address, reason, name: flow.target.host, address };
       this.record(flow, walk, path.machine, packet, packet, { room: 'client', rule });
     }
     this.kernel.schedule(0, 'flow.step', 'world', walk.id, walk.cause);
@@ -721,7 +728,12 @@ export class Fabric implements FabricApi, Ground {
       flow.event = this.kernel.emit('packet.failed', originMachine(flow), this.refs(flow), {
         flow: flow.id,
         reason,
-        ...(dropped && { where: `${dropped.machine} ${dropped.room}`, why: dropped.reason, detail: dropped.detail }),
+        ...(dropped && {
+          where: `${dropped.machine} ${dropped.room}`,
+          why: dropped.reason,
+          detail: dropped.detail,
+          detailCode: dropped.detailCode,
+        }),
       });
     this.forget(flow, reason);
     const { tried } = flow.choice ?? {};
@@ -786,10 +798,9 @@ export class Fabric implements FabricApi, Ground {
   private placeSilence(flow: Flow): void {
     const { server } = flow;
     const last = flow.legs.at(-1);
-    if (server)
-      this.noteDrop(flow, server.machine, 'app', 'does not answer', 'it has the request, and has said nothing');
-    else if (last) this.noteDrop(flow, last.wire?.to || last.machine, last.room, 'timed out', 'nothing has come back');
-    else this.noteDrop(flow, originMachine(flow) ?? '', 'client', 'timed out', 'nothing has been sent');
+    if (server) this.noteDrop(flow, server.machine, 'app', 'does not answer', { code: 'server-silent' });
+    else if (last) this.noteDrop(flow, last.wire?.to || last.machine, last.room, 'timed out', { code: 'no-reply' });
+    else this.noteDrop(flow, originMachine(flow) ?? '', 'client', 'timed out', { code: 'not-sent' });
   }
 
   private forget(flow: Flow, outcome: string): void {
@@ -866,11 +877,11 @@ export class Fabric implements FabricApi, Ground {
       });
     if (flow.recorded) this.record(flow, walk, path.machine, header(before), header(after), facts);
     if (facts.result === 'dropped')
-      this.noteDrop(flow, path.machine, facts.room, facts.reason ?? 'timed out', facts.detail ?? '');
+      this.noteDrop(flow, path.machine, facts.room, facts.reason ?? 'timed out', facts.detail);
   }
 
-  private noteDrop(flow: Flow, machine: string, room: Room, reason: DropReason, detail: string): void {
-    flow.dropped = { machine, room, reason, detail };
+  private noteDrop(flow: Flow, machine: string, room: Room, reason: DropReason, detail?: DropDetail): void {
+    flow.dropped = { machine, room, reason, detail: '', ...detailFields(detail) };
   }
 
   private record(
@@ -881,7 +892,7 @@ export class Fabric implements FabricApi, Ground {
     after: PacketHeader,
     facts: HopFacts,
   ): void {
-    const { change: _change, wire: _wire, back: _back, ...told } = facts;
+    const { change: _change, wire: _wire, back: _back, rule, detail, ...told } = facts;
     const step = ++flow.steps;
     const hop: Omit<Hop, 'event'> = {
       result: 'passed',
@@ -892,7 +903,10 @@ export class Fabric implements FabricApi, Ground {
       machine,
       before,
       after,
+      rule: hopRuleText(rule),
+      ruleCode: rule,
       ...told,
+      ...detailFields(detail),
     };
     if (!flow.traced) {
       // A sampled request emits no events, so its hops point to the event that started its load generator.
@@ -912,8 +926,8 @@ export class Fabric implements FabricApi, Ground {
     if (flow.hops.length < HOPS_KEPT) flow.hops.push(extended(hop, { event }));
   }
 
-  vanish(flow: Flow, walk: Walk, path: Path, room: Room, rule: string, reason: DropReason, detail: string): Go {
-    this.hop(flow, walk, path, { room, rule, result: 'dropped', reason, ...(detail !== '' && { detail }) });
+  vanish(flow: Flow, walk: Walk, path: Path, room: Room, rule: HopRule, reason: DropReason, detail?: DropDetail): Go {
+    this.hop(flow, walk, path, { room, rule, result: 'dropped', reason, detail });
     return 'end';
   }
 
@@ -922,7 +936,7 @@ export class Fabric implements FabricApi, Ground {
     walk: Walk,
     path: Path,
     room: Room,
-    rule: string,
+    rule: HopRule,
     reason: DropReason,
     refusal: FlowFailureReason,
   ): Go {

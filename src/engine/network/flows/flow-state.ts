@@ -1,5 +1,7 @@
 /** Flows and the packets of theirs that are on their way: plain data. */
+
 import type { EventId, Micros } from '../../../protocol/events.ts';
+import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
 import type {
   DropReason,
   Encapsulation,
@@ -44,9 +46,9 @@ export interface Wire {
 export interface Leg {
   readonly machine: string;
   readonly room: Room;
-  readonly rule: string;
+  readonly rule: HopRule;
   /** What happens here on the way back; null: nothing of note. */
-  readonly back: string | null;
+  readonly back: HopRule | null;
   readonly before: Packet;
   readonly after: Packet;
   readonly network: string | null;
@@ -156,7 +158,7 @@ export interface Flow {
   } | null;
   hops: Hop[];
   steps: number;
-  dropped: { machine: string; room: Room; reason: DropReason; detail: string } | null;
+  dropped: { machine: string; room: Room; reason: DropReason; detail: string; detailCode?: DropDetail } | null;
   event: EventId;
   /** Null for flows that the connection log leaves out. */
   readonly ends: FlowEnds | null;

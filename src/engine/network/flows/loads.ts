@@ -145,7 +145,15 @@ export class Loads {
     const why = dropped?.reason ?? reason;
     const key = [machine, room, why, detail].join(' ');
     const count = (failures.get(key)?.count ?? 0) + 1;
-    failures.set(key, { machine, room, reason: why, detail, count, lastAt: this.kernel.now });
+    failures.set(key, {
+      machine,
+      room,
+      reason: why,
+      detail,
+      detailCode: dropped?.detailCode,
+      count,
+      lastAt: this.kernel.now,
+    });
   }
 
   /** A new second: its counts begin at nothing. */

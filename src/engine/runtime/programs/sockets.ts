@@ -3,8 +3,10 @@
  * redis and the like), connections to a name and a port. All of it is plain data; what comes in is told to the program by the
  * handlers in `Program`, named by the token that the program chose.
  */
+
 import type { EventId, Micros } from '../../../protocol/events.ts';
-import type { Room } from '../../../protocol/network-view.ts';
+import type { DropDetail } from '../../../protocol/hop-rules.ts';
+import type { FlowFailureReason, Room } from '../../../protocol/network-view.ts';
 
 export type Transport = 'tcp' | 'udp' | 'icmp';
 
@@ -34,14 +36,7 @@ export interface FlowTarget {
   readonly protocol: Transport;
 }
 
-/** Why an exchange came to nothing. */
-export type FlowFailureReason =
-  | 'name not found'
-  | 'connection refused'
-  | 'timed out'
-  | 'host unreachable'
-  | 'network unreachable'
-  | 'connection reset';
+export type { FlowFailureReason };
 
 /**
  * How an exchange ended. `connected` tells whether the other end was ever heard of; `dropped` says where the last packet was
@@ -76,6 +71,7 @@ export type FlowResult =
         readonly room: Room;
         readonly reason: string;
         readonly detail: string;
+        readonly detailCode?: DropDetail;
       } | null;
       readonly took: Micros;
       readonly event: EventId;

@@ -78,9 +78,9 @@ export class RaftRecord {
     this.roster = roster;
     this.begin();
     // Who leaves by force wipes its disk, too.
-    for (const kind of ['disk.lost', 'swarm.leave'])
+    for (const kind of ['disk.lost', 'swarm.leave'] as const)
       cluster.kernel.onEventOf(kind, ({ machine }) => this.diskLost(machine!));
-    cluster.kernel.onEventOf('swarm.force-new-cluster', ({ data }) => this.forced(data?.raftId as RaftId));
+    cluster.kernel.onEventOf('swarm.force-new-cluster', ({ data }) => this.forced(data.raftId as RaftId));
   }
 
   /** Takes what there is for granted. */

@@ -3,7 +3,9 @@
  * constraints. Source: `swarmkit: manager/orchestrator/global/global.go`. Its tasks have their node from the start; the
  * scheduler only confirms it.
  */
+
 import type { EventId } from '../../../../protocol/events.ts';
+import type { TaskReason } from '../../../../protocol/reasons.ts';
 import type { Node, Service, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
@@ -23,6 +25,7 @@ import {
   setDesiredState,
   taskRefs,
 } from '../task.ts';
+import { endedReason, reasonFields } from '../task-reason.ts';
 import { takeOverTasks } from '../taskinit/task-init.ts';
 import { initialUpdates, UpdateSupervisor, type UpdateSupervisorState } from '../update/updater.ts';
 
@@ -156,7 +159,7 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
         transaction,
         task,
         TaskState.shutdown,
-        'its node is lost or drained',
+        { code: 'node-unavailable' },
         this.context.cause,
       );
     else this.checkTask(task);
@@ -170,10 +173,11 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
     const node = task && transaction.get('node', task.nodeId);
     if (!task || task.desiredState > TaskState.running || !service || !node || isInvalidNode(node)) return true;
     if (node.spec.availability === 'pause' || !fitsNode(service, node)) {
-      const why = node.spec.availability === 'pause' ? 'it has stopped on a paused node' : 'its node no longer fits';
+      const why: TaskReason =
+        node.spec.availability === 'pause' ? { code: 'stopped-on-paused-node' } : { code: 'node-ineligible' };
       setDesiredState(this.context, transaction, task, TaskState.shutdown, why, cause);
     } else {
-      const why = task.status.err || `it has stopped (${task.status.message})`;
+      const why = endedReason(task);
       this.restarts.restart(transaction, service, task, why, cause);
     }
     return true;
@@ -192,27 +196,25 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
       const key = slotKey(service, { slot: 0, nodeId: node.id });
       const tasks = this.restarts.updatableTasks(slots.get(key) ?? [], service);
       slots.delete(key);
-      if (!fitsNode(service, node))
-        this.shutDown(transaction, tasks, 'its node does not satisfy the constraints', cause);
+      if (!fitsNode(service, node)) this.shutDown(transaction, tasks, { code: 'constraints-unmet' }, cause);
       else if (node.spec.availability === 'pause') continue;
-      else if (tasks.length === 0)
-        this.addTask(transaction, service, node, 'the node has no task of the service', cause);
+      else if (tasks.length === 0) this.addTask(transaction, service, node, { code: 'global-task-missing' }, cause);
       else toUpdate.set(key, tasks);
     }
     // What is left is on nodes that are down, drained or gone.
     for (const tasks of slots.values()) {
       if (transaction.size >= CHANGES_PER_TURN) return false;
-      this.shutDown(transaction, tasks, 'its node is lost or drained', cause);
+      this.shutDown(transaction, tasks, { code: 'node-unavailable' }, cause);
     }
     if (toUpdate.size > 0) this.updates.update(transaction, service, toUpdate, cause);
     return true;
   }
 
-  private addTask(transaction: Transaction, service: Service, node: Node, why: string, cause: EventId): void {
+  private addTask(transaction: Transaction, service: Service, node: Node, why: TaskReason, cause: EventId): void {
     createTask(this.context, transaction, newTask(this.context, service, 0, node.id), why, cause);
   }
 
-  private shutDown(transaction: Transaction, tasks: readonly Task[], why: string, cause: EventId): void {
+  private shutDown(transaction: Transaction, tasks: readonly Task[], why: TaskReason, cause: EventId): void {
     for (const task of tasks) setDesiredState(this.context, transaction, task, TaskState.shutdown, why, cause);
   }
 
@@ -223,7 +225,7 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
     if (!node) return true;
     const tasks = inOrderOfCreation(transaction.tasksOfNode(id));
     if (isInvalidNode(node)) {
-      const why = node.spec.availability === 'drain' ? 'its node is drained' : 'its node is down';
+      const why: TaskReason = node.spec.availability === 'drain' ? { code: 'node-drained' } : { code: 'node-down' };
       const ours = tasks.filter((task) => isGlobal(transaction.get('service', task.serviceId)));
       this.shutDown(transaction, ours, why, cause);
       return true;
@@ -253,17 +255,16 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
   ): void {
     const updatable = this.restarts.updatableTasks(tasks, service);
     const clean = updatable.filter((task) => !isTaskDirty(service, task, node));
-    if (clean.length === 0)
-      this.addTask(transaction, service, node, 'the node has no task of the service as it is now', cause);
+    if (clean.length === 0) this.addTask(transaction, service, node, { code: 'global-task-outdated' }, cause);
     const surplus = updatable.filter((task) => task !== clean[0]);
-    this.shutDown(transaction, surplus, 'the node has a newer task of the service', cause);
+    this.shutDown(transaction, surplus, { code: 'global-task-superseded' }, cause);
   }
 
   private deleteTasksOfNode(transaction: Transaction, nodeId: string): true {
     for (const task of inOrderOfCreation(transaction.tasksOfNode(nodeId))) {
       if (!isGlobal(transaction.get('service', task.serviceId))) continue;
       transaction.remove('task', task.id);
-      this.context.emit('task.reaped', taskRefs(task), { why: 'its node was removed' });
+      this.context.emit('task.reaped', taskRefs(task), reasonFields({ code: 'node-removed' }));
     }
     return true;
   }

@@ -3,7 +3,9 @@
  * Source: `swarmkit: manager/orchestrator/jobs/`. It looks at a job when its service changes or one of its tasks ends; node
  * events do not matter to it. A changed service is a new iteration, which removes the tasks of the older one.
  */
+
 import type { EventId } from '../../../../protocol/events.ts';
+import type { TaskReason } from '../../../../protocol/reasons.ts';
 import type { Node, Service, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
@@ -11,6 +13,7 @@ import type { LeaderContext, Subsystem } from '../../subsystem.ts';
 import { initialRestarts, type RestartState, RestartSupervisor } from '../restart/restart.ts';
 import { CHANGES_PER_TURN, isGlobalJob, isJob, removeServiceTasks } from '../service.ts';
 import { createTask, fitsNode, isInvalidNode, isTerminal, newTask, setDesiredState } from '../task.ts';
+import { endedReason } from '../task-reason.ts';
 import { takeOverTasks } from '../taskinit/task-init.ts';
 
 export interface JobsState {
@@ -100,7 +103,7 @@ export class JobsOrchestrator implements Subsystem<JobsState> {
         transaction,
         task,
         TaskState.shutdown,
-        'its node is lost or drained',
+        { code: 'node-unavailable' },
         this.context.cause,
       );
   }
@@ -149,7 +152,7 @@ export class JobsOrchestrator implements Subsystem<JobsState> {
     for (let slot = 0; wanted > 0 && slot < mode.totalCompletions; slot++) {
       if (used.has(slot)) continue;
       if (transaction.size >= CHANGES_PER_TURN) return false;
-      this.addTask(transaction, service, slot, '', 'the job is not complete', cause);
+      this.addTask(transaction, service, slot, '', { code: 'job-incomplete' }, cause);
       wanted--;
     }
     return true;
@@ -166,9 +169,9 @@ export class JobsOrchestrator implements Subsystem<JobsState> {
       const task = byNode.get(node.id);
       if (isInvalidNode(node)) {
         if (task && !isTerminal(task))
-          setDesiredState(this.context, transaction, task, TaskState.shutdown, 'its node is lost or drained', cause);
+          setDesiredState(this.context, transaction, task, TaskState.shutdown, { code: 'node-unavailable' }, cause);
       } else if (!task && isCandidate(node)) {
-        this.addTask(transaction, service, 0, node.id, 'the node has not run the job', cause);
+        this.addTask(transaction, service, 0, node.id, { code: 'job-not-run-on-node' }, cause);
       }
     }
     return true;
@@ -179,7 +182,7 @@ export class JobsOrchestrator implements Subsystem<JobsState> {
     service: Service,
     slot: number,
     nodeId: string,
-    why: string,
+    why: TaskReason,
     cause: EventId,
   ): void {
     const task = newTask(this.context, service, slot, nodeId);
@@ -192,7 +195,13 @@ export class JobsOrchestrator implements Subsystem<JobsState> {
       const task = transaction.get('task', id)!;
       if (task.status.state <= TaskState.complete || task.desiredState > TaskState.complete) continue;
       if (transaction.size >= CHANGES_PER_TURN) return false;
-      this.restarts.restart(transaction, service, task, task.status.err || 'it has failed', cause);
+      this.restarts.restart(
+        transaction,
+        service,
+        task,
+        task.status.err ? endedReason(task) : { code: 'failed' },
+        cause,
+      );
     }
     return true;
   }
@@ -202,7 +211,7 @@ export class JobsOrchestrator implements Subsystem<JobsState> {
     for (const task of older) {
       if (!isGlobalJob(service) && isTerminal(task)) continue;
       if (transaction.size >= CHANGES_PER_TURN) return false;
-      setDesiredState(this.context, transaction, task, TaskState.remove, 'the job has a newer iteration', cause);
+      setDesiredState(this.context, transaction, task, TaskState.remove, { code: 'job-rerun' }, cause);
     }
     return true;
   }

@@ -203,7 +203,7 @@ describe('a new leader', () => {
 
 test('each step names its cause, back to what the user did', () => {
   const leader = cluster({ replicas: 0 });
-  const input = leader.kernel.emit('input', undefined, []);
+  const input = leader.kernel.emit('input.request', undefined, [], { method: 'POST', path: '/services/create' });
   leader.kernel.because(input, () => leader.scale('web', 1));
   leader.run(SETTLED);
   const [decision] = leader.events('scheduler.decision');

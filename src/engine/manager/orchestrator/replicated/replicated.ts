@@ -3,7 +3,9 @@
  * Source: `swarmkit: manager/orchestrator/replicated/`. Tasks first (restarts), then services (scaling, updates), in turns
  * of about 200 changes.
  */
+
 import type { EventId } from '../../../../protocol/events.ts';
+import type { TaskReason } from '../../../../protocol/reasons.ts';
 import type { Node, Service, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
@@ -20,6 +22,7 @@ import {
   setDesiredState,
   taskRefs,
 } from '../task.ts';
+import { endedReason, reasonFields } from '../task-reason.ts';
 import { takeOverTasks } from '../taskinit/task-init.ts';
 import { initialUpdates, UpdateSupervisor, type UpdateSupervisorState } from '../update/updater.ts';
 import { slotsToKeepFirst } from './scale-down.ts';
@@ -28,7 +31,7 @@ export interface ReplicatedState {
   /** Have the tasks of the leader before been taken over. */
   initialized: boolean;
   /** Tasks to restart and services to look at, with the event that asks for it. */
-  restart: Map<string, { cause: EventId; why: string }>;
+  restart: Map<string, { cause: EventId; why: TaskReason }>;
   reconcile: Map<string, EventId>;
   /** Services that were removed. */
   removed: Map<string, EventId>;
@@ -254,7 +257,13 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
         return false;
       }
       added.add(slot);
-      createTask(this.context, transaction, newTask(this.context, service, slot, ''), 'a replica is missing', cause);
+      createTask(
+        this.context,
+        transaction,
+        newTask(this.context, service, slot, ''),
+        { code: 'replica-missing' },
+        cause,
+      );
     }
     return true;
   }
@@ -262,7 +271,7 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
   private removeSurplus(transaction: Transaction, surplus: readonly Task[], cause: EventId): boolean {
     for (const task of surplus) {
       if (transaction.size >= CHANGES_PER_TURN) return false;
-      setDesiredState(this.context, transaction, task, TaskState.remove, 'the service was scaled down', cause);
+      setDesiredState(this.context, transaction, task, TaskState.remove, { code: 'scaled-down' }, cause);
     }
     return true;
   }
@@ -273,7 +282,7 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
       if (added.has(task.slot)) continue;
       if (transaction.size >= CHANGES_PER_TURN) return false;
       transaction.remove('task', task.id);
-      this.context.emit('task.reaped', taskRefs(task), { why: 'its slot is used no more' });
+      this.context.emit('task.reaped', taskRefs(task), reasonFields({ code: 'slot-unused' }));
     }
     return true;
   }
@@ -289,9 +298,9 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
 }
 
 /** Why a task has to be replaced, in words. */
-function whyRestart(task: Task, node: Node | undefined): string {
-  if (isTerminal(task)) return task.status.err || `it has stopped (${task.status.message})`;
+function whyRestart(task: Task, node: Node | undefined): TaskReason {
+  if (isTerminal(task)) return endedReason(task);
   const name = node?.description?.hostname ?? task.nodeId;
-  if (!node) return `node ${name} was removed`;
-  return node.status.state === 'down' ? `node ${name} is down` : `node ${name} is drained`;
+  if (!node) return { code: 'node-removed', node: name };
+  return { code: node.status.state === 'down' ? 'node-down' : 'node-drained', node: name };
 }

@@ -6,7 +6,9 @@
  * Where swarmkit has a goroutine per delay, a delay here is a record that becomes due by timers and commits (`isDue`), and is
  * carried out in the next write turn of the orchestrator it belongs to.
  */
+
 import type { EventId, Micros } from '../../../../protocol/events.ts';
+import type { TaskReason } from '../../../../protocol/reasons.ts';
 import { seconds } from '../../../kernel/time.ts';
 import type { Node, Service, Task } from '../../../store/objects.ts';
 import { TaskState, taskStateName } from '../../../store/objects.ts';
@@ -27,7 +29,7 @@ interface DelayedStart {
   waitsFor: { readonly taskId: string; readonly nodeId: string } | null;
   readonly timers: number[];
   /** It has failed itself meanwhile, or lost its node: why its own restart follows when this delay is over. */
-  restartAfter: string | null;
+  restartAfter: TaskReason | null;
   /** What makes it start: the last event that it waited for. */
   cause: EventId;
 }
@@ -69,10 +71,10 @@ export class RestartSupervisor {
   }
 
   /** Shuts a task down and replaces it if its restart policy says so. */
-  restart(transaction: Transaction, service: Service, task: Task, why: string, cause: EventId): void {
+  restart(transaction: Transaction, service: Service, task: Task, why: TaskReason, cause: EventId): void {
     const delay = this.state.delays.get(task.id);
     if (delay) {
-      delay.restartAfter ??= isTerminal(task) ? 'it failed during its restart delay' : why;
+      delay.restartAfter ??= isTerminal(task) ? { code: 'failed-during-delay' } : why;
       return;
     }
     if (task.desiredState > TaskState.complete) return;
@@ -91,7 +93,7 @@ export class RestartSupervisor {
       desiredState: TaskState.ready,
       jobIteration: isJob(service) ? service.jobIteration : null,
     };
-    createTask(this.context, transaction, replacement, `replaces task ${task.id}: ${why}`, cause);
+    createTask(this.context, transaction, replacement, { code: 'replaces', task: task.id, because: why }, cause);
     this.recordRestart(service, replacement);
     const waitStop = node?.status.state !== 'down' && task.status.state <= TaskState.running;
     // A drained node's tasks need not wait: they have done nothing wrong.
@@ -232,17 +234,10 @@ export class RestartSupervisor {
     // Removed a moment ago: its tasks are about to follow.
     if (!transaction.get('service', task.serviceId)) return;
     const wanted = task.jobIteration === null ? TaskState.running : TaskState.complete;
-    setDesiredState(
-      this.context,
-      transaction,
-      task,
-      wanted,
-      'its delay is over and the task before it has stopped',
-      cause,
-    );
+    setDesiredState(this.context, transaction, task, wanted, { code: 'delay-over' }, cause);
   }
 
-  private restartAfterDelay(transaction: Transaction, taskId: string, why: string, cause: EventId): void {
+  private restartAfterDelay(transaction: Transaction, taskId: string, why: TaskReason, cause: EventId): void {
     const task = transaction.get('task', taskId);
     if (!task || task.desiredState > TaskState.complete) return;
     const service = transaction.get('service', task.serviceId);

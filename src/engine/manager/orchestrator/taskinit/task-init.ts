@@ -3,6 +3,7 @@
  * their restart delay, and rebuilds the history of restarts from old tasks.
  * Source: `swarmkit: manager/orchestrator/taskinit/init.go`.
  */
+
 import type { Service, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { Transaction } from '../../../store/store.ts';
@@ -10,6 +11,7 @@ import type { LeaderContext } from '../../subsystem.ts';
 import type { RestartSupervisor } from '../restart/restart.ts';
 import { bySlot } from '../slot.ts';
 import { inOrderOfCreation, taskRefs, taskTimestamp } from '../task.ts';
+import { reasonFields } from '../task-reason.ts';
 
 /** What an orchestrator says of the tasks at its start. */
 export interface InitHandler {
@@ -61,5 +63,5 @@ function rebuildHistory(service: Service, slot: readonly Task[], restarts: Resta
 
 function removeOrphan(context: LeaderContext, transaction: Transaction, task: Task): void {
   transaction.remove('task', task.id);
-  context.emit('task.reaped', taskRefs(task), { why: 'its service is gone' });
+  context.emit('task.reaped', taskRefs(task), reasonFields({ code: 'service-gone' }));
 }

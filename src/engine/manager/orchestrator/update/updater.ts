@@ -5,7 +5,9 @@
  * Where swarmkit has a goroutine per worker, an update here is a record that `write` moves on as far as the store allows:
  * each worker changes one slot, waits until the new task runs, sleeps the delay, and takes the next slot.
  */
+
 import type { EventId, Micros } from '../../../../protocol/events.ts';
+import type { TaskReason } from '../../../../protocol/reasons.ts';
 import { seconds } from '../../../kernel/time.ts';
 import type { Service, ServiceSpec, Task, UpdateConfig, UpdateState, UpdateStatus } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
@@ -271,7 +273,7 @@ export class UpdateSupervisor {
       // Its node was drained as it started: what is to take its place stays.
       const isReplaced = task.desiredState > TaskState.running;
       const old = isReplaced ? others.filter((other) => this.isDirty(transaction, service, other)) : others;
-      this.stopOld(transaction, old, `task ${task.id} runs in its place`, update.cause);
+      this.stopOld(transaction, old, { code: 'successor-running', task: task.id }, update.cause);
     }
     return this.pauseAfter(update, worker, work.slot);
   }
@@ -310,7 +312,7 @@ export class UpdateSupervisor {
     tasks: readonly Task[],
   ): Work | null {
     const others = tasks.filter(({ id }) => id !== existing.id);
-    const stopped = this.stopOld(transaction, others, `task ${existing.id} has the new spec`, update.cause);
+    const stopped = this.stopOld(transaction, others, { code: 'successor-exists', task: existing.id }, update.cause);
     if (existing.desiredState >= TaskState.running) return this.pauseAfter(update, worker, slot);
     this.restarts.delayStart(transaction, stopped, existing.id, 0);
     return { step: 'starting', slot, taskId: existing.id, andRun: false };
@@ -325,20 +327,25 @@ export class UpdateSupervisor {
   ): Work {
     const [first] = tasks;
     const made = newTask(this.context, service, first!.slot, isPerNode(service) ? first!.nodeId : '');
-    const why = update.rollback ? 'rollback to the previous spec' : 'update to a new spec';
+    const why: TaskReason = update.rollback ? { code: 'rollback' } : { code: 'update' };
     createTask(this.context, transaction, { ...made, desiredState: TaskState.ready }, why, update.cause);
     update.updatedTasks.set(made.id, null);
     const startFirst = update.config.order === 'start-first';
     // Of several (an update given up halfway) only one stays until the new task runs; swarmkit keeps them all.
     const kept = startFirst ? (tasks.find((task) => task.status.state === TaskState.running) ?? first) : undefined;
     const others = tasks.filter((task) => task !== kept);
-    const stopped = this.stopOld(transaction, others, `task ${made.id} replaces it: ${why}`, update.cause);
+    const stopped = this.stopOld(
+      transaction,
+      others,
+      { code: 'replaced-by', task: made.id, because: why },
+      update.cause,
+    );
     this.restarts.delayStart(transaction, startFirst ? null : stopped, made.id, 0);
     return { step: 'starting', slot, taskId: made.id, andRun: true };
   }
 
   /** Shuts tasks down that are meant to run; returns the last of them. */
-  private stopOld(transaction: Transaction, tasks: readonly Task[], why: string, cause: EventId): Task | null {
+  private stopOld(transaction: Transaction, tasks: readonly Task[], why: TaskReason, cause: EventId): Task | null {
     let stopped: Task | null = null;
     for (const task of tasks) {
       if (task.desiredState > TaskState.running) continue;
@@ -408,7 +415,7 @@ export class UpdateSupervisor {
   private setStatus(
     transaction: Transaction,
     serviceId: string,
-    kind: string,
+    kind: `service.update.${'started' | 'paused' | 'completed'}`,
     cause: EventId,
     change: (status: UpdateStatus | null) => UpdateStatus | null,
   ): void {

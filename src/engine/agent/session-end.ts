@@ -1,0 +1,14 @@
+/** The text of why a session ended, as its event has it beside the code. */
+import type { SessionEnd } from '../../protocol/reasons.ts';
+
+const TEXTS = {
+  'no-answer': 'no answer',
+  'connection-lost': 'connection lost',
+  'heartbeat-unanswered': 'heartbeat without answer',
+  'connection-refused': 'connection refused',
+  'manager-changed': 'manager changed',
+  'certificate-changed': 'certificate changed',
+  'root-changed': 'root certificate changed',
+} as const;
+
+export const sessionEndText = (end: SessionEnd): string => (end.code === 'refused' ? end.message : TEXTS[end.code]);
