@@ -37,7 +37,7 @@ test('a tab that is killed comes back as it was, asks nothing, and can begin ane
   await expect(note).toContainText('Here you were: 1 manager, 2 workers');
   await expect(again.page.getByRole('tab', { name: 'Raft' })).toHaveAttribute('aria-selected', 'true');
   const screen = await again.openTerminal('node1');
-  await screen.expectText(/the page was opened again here/);
+  await screen.expectText(/Session restored/);
   await screen.enter('cat note.txt');
   await again.advance(0.2);
   await screen.expectText(/remember\n/);

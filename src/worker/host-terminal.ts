@@ -17,13 +17,13 @@ export interface TerminalSize {
   rows: number;
 }
 
-/** What a terminal has its surroundings do. */
+/** The callbacks of a terminal. */
 export interface TerminalEvents {
   /** A command line is run. */
   command(source: string): void;
-  /** The line at the prompt takes something away if it is run, or no longer does. */
+  /** The line at the prompt became destructive, or stopped being so. */
   destructive?(isDestructive: boolean): void;
-  /** What would this line do in this shell? */
+  /** A preview of the line was requested. */
   preview?(source: string, shell: Shell): void;
   /** Opens an editor in the page; absent where there is none. */
   edit?: InputStream['edit'];
@@ -143,16 +143,16 @@ export class HostTerminal {
   /** A file that was dropped here is written where the shell is; a line says so. */
   drop(name: string, text: string): void {
     const shell = this.#session?.shell;
-    if (!shell) return this.note(t`${name} was not written: ${this.host} is powered off`);
+    const { host } = this;
+    if (!shell) return this.note(t`${name} was not written: ${host} is powered off.`);
     const { files } = shell.host;
     const path = resolvePath(shell.cwd, name);
     const why = whyNotWritable(files, path);
     const isThere = files.read(path) !== null;
     if (why === null) files.write(path, text);
-    const size = t`${utf8Bytes(text).length} bytes`;
-    this.note(
-      why === null ? `${isThere ? t`replaced` : t`wrote`} ${path} (${size})` : t`${path} was not written: ${why}`,
-    );
+    const size = utf8Bytes(text).length;
+    if (why !== null) this.note(t`${path} was not written: ${why}`);
+    else this.note(isThere ? t`Replaced ${path} (${size} bytes).` : t`Wrote ${path} (${size} bytes).`);
   }
 
   resize({ columns, rows }: TerminalSize): void {
@@ -186,6 +186,7 @@ export class HostTerminal {
 
   #reportPowerOff(): void {
     this.#noteLine('');
-    this.#write(HIDE_CURSOR + noteLine(t`${this.host} is powered off`));
+    const { host } = this;
+    this.#write(HIDE_CURSOR + noteLine(t`${host} is powered off. Start it to get a prompt.`));
   }
 }

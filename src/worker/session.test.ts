@@ -465,7 +465,13 @@ describe('a terminal without power', () => {
     page.session.receive({ type: 'terminal-type', host: 'node2', command: 'echo lost too' });
     page.session.receive({ type: 'terminal-note', host: 'node2', text: 'cable cut: node2' });
     await page.wall(50);
-    const dark = ['docker@node2:~$ echo before', 'before', 'docker@node2:~$', 'node2 has no power', 'cable cut: node2'];
+    const dark = [
+      'docker@node2:~$ echo before',
+      'before',
+      'docker@node2:~$',
+      'node2 is powered off. Start it to get a prompt.',
+      'cable cut: node2',
+    ];
     expect(page.terminal('node2')).toEqual(dark);
     await power(page, true);
     page.session.receive({ type: 'terminal-input', host: 'node2', data: '\x1b[A' });
@@ -487,7 +493,7 @@ describe('a terminal without power', () => {
       'runs',
       '',
       'power off: node2',
-      'node2 has no power',
+      'node2 is powered off. Start it to get a prompt.',
       'docker@node2:~$',
     ]);
   });
@@ -497,7 +503,7 @@ describe('a terminal without power', () => {
     await power(page, false);
     page.session.receive({ type: 'terminal-open', host: 'node2', columns: 100, rows: 30 });
     await page.wall(50);
-    expect(page.terminal('node2')).toEqual(['node2 has no power']);
+    expect(page.terminal('node2')).toEqual(['node2 is powered off. Start it to get a prompt.']);
   });
 });
 

@@ -121,7 +121,7 @@ export class TerminalSessions {
   /** What terminals showed before this world came back. */
   restore(screens: Readonly<Record<string, string>>): void {
     for (const [host, text] of Object.entries(screens))
-      if (this.#runner.host(host)) this.#write(host, `${text}\r\n${noteLine(t`the page was opened again here`)}`);
+      if (this.#runner.host(host)) this.#write(host, `${text}\r\n${noteLine(t`Session restored.`)}`);
   }
 
   /** All files of all hosts' shells. */

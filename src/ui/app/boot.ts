@@ -1,7 +1,7 @@
 /**
- * What runs first, as a script of its own and small enough to run at once. The usual world has its first picture in this script: the engine
- * is fetched when all is there that draws it. For any other one the worker is asked at once, so that it is fetched and made while the page is still
- * being read; or the page is connected to the cluster of the server that it came from. What is said meanwhile is kept.
+ * The first script, small enough to run at once. It contains the default scenario's first snapshot, so the engine can
+ * load later. For any other scenario it starts the worker at once, or connects to the server that the page came from,
+ * and buffers the messages that arrive meanwhile.
  */
 import { t } from '@lingui/core/macro';
 import type { FirstWorld } from '../../protocol/first-world.ts';
@@ -14,19 +14,19 @@ import { connectServed, servedSession } from '../state/served-link.ts';
 import type { WorldLink } from '../state/worker-client.ts';
 import { firstWorld } from './first-world.ts';
 
-/** What the page finds when it begins. */
+/** The state that the page starts from. */
 interface Booted {
-  /** The line to the world. Where a first picture is there already, the engine is fetched when this is called. */
+  /** Connects to the simulation. If there is a recorded first snapshot, this call starts loading the engine. */
   connect(): WorldLink;
-  /** What can be drawn before there is a line; null: the world has to be waited for. */
+  /** The snapshot to draw before connecting; null if the page must wait for the worker. */
   first: FirstWorld | null;
-  /** What the worker has said so far. */
+  /** The messages that the worker has sent so far. */
   early: WorkerMessage[];
-  /** Says so when the worker cannot be started. */
+  /** Registers a listener for a worker that fails to start. */
   onBroken(listener: (message: string) => void): void;
-  /** What is wrong with the start that the address asks for; empty when nothing is. */
+  /** The error in the scenario that the URL asks for; empty if there is none. */
   startFailure: string;
-  /** The world that this tab had before is being made again. */
+  /** This tab's autosaved session is being restored. */
   wasHere: boolean;
 }
 
@@ -63,7 +63,7 @@ function boot(): Booted {
     if (load) link.postMessage(load);
     return link;
   };
-  // A lesson brings its own world.
+  // A lesson brings its own scenario.
   const isUsual = from === null && !/[?&]lesson=/.test(location.search);
   const first = isUsual && firstWorld && isSame(start, firstWorld.world.start) ? firstWorld : null;
   const link = first ? null : open();
@@ -84,7 +84,7 @@ const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.s
 
 function startWorker(onBroken: (message: string) => void): WorldLink {
   const worker = new Worker(new URL('../../worker/worker.ts', import.meta.url), { type: 'module' });
-  worker.onerror = (event) => onBroken(event.message || t`The worker that runs the world could not be started.`);
+  worker.onerror = (event) => onBroken(event.message || t`The simulator's worker could not be started.`);
   return worker as WorldLink;
 }
 

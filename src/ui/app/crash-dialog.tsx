@@ -1,6 +1,7 @@
-/** The world has stopped by our own mistake: the whole message, where it happened, and the session that shows it again. */
+/** Reports an internal error of the simulation, and offers the session that reproduces it. */
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
+import { Button } from '../components/button.tsx';
 import { Dialog } from '../components/dialog.tsx';
 import { ScrollRegion } from '../components/scroll-region.tsx';
 import { timeText } from '../narration/time-text.ts';
@@ -12,7 +13,7 @@ export default function CrashDialog({ crash }: { crash: Crash }) {
   return (
     <Dialog title={t`The simulation has stopped`} width="w-[720px]">
       <p className="text-t2">
-        {t`A rule of the simulation was broken: that is our mistake, not yours. The session below repeats it exactly.`}
+        {t`This is a bug in Swarmscope, not something you did wrong. The saved session reproduces it exactly.`}
       </p>
       <dl className="my-3 grid grid-cols-[auto_1fr] gap-x-4 gap-y-1">
         <dt className="text-t3">{t`Seed`}</dt>
@@ -37,15 +38,7 @@ export default function CrashDialog({ crash }: { crash: Crash }) {
             {t`Download the session`}
           </a>
         )}
-        {start && (
-          <button
-            type="button"
-            onClick={() => void loadStart(start, { clients: true })}
-            className="h-9 rounded-control border border-line2 px-4 hover:bg-raise"
-          >
-            {t`Begin this world again`}
-          </button>
-        )}
+<Button size="large" onClick={() => void loadStart(start, { clients: true })}>{t`Restart the scenario`}</Button>
       </div>
     </Dialog>
   );

@@ -1,8 +1,8 @@
-/** A dialog over the page: the browser's own, with its focus trap and Escape. */
+/** A modal dialog. The native element provides the focus trap and Escape. */
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useId, useRef } from 'react';
-import { IconButton } from './icon-button.tsx';
+import { Button } from './button.tsx';
 
 export function Dialog(props: { title: string; onClose?: () => void; children: ReactNode; width?: string }) {
   const { title, onClose, children, width = 'w-[640px]' } = props;
@@ -11,7 +11,7 @@ export function Dialog(props: { title: string; onClose?: () => void; children: R
   useEffect(() => {
     const dialog = ref.current;
     dialog?.showModal();
-    // A dialog begins with its first button; one that was opened to type in says where.
+    // A dialog focuses its first button unless a field is marked to be focused instead.
     dialog?.querySelector<HTMLElement>('[data-begin-here]')?.focus();
     return () => dialog?.close();
   }, []);
@@ -34,7 +34,16 @@ export function Dialog(props: { title: string; onClose?: () => void; children: R
           <h2 id={titleId} className="text-heading font-[650]">
             {title}
           </h2>
-          {onClose && <IconButton icon={X} name={t`Close`} onClick={onClose} className="-mt-1 -mr-1 size-8" />}
+          {onClose && (
+            <Button
+              variant="quiet"
+              icon={X}
+              aria-label={t`Close`}
+              tooltip={false}
+              onClick={onClose}
+              className="-mt-1 -mr-1"
+            />
+          )}
         </div>
         {children}
       </div>

@@ -10,7 +10,7 @@ export function Logo({ size = 20 }: { size?: number }) {
   );
 }
 
-/** A machine: hexagon when it manages, rounded rectangle when it works; double line when it leads, dashed and crossed without power. */
+/** Draws a node: a hexagon for a manager, a rounded rectangle for a worker, doubled for the leader, dashed when powered off. */
 export function MachineGlyph({ manager, leader, dead }: { manager: boolean; leader: boolean; dead: boolean }) {
   const outline = { fill: 'var(--node)', stroke: 'currentColor', strokeDasharray: dead ? '4 3' : undefined };
   return (

@@ -1,25 +1,25 @@
 /**
- * Parts of the page that are fetched when they are needed. A network that is gone for a moment delays one; where it stays away the part says so,
- * and the rest of the page goes on.
+ * Lazily loaded parts of the page. A failed download is retried; if it keeps failing, the part shows an error and the
+ * rest of the page keeps working.
  */
 import { t } from '@lingui/core/macro';
 import { lazy } from 'react';
 import { retrying } from '../../worker/retrying.ts';
 
-/** As React's `lazy`. */
+/** Works like React's `lazy`, with retries. */
 export const part: typeof lazy = (load) => lazy(() => retrying(load).catch(() => ({ default: Missing as never })));
 
-/** In place of a part that did not come. Browsers may remember that it failed until the page is loaded again. */
+/** Replaces a part that could not be loaded. Browsers may cache the failure until the page is reloaded. */
 function Missing() {
   return (
     <div role="alert" className="flex flex-wrap items-center gap-3 border border-line2 bg-chrome p-3 text-small">
-      {t`This part of the page could not be fetched.`}
+      {t`This part of the page could not be loaded.`}
       <ReloadButton />
     </div>
   );
 }
 
-/** The world is kept, and goes on in the page that comes. */
+/** The session is saved automatically, so it continues after the reload. */
 export function ReloadButton() {
   return (
     <button
@@ -27,7 +27,7 @@ export function ReloadButton() {
       onClick={() => location.reload()}
       className="h-8 rounded-control border border-line2 px-3 hover:bg-raise max-[720px]:h-11"
     >
-      {t`Load the page again`}
+      {t`Reload the page`}
     </button>
   );
 }

@@ -1,4 +1,4 @@
-/** What is shown when a mistake of ours has broken the page itself: never nothing. The world runs in its worker, and is kept. */
+/** The error boundary of the whole page. The simulation keeps running in its worker and is saved. */
 import { t } from '@lingui/core/macro';
 import { Component, type ReactNode } from 'react';
 import { ReloadButton } from './part.tsx';
@@ -15,9 +15,9 @@ export class Rescue extends Component<{ children: ReactNode }, { error: Error | 
     if (!error) return this.props.children;
     return (
       <main role="alert" className="mx-auto grid h-dvh max-w-[720px] content-center justify-items-start gap-3 p-5">
-        <h1 className="text-heading font-[650]">{t`The page has broken`}</h1>
+        <h1 className="text-heading font-[650]">{t`The page has crashed`}</h1>
         <p className="text-t2">
-          {t`That is our mistake, not yours. What you did is kept: the world goes on when the page is there again.`}
+          {t`This is a bug in Swarmscope, not something you did wrong. Your session is saved and continues after a reload.`}
         </p>
         <ReloadButton />
         <pre className="max-h-[40vh] w-full overflow-auto border border-line bg-stage p-3 font-mono text-small whitespace-pre-wrap">

@@ -1,4 +1,4 @@
-/** What scrolls must be reachable to be scrolled: a named region with its own stop for the Tab key. */
+/** A named, focusable region, so that it can be scrolled with the keyboard. */
 import type { ReactNode, Ref } from 'react';
 
 export function ScrollRegion(props: { name: string; className: string; children: ReactNode; ref?: Ref<HTMLElement> }) {

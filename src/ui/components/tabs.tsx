@@ -4,7 +4,7 @@ import type { KeyboardEvent, ReactNode } from 'react';
 export interface Tab<Id extends string> {
   id: Id;
   label: ReactNode;
-  /** For readers, when the label says less than they need. */
+  /** The accessible name, if the label is not enough. */
   name?: string;
   shortcut?: string;
 }

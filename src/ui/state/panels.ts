@@ -1,4 +1,4 @@
-/** How the page's own panels stand: which terminal shows, what is folded, how wide; kept in the browser where it helps. */
+/** The state of the page's panels and dialogs. Some settings persist in local storage. */
 import { create } from 'zustand';
 import type { EventLane } from '../../protocol/events.ts';
 import type { KeptOutcome, OpeningWorld } from '../../protocol/worker-messages.ts';
@@ -10,7 +10,7 @@ export type InspectorTab = 'why' | 'facts' | 'events' | 'json';
 /** Which dialog is open. */
 export type OpenDialog = 'help' | 'starts' | 'palette' | 'share' | 'cast' | 'lessons' | 'compare' | null;
 
-/** What is said of worlds that the browser keeps. */
+/** A notice about autosaved sessions. */
 export type KeptNotice = KeptOutcome | { is: 'failed'; why: string } | { is: 'beside newer' } | { is: 'new version' };
 
 export interface PanelState {
@@ -22,36 +22,36 @@ export interface PanelState {
   eventsOpen: boolean;
   /** The timeline's lanes are open below the scrubber. */
   timelineOpen: boolean;
-  /** The browser window shows in place of the terminals (on a phone: in place of the terminal, in the sheet). */
+  /** The Browser is shown in place of the terminal. */
   browserOpen: boolean;
-  /** The terminals keep their text where a screen reader finds it. */
+  /** The terminals expose their text to screen readers. */
   readerMode: boolean;
-  /** Pixels; null = as the grid has it. */
+  /** The size chosen with the splitter, in pixels; null for the default. */
   terminalHeight: number | null;
   inspectorWidth: number | null;
   inspectorTab: InspectorTab;
   dialog: OpenDialog;
   /** The lesson being taken, by its id. */
   lesson: string | null;
-  /** One is being made: the editor has the lesson's place. */
+  /** The lesson editor is open in the lesson's column. */
   makingLesson: boolean;
-  /** Another world is being made. */
+  /** Another session is loading. */
   opening: OpeningWorld | null;
   kept: KeptNotice | null;
-  /** A lecture is being held. */
+  /** The presenter's notes and clicker keys are active. */
   presenting: boolean;
   /** Why a session could not be opened. */
   sessionFailure: string;
-  /** What the chooser of starts has to say when it opens: the address asked for one that does not exist. */
+  /** An error for the scenario chooser to show, such as an unknown scenario in the URL. */
   startFailure: string;
-  /** Phone: the sheet under the stage shows the inspector or the terminal, and may be pulled up. */
+  /** The panel that a phone shows below the picture. */
   sheet: 'inspector' | 'terminal' | 'lesson' | 'compare';
   sheetUp: boolean;
-  /** Set for a room: the stage over the whole page, larger type and strokes, at least 7:1. */
+  /** Presentation mode: no panels, larger text, and a contrast of at least 7:1. */
   projector: boolean;
-  /** Keys without modifiers act (can be turned off, for speech input and the like). */
+  /** Single-key shortcuts are enabled. Users of speech input turn them off. */
   singleKeys: boolean;
-  /** For whom the narrator speaks. */
+  /** The level of detail of the caption. */
   narratorLevel: NarratorLevel;
   /** Filter of the event list. */
   eventText: string;
@@ -99,7 +99,7 @@ export const usePanels = create<PanelState>()((set) => ({
     if (change.projector !== undefined) writeSetting(projectorSetting, change.projector ? 'on' : 'off');
     if (change.singleKeys !== undefined) writeSetting(keysSetting, change.singleKeys ? 'on' : 'off');
     if (change.narratorLevel !== undefined) writeSetting(levelSetting, change.narratorLevel);
-    // Whoever wants a terminal wants to see it.
+    // Choosing a terminal brings it in front of the Browser.
     const isTerminal = change.terminalHost !== undefined || change.sheet === 'terminal';
     set(isTerminal ? { browserOpen: false, ...change } : change);
   },

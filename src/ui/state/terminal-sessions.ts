@@ -6,7 +6,7 @@ import { t } from '@lingui/core/macro';
 import { usePanels } from './panels.ts';
 import { onTerminalOutput, send } from './worker-client.ts';
 
-/** Where the bytes of a host go: an xterm. */
+/** Receives a host's output; in practice an xterm. */
 export interface TerminalSink {
   write(data: string): void;
 }
@@ -19,7 +19,7 @@ interface Session {
   rows: number;
 }
 
-/** Most characters kept of a terminal: its xterm may come late, or go and come again when the page changes its shape. */
+/** The most characters kept per terminal. Its xterm may load late, or be recreated when the layout changes. */
 const HISTORY_CAP = 200_000;
 
 const sessions = new Map<string, Session>();
@@ -38,10 +38,10 @@ export function startTerminals(): void {
   });
 }
 
-/** Somebody asked for the terminal, which may still have to come, or to take the place of another host's. */
+/** The focus was requested for a terminal that may not be on screen yet. */
 let focusWanted = false;
 
-/** Whether the host's terminal, which is on screen now, is to have the focus. Asked once per wish. */
+/** Returns true, once per request, if the terminal of `host` should take the focus. */
 export function takeFocusWish(host: string): boolean {
   const chosen = usePanels.getState().terminalHost;
   if (!focusWanted || (chosen !== null && chosen !== host)) return false;
@@ -49,18 +49,18 @@ export function takeFocusWish(host: string): boolean {
   return true;
 }
 
-/** How large a host's terminal is. */
+/** Returns the size of a host's terminal. */
 export function terminalSize(host: string): { columns: number; rows: number } {
   const { columns, rows } = sessions.get(host) ?? usualSize;
   return { columns, rows };
 }
 
-/** What the terminals have shown so far. */
+/** Returns the output of each terminal so far. */
 export function terminalHistories(): [host: string, text: string][] {
   return [...sessions].map(([host, { history }]) => [host, history]);
 }
 
-/** Another world: its hosts have new terminals. */
+/** Drops all sessions when another cluster is loaded. */
 export function forgetTerminals(): void {
   sessions.clear();
 }
@@ -77,7 +77,7 @@ export function ensureSession(host: string): Session {
   return session;
 }
 
-/** Shows a host's terminal in an xterm from now on, beginning with what was written before. Returns the way to stop. */
+/** Sends a host's output to `sink`, starting with its history. Returns a function that detaches it. */
 export function attachSink(host: string, sink: TerminalSink): () => void {
   const session = ensureSession(host);
   session.sink = sink;

@@ -1,11 +1,11 @@
-/** Whether somebody is being shown around, and whether that is still to be offered: once, to who opens the page the first time. */
+/** The state of the tour. It is offered during the first visit only. */
 import { create } from 'zustand';
 import { readSetting, usePanels, writeSetting } from './panels.ts';
 
 const setting = 'swarmscope.tour';
 
 interface TourState {
-  /** The stop that is shown; null: nobody is being shown around. */
+  /** The current stop; null while no tour is running. */
   stop: number | null;
   isOffered: boolean;
 }
@@ -18,7 +18,7 @@ export function beginTour(): void {
   useTour.setState({ stop: 0, isOffered: false });
 }
 
-/** The offer has been seen: the next visit does without. */
+/** Records that the offer was seen, so that the next visit omits it. */
 export function noteOffer(): void {
   writeSetting(setting, 'offered');
 }

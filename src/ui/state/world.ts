@@ -1,6 +1,6 @@
 /**
- * What the page holds: the last whole picture of the world, the state of its time, and the page's own view of it (lens,
- * selection, theme). Facts come from the worker only (`worker-client.ts`); nothing is worked out here.
+ * The page's main store: the latest snapshot, the state of virtual time, and the view, selection and theme. Facts
+ * about the cluster come only from the worker (`worker-client.ts`).
  */
 import { create } from 'zustand';
 import { applyDelta } from '../../protocol/apply-delta.ts';
@@ -22,7 +22,7 @@ import { everyPace, noteTime, resetVirtualNow } from './virtual-now.ts';
 
 export type Lens = 'cluster' | 'application' | 'raft' | 'network' | 'orchestration';
 
-/** The world has stopped: what went wrong, and the session to replay it with. */
+/** An internal error that stopped the simulation, with the session that reproduces it. */
 export interface Crash {
   message: string;
   session: string;
@@ -30,10 +30,10 @@ export interface Crash {
   at: Micros;
 }
 
-/** What the page asks of time. */
+/** A requested change to the playback. */
 export type TimeWish = Partial<Pick<TimeState, 'playing' | 'speed' | 'autoSlow' | 'pace'>>;
 
-/** An open context menu: on which thing and where on the page. */
+/** An open context menu: its object and its position on the page. */
 export interface OpenMenu {
   ref: ObjectRef;
   x: number;
@@ -44,23 +44,23 @@ export interface WorldState {
   /** Always whole; null until the first picture. Rows are immutable. */
   snapshot: Snapshot | null;
   start: Start | null;
-  /** What is shown was recorded; the engine that goes on from there is still being fetched. */
+  /** The snapshot was recorded at build time; the engine is still loading. */
   isRecorded: boolean;
   time: TimeState;
-  /** Asked of time and not confirmed by the worker yet: controls show it at once, and a second press builds on the first. */
+  /** Playback changes that the worker has not confirmed yet. Controls show them at once, so a second press builds on the first. */
   wish: TimeWish;
   /** Edited in place; `eventsVersion` changes with it. */
   events: EventLog;
   eventsVersion: number;
-  /** Events that nobody is told of for now, by their first and last id: an exercise in finding out what has happened. */
+  /** The range of event ids that a diagnosis exercise hides for now. */
   withheld: { first: EventId; last: EventId } | null;
-  /** The world's courses; the first one is all there is until somebody acts at an earlier moment. */
+  /** The session's branches. An action at an earlier moment adds one. */
   branches: readonly BranchView[];
   branch: number;
-  /** Conditions at which time stops, in words, and the one that has stopped it. */
+  /** The breakpoints, and the one that has paused time. */
   stops: readonly string[];
   stopped: { condition: string; event: TraceEvent } | null;
-  /** Counts the worlds loaded: views that keep things per host start anew when it changes. */
+  /** Counts the loaded sessions, so that per-host state can be reset when it changes. */
   worldNumber: number;
   crash: Crash | null;
 
@@ -74,11 +74,11 @@ export interface WorldState {
   theme: Theme;
   menu: OpenMenu | null;
 
-  /** A new world (or the same one anew). */
+  /** Replaces the session. */
   loadWorld(snapshot: Snapshot, time: TimeState, start: Start): void;
-  /** A recorded moment of a world, in which time stands still. */
+  /** Shows a recorded snapshot, with time standing still. */
   showRecorded(snapshot: Snapshot, time: TimeState, start: Start, events: readonly TraceEvent[]): void;
-  /** Time of the world that was recorded begins to run. */
+  /** Starts the clock of a recorded snapshot. */
   beginTime(time: TimeState): void;
   applyDelta(delta: SnapshotDelta, events: TraceEvent[], time: TimeState): void;
   wishTime(wish: TimeWish): void;
@@ -86,18 +86,18 @@ export interface WorldState {
   stoppedAt(condition: string, event: TraceEvent): void;
   /** Another branch is shown: events after `keep` are its own. */
   showBranch(branches: readonly BranchView[], branch: number, keep: EventId, events: readonly TraceEvent[]): void;
-  /** Events from before this world was first heard of. */
+  /** Prepends events from before the page connected. */
   addOlderEvents(worldNumber: number, events: readonly TraceEvent[]): void;
   /** Events from now on are withheld. */
   withhold(): void;
-  /** Those after this one are told again. The worker knows which it is: pictures come later than answers. */
+  /** Ends the hidden range. The worker supplies the id, because snapshots lag behind its replies. */
   withholdUpTo(last: EventId): void;
-  /** Those that were withheld take their places. */
+  /** Inserts the events that were hidden. */
   tell(events: readonly TraceEvent[]): void;
   crashed(message: string, session: string): void;
   setLens(lens: Lens): void;
   select(ref: ObjectRef | null): void;
-  /** Adds a thing to those that are selected, or takes it out. */
+  /** Adds an object to the selection, or removes it. */
   togglePick(ref: ObjectRef): void;
   /** Selects all these at once. */
   pick(refs: readonly ObjectRef[]): void;
@@ -230,7 +230,7 @@ export const useWorld = create<WorldState>()((set, get) => ({
   closeMenu: () => set({ menu: null }),
 }));
 
-/** Calls back when there are new events, or other ones: another world, another moment. */
+/** Calls the listener when events arrive, or when another session or moment is shown. */
 export function subscribeToEvents(listener: () => void): () => void {
   return useWorld.subscribe((state, before) => {
     const isElsewhere = isPast(state) !== isPast(before) || (isPast(state) && lastEvent(state) !== lastEvent(before));
@@ -239,12 +239,12 @@ export function subscribeToEvents(listener: () => void): () => void {
   });
 }
 
-/** Is an earlier moment shown? */
+/** Returns true if an earlier moment is shown. */
 export function isPast({ time }: Pick<WorldState, 'time'>): boolean {
   return time.newest !== null;
 }
 
-/** Without those that are withheld. */
+/** Filters out the withheld events. */
 export function told(events: readonly TraceEvent[], withheld: WorldState['withheld']): readonly TraceEvent[] {
   return withheld ? events.filter(({ id }) => id < withheld.first || id > withheld.last) : events;
 }
@@ -262,7 +262,7 @@ export function wantedTime({ time, wish }: Pick<WorldState, 'time' | 'wish'>): R
   return { playing: time.playing, speed: time.speed, autoSlow: time.autoSlow, pace: time.pace, ...wish };
 }
 
-/** What is left of a wish, given what is so. */
+/** Returns the requested changes that `time` does not reflect yet. */
 function unconfirmed(wish: TimeWish, time: TimeState): TimeWish {
   const names = Object.keys(wish) as (keyof TimeWish)[];
   if (names.length === 0) return wish;
@@ -277,7 +277,7 @@ function samePace(a: Pace, b: Pace): boolean {
   return (Object.keys(a) as (keyof Pace)[]).every((change) => a[change] === b[change]);
 }
 
-/** Only `now` differs: whoever shows the running clock asks `virtualNow()`. */
+/** Returns true if only `now` differs. The running clock is read from `virtualNow()` instead. */
 function sameTimeState(a: TimeState, b: TimeState): boolean {
   return (
     a.playing === b.playing &&

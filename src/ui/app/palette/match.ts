@@ -1,4 +1,4 @@
-/** How well words fit what somebody types: each word typed must be found; beginnings of words count most, shorter texts first. */
+/** Scores a text against a query. Every word must occur; word beginnings and shorter texts score higher. */
 
 /** Higher is better; 0: it does not fit. */
 export function fitness(text: string, query: string): number {

@@ -15,7 +15,7 @@ import { useWorld } from '../../state/world.ts';
 import { MoreMenu } from './more-menu.tsx';
 import { ViewTabs } from './view-tabs.tsx';
 
-const SimulateButton = part(() => import('./take-home.tsx'));
+const SimulateButton = part(() => import('./simulate-button.tsx'));
 const StageTools = part(() => import('../../views/canvas/hands/stage-tools.tsx'));
 
 export function TopBar() {

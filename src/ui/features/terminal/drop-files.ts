@@ -4,11 +4,11 @@ import { t } from '@lingui/core/macro';
 import { printNote } from '../../state/terminal-sessions.ts';
 import { send } from '../../state/worker-client.ts';
 
-/** What is written by hand is far smaller. */
+/** Hand-written files are far smaller than this. */
 const MOST_BYTES = 1_000_000;
 const MOST_FILES = 20;
 
-/** Listens on the element that shows the terminal. Returns the way to stop. */
+/** Listens on the terminal's element. Returns a function that stops it. */
 export function takeDroppedFiles(element: HTMLElement, host: string): () => void {
   const onDragOver = (event: DragEvent) => {
     if (!event.dataTransfer?.types.includes('Files')) return;
@@ -39,22 +39,26 @@ async function take(host: string, files: readonly File[]): Promise<void> {
   const texts: { name: string; text: string }[] = [];
   for (const file of files.slice(0, MOST_FILES)) {
     const read = await readText(file);
-    if ('text' in read) texts.push({ name: file.name, text: read.text });
-    else printNote(host, t`${file.name} was not written: ${read.refused}`);
+    const { name } = file;
+    if ('text' in read) texts.push({ name, text: read.text });
+    else printNote(host, read.refusal);
   }
-  if (files.length > MOST_FILES)
-    printNote(host, t`only the first ${MOST_FILES} of ${files.length} files were looked at`);
+  const count = files.length;
+  if (count > MOST_FILES) printNote(host, t`Only the first ${MOST_FILES} of ${count} files were read.`);
   if (texts.length > 0) send({ type: 'terminal-drop', host, files: texts });
 }
 
-async function readText(file: File): Promise<{ text: string } | { refused: string }> {
-  if (file.size > MOST_BYTES)
-    return { refused: t`${(file.size / 1e6).toFixed(1)} MB is more than the 1 MB that fits here` };
+async function readText(file: File): Promise<{ text: string } | { refusal: string }> {
+  const { name } = file;
+  const notText = { refusal: t`${name} was not written: it is not a UTF-8 text file.` };
+  if (file.size > MOST_BYTES) return { refusal: t`${name} was not written: it is larger than 1 MB.` };
   try {
     const text = new TextDecoder('utf-8', { fatal: true }).decode(await file.arrayBuffer());
-    return text.includes('\0') ? { refused: t`it is no text (UTF-8)` } : { text };
+    return text.includes('\0') ? notText : { text };
   } catch (error) {
-    // Bytes that are no UTF-8 are a TypeError; what cannot be read at all is a folder, or is gone.
-    return { refused: error instanceof TypeError ? t`it is no text (UTF-8)` : t`it cannot be read (a folder?)` };
+    // Invalid UTF-8 throws a TypeError; any other error means a folder or a deleted file.
+    return error instanceof TypeError
+      ? notText
+      : { refusal: t`${name} was not written: it cannot be read. Is it a folder?` };
   }
 }

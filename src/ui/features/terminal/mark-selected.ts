@@ -1,4 +1,4 @@
-/** Rows of a terminal that name the selected thing lie on the ground of selected rows: the other way of finding a row on the map. */
+/** Highlights the terminal rows that name the selected object. */
 import type { IDecoration, Terminal } from '@xterm/xterm';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { palettes } from '../../look/palette.ts';
@@ -7,10 +7,10 @@ import { useWorld } from '../../state/world.ts';
 import { refInLine } from './find-in-line.ts';
 import { promptPattern } from './names-in-line.ts';
 
-/** Output comes in floods; what is marked may be this much behind. */
+/** Output comes in bursts, so the marks are refreshed at most this often. */
 const REFRESH_MS = 150;
 
-/** What a row of the terminal names; its prompt names its host in every line and does not count. */
+/** Returns the object that a row names. The host in the prompt does not count. */
 export function refInRow(terminal: Terminal, row: number): ObjectRef | null {
   const { snapshot } = useWorld.getState();
   const { active } = terminal.buffer;
@@ -18,7 +18,7 @@ export function refInRow(terminal: Terminal, row: number): ObjectRef | null {
   return snapshot && refInLine(line.replace(promptPattern, ''), snapshot);
 }
 
-/** Keeps the marks. Returns the way to stop. */
+/** Keeps the marks up to date. Returns a function that stops it. */
 export function markSelected(terminal: Terminal): () => void {
   let marks: IDecoration[] = [];
   let timer: ReturnType<typeof setTimeout> | null = null;

@@ -1,6 +1,6 @@
 /**
- * Names in the terminal's text are links: the pointer over one lights the thing on the stage, a click selects it; an address of a page
- * opens the browser window. And the other way round: what the pointer is over on the stage is marked wherever it is named on the screen.
+ * Turns names in the terminal into links: hovering highlights the object in the view, a click selects it, and a URL
+ * opens the Browser. Hovering over an object in the view marks its name in the terminal.
  */
 import type { IDecoration, ILink, Terminal } from '@xterm/xterm';
 import type { ObjectRef } from '../../../protocol/events.ts';
@@ -9,7 +9,7 @@ import { usePanels } from '../../state/panels.ts';
 import { useWorld } from '../../state/world.ts';
 import { type NameInLine, namesInLine } from './names-in-line.ts';
 
-/** Output comes in floods; what is marked may be this much behind. */
+/** Output comes in bursts, so the marks are refreshed at most this often. */
 const REFRESH_MS = 60;
 
 /** Names of a line of the buffer. Simplified: a name that goes over the end of a row is found only in the part that is whole. */

@@ -1,11 +1,8 @@
-/**
- * In the corner of a terminal: a hint while a line stands at the prompt that takes something away, and, once asked, what it would do, in
- * sentences. The ghosts on the stage show the tasks.
- */
-import { t } from '@lingui/core/macro';
+/** Offers a preview while a destructive command is at the prompt, and lists its effects once it is requested. */
+import { plural, t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import type { Preview } from '../../../protocol/preview.ts';
-import { IconButton } from '../../components/icon-button.tsx';
+import { Button } from '../../components/button.tsx';
 import { clearPreview, usePreview } from '../../state/preview-state.ts';
 import { PREVIEW_KEY, sendInput } from '../../state/terminal-sessions.ts';
 
@@ -35,33 +32,33 @@ function Hint({ onClick }: { onClick(): void }) {
       }}
       className="pointer-events-auto flex h-11 items-center gap-2 rounded-control border border-line2 bg-chrome px-3 text-small min-[721px]:h-7"
     >
-      <span className="hidden font-mono text-t2 min-[721px]:inline">Alt-P</span>
-      {t`what this would do`}
+      <span className="hidden font-mono text-t2 min-[721px]:inline">Alt+P</span>
+      {t`Preview this command`}
     </button>
   );
 }
 
 function Verdicts({ preview }: { preview: Preview }) {
+  const { host, seconds } = preview;
   return (
     <section
       aria-label={t`Preview`}
-      className="pointer-events-auto flex max-h-full max-w-[480px] flex-col border border-line2 bg-chrome pl-4 shadow-[0_8px_24px_#0006]"
+      className="pointer-events-auto flex max-h-full max-w-[640px] flex-col rounded-card border border-line2 bg-chrome pl-4 shadow-overlay"
     >
       <div className="flex items-start gap-3 pt-2 pr-1">
         <div className="min-w-0 flex-1">
-          <p className="text-small text-t3">
-            {t`Not done yet. On`} {preview.host} {t`this would happen:`}
-          </p>
+          <p className="text-small text-t3">{t`Not run yet. This is what it would do on ${host}:`}</p>
           <p className="truncate font-mono text-small font-[650]">{preview.command}</p>
         </div>
-        <IconButton
+        <Button
+          variant="quiet"
           icon={X}
-          name={t`Remove the preview (Escape)`}
+          aria-label={t`Close the preview`}
+          shortcut="Escape"
           onClick={() => {
             clearPreview();
             focusTerminal();
           }}
-          className="size-8 flex-none"
         />
       </div>
       <ul className="mt-1 min-h-0 overflow-y-auto pr-4 text-body">
@@ -75,16 +72,19 @@ function Verdicts({ preview }: { preview: Preview }) {
         ))}
       </ul>
       <p className="py-1.5 pr-4 text-small text-t3">
-        {tasksText(preview.goes.length, preview.comes.length)}
-        {t`Tried for`} {preview.seconds} {t`s on a copy.`}
-        <span className="hidden min-[721px]:inline"> {t`Esc removes it, Enter does it.`}</span>
+        {[
+          ...taskSentences(preview.goes.length, preview.comes.length),
+          t`Simulated for ${seconds} s on a copy of the cluster.`,
+        ].join(' ')}
+        <span className="hidden min-[721px]:inline"> {t`Esc closes the preview; Enter runs the command.`}</span>
       </p>
     </section>
   );
 }
 
-function tasksText(goes: number, comes: number): string {
-  const tasks = (count: number) => t`${count} task${count === 1 ? '' : 's'}`;
-  if (goes === 0) return comes === 0 ? '' : t`${tasks(comes)} would come. `;
-  return t`${tasks(goes)} would go${comes === 0 ? '' : t`, ${comes} would come`}. `;
+function taskSentences(stopping: number, starting: number): string[] {
+  return [
+    ...(stopping > 0 ? [plural(stopping, { one: '# task would stop.', other: '# tasks would stop.' })] : []),
+    ...(starting > 0 ? [plural(starting, { one: '# task would start.', other: '# tasks would start.' })] : []),
+  ];
 }

@@ -1,4 +1,4 @@
-/** The terminals themselves, one on top of the other; the one of the chosen host shows. */
+/** Holds one xterm per host, and shows that of the chosen host. */
 import { useEffect, useRef } from 'react';
 import { retrying } from '../../../worker/retrying.ts';
 import { usePanels } from '../../state/panels.ts';
@@ -12,7 +12,7 @@ export default function TerminalBody({ host }: { host: string }) {
   const worldNumber = useWorld((state) => state.worldNumber);
   const readerMode = usePanels((state) => state.readerMode);
 
-  // A new world has new terminals.
+  // A new cluster gets new terminals.
   // biome-ignore lint/correctness/useExhaustiveDependencies: worldNumber is the reason to start anew.
   useEffect(() => {
     const made = views.current;

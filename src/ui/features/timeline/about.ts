@@ -1,4 +1,4 @@
-/** Which events are about the selected thing: a machine and its node are one, a task is its container too, a service is all its tasks. */
+/** Finds the events that concern the selection. A node includes its host, a task its container, and a service its tasks. */
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { laneOf } from '../../narration/lanes.ts';

@@ -82,6 +82,7 @@ function BranchRow(props: {
   const { branch, branches, index, isCurrent, onPick } = props;
   const end = Math.max(...branches.map((one) => one.end));
   const x = (at: number) => LEFT + (at / Math.max(1, end)) * (WIDTH - LEFT - RIGHT);
+  const time = timeText(branch.from?.at ?? 0, 1);
   const parent = branches.findIndex(({ id }) => id === branch.from?.branch);
   return (
     <button
@@ -120,9 +121,7 @@ function BranchRow(props: {
       </svg>
       <span className="text-small">
         {branch.id}
-        <span className="block text-caption font-normal text-t2">
-          {branch.from ? t`from ${timeText(branch.from.at, 1)}` : t`original`}
-        </span>
+        <span className="block text-caption font-normal text-t2">{branch.from ? t`from ${time}` : t`original`}</span>
       </span>
     </button>
   );

@@ -1,6 +1,6 @@
 /**
- * The timeline's lanes on one canvas: what happened when, by who it concerns. The playhead stands at the right and the events move
- * to the left at the pace of virtual time; the span shown grows with the rate, so that something always moves and nothing flies.
+ * Draws the timeline's lanes. The playhead is at the right and events move left with virtual time. The visible range
+ * grows with the speed, so that the movement stays readable.
  */
 
 import type { EventId, Micros, TraceEvent } from '../../../protocol/events.ts';
@@ -33,7 +33,7 @@ export interface LanesView {
   /** Heartbeats and counts; absent: none are drawn. */
   pulse?: Pick<Pulse, 'beats' | 'counts'>;
   selected: number | null;
-  /** Is an event about the selected thing? Then it stays, and the others go back; null = all are alike. */
+  /** Tests whether an event concerns the selection; the others are dimmed. Null dims none. */
   isAbout: ((event: TraceEvent) => boolean) | null;
   /** Label of an event when it deserves one. */
   labelOf: (event: TraceEvent) => string;
@@ -43,13 +43,13 @@ export interface LanesView {
 
 const indexOf = new Map(dockLanes.map((lane, index) => [lane, index]));
 const laneIndex = (lane: DockLane): number => indexOf.get(lane) ?? 0;
-/** The lane of what is lost. */
+/** The lane of lost messages. */
 const lossLane = laneIndex('network');
 const inputLanes = [laneIndex('commands'), laneIndex('faults')];
 const taskLane = laneIndex('tasks');
 const nodeLane = laneIndex('nodes');
 
-/** Draws all. Returns nothing: hit-testing asks `eventAtPoint`. */
+/** Draws all lanes. Hit-testing uses `eventAtPoint`. */
 export function drawLanes(context: CanvasRenderingContext2D, events: readonly TraceEvent[], view: LanesView): void {
   const colours = palettes[view.theme];
   const right = endX(view);
@@ -155,7 +155,7 @@ export function foldText(span: Micros): string {
   return seconds < 5400 ? `${Math.round(seconds / 60)} min` : `${Math.round(seconds / 3600)} h`;
 }
 
-/** How strongly what is not about the selected thing is drawn. */
+/** The opacity of events that do not concern the selection. */
 const FAINT = 0.28;
 
 const isFaint = (event: TraceEvent, view: LanesView) =>
@@ -281,7 +281,7 @@ function drawHeavy(context: CanvasRenderingContext2D, row: readonly TraceEvent[]
 const labelWidths = new Map<string, number>();
 const mostWidths = 2000;
 
-/** The typefaces have come: what was measured before does not hold. */
+/** Clears the measured widths once the fonts have loaded. */
 export function forgetWidths(): void {
   labelWidths.clear();
 }
@@ -383,7 +383,7 @@ export function eventAtPoint(events: readonly TraceEvent[], view: Place, x: numb
   for (let index = firstEventAt(events, startOf(view)); index < events.length; index++) {
     const event = events[index] as TraceEvent;
     if (laneIndex(dockLaneOf(event.kind)) !== lane) continue;
-    // A heavy event is as good as a light one three pixels nearer: it is what one aims at.
+    // An important event gets a bonus of three pixels, because it is the likelier target.
     const score = Math.abs(timeToX(event.at, view) - x) - Math.min(weightOf(event), 3);
     if (score < bestScore) [best, bestScore] = [event, score];
   }

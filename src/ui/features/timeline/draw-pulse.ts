@@ -12,7 +12,7 @@ interface Row {
 /** A column of the traffic lane, in pixels. */
 const COLUMN = 4;
 
-/** Bars: as high as requests were many; what was lost is on top, in ink. */
+/** Draws the request rate as bars, with failed requests on top. */
 export function drawTraffic(context: CanvasRenderingContext2D, counts: readonly Count[], view: View, row: Row): void {
   const columns = trafficColumns(counts, view);
   let most = 0;

@@ -1,4 +1,4 @@
-/** Where a time and a lane stand in the timeline, in CSS pixels: the places that drawing and hit-testing share. */
+/** Converts between times, lanes and CSS pixels, for both drawing and hit-testing. */
 import type { Micros } from '../../../protocol/events.ts';
 import { dockLanes } from '../../narration/lanes.ts';
 import { plainScale, type TimeScale } from './time-scale.ts';
@@ -9,7 +9,7 @@ export const rightMargin = 48;
 export const laneNameWidth = 112;
 export const axisHeight = 24;
 
-/** What of a view says where a time and a lane stand. */
+/** The geometry of the lanes. */
 export interface Place {
   width: number;
   height: number;

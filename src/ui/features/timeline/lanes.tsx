@@ -1,9 +1,9 @@
-/** The canvas of the lanes: drawn when time or events have moved; hovering says an event's sentence, a click selects it. */
+/** The canvas of the timeline's lanes. Hovering over an event describes it, and a click selects it. */
 
 import { t } from '@lingui/core/macro';
 import { type MouseEvent, type PointerEvent, type Ref, useEffect, useRef, useState } from 'react';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
-import { bookmarksOf, goToBookmark, useBookmarks } from '../../actions/bookmarks.ts';
+import { type Bookmark, bookmarksOf, goToBookmark, useBookmarks } from '../../actions/bookmarks.ts';
 import { lookAt, scrubTo } from '../../actions/time-control.ts';
 import { namesOf } from '../../narration/facts.ts';
 import { laneNames } from '../../narration/lane-names.ts';
@@ -64,7 +64,7 @@ export function Lanes() {
     setHint({ x: placeOf(event).x, text });
   };
 
-  // A hand on the timeline pulls the playhead; on an event it selects that, unless it moves.
+  // Dragging moves the playhead; a click without movement selects the event under the pointer.
   const drag = useRef<{ from: number; moved: boolean } | null>(null);
   const onDown = (event: PointerEvent) => {
     const { x, y } = placeOf(event);
@@ -76,7 +76,7 @@ export function Lanes() {
   };
   const startScrubbing = (x: number) => {
     if (!drag.current || !view.current) return;
-    // The window stays as it is while the hand moves in it.
+    // The visible range stays fixed during a drag.
     if (!drag.current.moved) wish.current = { end: view.current.end, span: view.current.span };
     drag.current.moved = true;
     void scrubTo(xToTime(x, view.current));
@@ -106,11 +106,11 @@ export function Lanes() {
   });
   return (
     <div className="relative min-h-0 min-w-0 flex-1">
-      {/* What the lanes show is also the list of events in the inspector, which a keyboard and a reader can use. */}
+      {/* The event log offers the same events to keyboards and screen readers. */}
       <canvas
         ref={canvas}
         role="img"
-        aria-label={t`Timeline of events in lanes: commands, faults, Raft, nodes, scheduling, tasks, network, traffic, heartbeats. The same events are listed in the inspector.`}
+        aria-label={t`Timeline of events in lanes: commands, faults, Raft, nodes, scheduling, tasks, network, traffic, heartbeats. The same events are listed under Events.`}
         className="absolute inset-0 size-full cursor-crosshair touch-none"
         onPointerDown={onDown}
         onPointerMove={onMove}
@@ -164,7 +164,10 @@ function LaneNames() {
   );
 }
 
-/** Bookmarks on the axis; where they stand is written by whoever draws the lanes. */
+const onOtherBranch = ({ name, branch }: Bookmark): string => t`${name}, branch ${branch}`;
+const flagName = ({ name }: Bookmark): string => t`Bookmark: ${name}`;
+
+/** The bookmarks on the axis. `placeFlags` positions them. */
 function Flags() {
   const worldNumber = useWorld((state) => state.worldNumber);
   const branch = useWorld((state) => state.branch);
@@ -174,8 +177,8 @@ function Flags() {
       key={mark.id}
       type="button"
       data-flag={mark.at}
-      title={`${mark.name}${mark.branch === branch ? '' : t`, branch ${mark.branch}`}`}
-      aria-label={t`Bookmark: ${mark.name}`}
+      title={mark.branch === branch ? mark.name : onOtherBranch(mark)}
+      aria-label={flagName(mark)}
       onClick={() => void goToBookmark(mark)}
       className="invisible absolute top-0 left-0 z-10 flex h-[18px] max-w-[120px] items-center border-l-2 border-t1 bg-raise px-1 text-caption text-t1 hover:bg-inverse hover:text-on-inverse"
     >
@@ -184,7 +187,7 @@ function Flags() {
   ));
 }
 
-/** Half of the clock on the playhead, with some air. */
+/** Half the width of the playhead's clock, plus a margin. */
 const CLOCK = 42;
 
 /** A flag stands to the right of its moment; where it would lie on the playhead's clock or leave the page, to the left of both. */
@@ -213,10 +216,10 @@ function Playhead({ ref }: { ref: Ref<HTMLDivElement> }) {
   );
 }
 
-/** Which share of a change of span to make after so long: half of it in 85 ms. */
+/** Returns the share of a zoom to apply after `ms`: half of it every 85 ms. */
 const easing = (ms: number) => 1 - 0.5 ** (ms / 85);
 
-/** Keeps the canvas up to date. Returns the way to stop. */
+/** Keeps the canvas up to date. Returns a function that stops it. */
 function runLanes(
   canvas: HTMLCanvasElement,
   playhead: HTMLElement,
@@ -251,7 +254,7 @@ function runLanes(
     const state = useWorld.getState();
     const now = virtualNow();
     const { newest, rate } = state.time;
-    // Who looks at the newest moment is not held back where they were before.
+    // Returning to the newest moment makes the range follow it again.
     if (newest === null && wish.current.end !== null) wish.current = { ...wish.current, end: null };
     const latest = newest ?? now;
     const scale = useTimeline.getState().folded

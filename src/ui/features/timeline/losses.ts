@@ -1,6 +1,6 @@
 /**
- * Lost messages, folded: a manager goes on calling one that is silent every second, which would fill the lane with crosses. What is lost for
- * one reason, one soon after the other, is one stretch: `node1 has no power: 14 lost`.
+ * Groups lost messages. A manager retries a dead peer every second, which would fill the lane with crosses, so
+ * consecutive losses with one reason become one labelled stretch.
  */
 import { t } from '@lingui/core/macro';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
@@ -45,7 +45,7 @@ export function lossesIn(events: readonly TraceEvent[], from: number, now: Micro
 
 export const isLoss = ({ kind }: TraceEvent): boolean => kind === 'net.dropped';
 
-/** What a stretch says. */
+/** Returns the label of a stretch. */
 export const lossText = ({ reason, count }: Losses): string => t`${reasonText(reason) || t`on the way`}: ${count} lost`;
 
 /** A stretch on the lane, in pixels, and how wide its words are. */
@@ -55,14 +55,14 @@ interface LabelWish {
   width: number;
 }
 
-/** Half of a cross at the end of a stretch, with some air. */
+/** Half the width of a cross, plus a margin. */
 const CROSS = 7;
-/** Between words and what is beside them. */
+/** The gap beside a label. */
 const AIR = 8;
 
 /**
- * Where the words of each stretch end: as far to the right in it as they keep clear of all crosses and of each other. Null: there is no room for
- * them. Later ones come first.
+ * Returns the right end of each label: as far right in its stretch as it stays clear of crosses and other labels, or
+ * null if there is no room. Later stretches have priority.
  */
 export function placeLossLabels(wishes: readonly LabelWish[]): (number | null)[] {
   const taken = wishes.flatMap(({ left, right }) => [left, right].map((x): [number, number] => [x - CROSS, x + CROSS]));

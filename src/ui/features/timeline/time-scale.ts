@@ -1,6 +1,6 @@
 /**
- * Time along the lanes, with quiet stretches folded: where nothing happens for long, the axis is squeezed to a narrow band. Positions are
- * reckoned in squeezed time; without folds that is time itself.
+ * The time scale of the lanes. Long idle periods can be collapsed to a narrow band; positions are computed in this
+ * squeezed time.
  */
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import { isTold } from '../../narration/sentences.ts';
@@ -16,7 +16,7 @@ export interface TimeScale {
   /** In order of time; they do not touch. */
   folds: readonly Fold[];
   squeeze(at: Micros): Micros;
-  /** The other way round. */
+  /** The inverse of `squeeze`. */
   stretch(squeezed: Micros): Micros;
 }
 
@@ -44,7 +44,7 @@ export function foldedScale(events: readonly TraceEvent[], latest: Micros, span:
 
 /** The scale with these folds. */
 export function scaleOf(folds: readonly Fold[]): TimeScale {
-  // What has been taken out before each fold.
+  // The time removed before each fold.
   let gone = 0;
   const removed = folds.map(({ from, to, kept }) => {
     const here = gone;

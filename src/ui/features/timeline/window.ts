@@ -1,6 +1,6 @@
 /**
- * Which stretch of time the lanes show. Left alone it ends now and grows with the pace; who zooms or moves it, or looks at an earlier
- * moment, has it where they left it, until they go back to now.
+ * The time range that the lanes show. By default it ends now and grows with the speed. After a zoom, a pan or a look
+ * at the past, it stays where it was left until the user returns to now.
  */
 
 import { create } from 'zustand';
@@ -8,13 +8,13 @@ import type { Micros } from '../../../protocol/events.ts';
 import { spanFor } from '../../views/canvas/time-axis.ts';
 import { plainScale, type TimeScale } from './time-scale.ts';
 
-/** What somebody has asked for; null: what is usual. */
+/** The range that the user chose; null means the default. */
 export interface TimeWindow {
   end: Micros | null;
   span: Micros | null;
 }
 
-/** Whether quiet stretches are folded. */
+/** Whether idle time is collapsed. */
 export const useTimeline = create<{ folded: boolean }>()(() => ({ folded: false }));
 
 export const usualWindow: TimeWindow = { end: null, span: null };
@@ -32,7 +32,7 @@ export interface Moment {
   rate: number;
 }
 
-/** How much there is to show. */
+/** Returns the length of the range. */
 export function spanOf(wish: TimeWindow, { rate }: Pick<Moment, 'rate'>): Micros {
   return wish.span ?? spanFor(rate);
 }
@@ -51,7 +51,7 @@ export function shownWindow(
   return { end: isOutside ? Math.min(latest, stretch(squeeze(now) + span * (1 - INSIDE))) : end, span };
 }
 
-/** Longer or shorter by a factor, with this moment staying where it is. */
+/** Zooms by `factor` around the moment `fixed`. */
 export function zoomed(
   shown: { end: Micros; span: Micros },
   factor: number,
@@ -62,7 +62,7 @@ export function zoomed(
   return { span, end: stretch(squeeze(fixed) + (squeeze(shown.end) - squeeze(fixed)) * (span / shown.span)) };
 }
 
-/** Earlier or later by so much. */
+/** Pans by `by`. */
 export function moved(
   wish: TimeWindow,
   shown: { end: Micros; span: Micros },

@@ -1,4 +1,4 @@
-/** Where the tour's card stands: beside what it speaks of, inside the window, and over it only where there is no other room. */
+/** Positions the tour's card beside its target and inside the window; over the target only if there is no other room. */
 export interface Rectangle {
   left: number;
   top: number;

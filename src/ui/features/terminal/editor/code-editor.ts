@@ -135,9 +135,11 @@ function firstState(document: EditorDocument, actions: EditorActions, keys: Exte
 }
 
 function labelOf(document: EditorDocument): string {
-  const name = document.name === '' ? t`a new text` : document.name;
-  const leave = isVi(document) ? t`Escape, then :q closes it` : t`Control-X closes it`;
-  return t`${name} on ${document.host}. ${leave}; Control-M lets Tab leave it.`;
+  const { host } = document;
+  const name = document.name === '' ? t`Untitled` : document.name;
+  return isVi(document)
+    ? t`${name} on ${host}. Escape, then :q closes the editor. Control-M lets Tab leave it.`
+    : t`${name} on ${host}. Control-X closes the editor. Control-M lets Tab leave it.`;
 }
 
 function toLine(view: EditorView, number: number): void {

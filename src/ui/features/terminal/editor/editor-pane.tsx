@@ -52,7 +52,7 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
       fileNames.set(opened.id, to);
       setName(to);
     }
-    // What was typed while it was being written is still to be written.
+    // Text typed during the write is still unsaved.
     if (editor.current?.text() === text) setModified(opened.id, false);
     setMessage(writtenText(isVi, to, text));
     return true;
@@ -61,7 +61,7 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
   const save = async (to?: string): Promise<boolean> => {
     const target = to ?? name;
     if (opened.readOnly && !to) {
-      setMessage(t`${name} was opened to be read only`);
+      setMessage(t`${name} is read-only`);
       return false;
     }
     if (target !== '') return write(target);
@@ -82,7 +82,7 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
     else setQuestion({ kind: 'unsaved' });
   };
 
-  /** What the keys do is what the pane does now. */
+  /** The editor's keys call the current handlers through this ref. */
   const actions = useRef<EditorActions>({} as EditorActions);
   Object.assign(actions.current, {
     save,
@@ -113,17 +113,19 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
       });
   };
 
+  const { program, host } = opened;
+  const title = name || t`Untitled`;
   return (
     <section
       data-editor
-      aria-label={t`${opened.program} ${name || t`new text`} on ${opened.host}`}
+      aria-label={t`${program} ${title} on ${host}`}
       className="fixed inset-0 z-40 flex flex-col bg-stage min-[721px]:absolute min-[721px]:z-10"
     >
       <header className="flex h-11 flex-none items-center gap-3 border-b border-line bg-chrome px-3 min-[721px]:h-8">
         <h2 className="min-w-0 truncate font-mono text-small font-[650]">
           <span className="text-t3">{opened.host}: </span>
-          {name || t`new text`}
-          {opened.readOnly && <span className="text-t3"> {t`(read only)`}</span>}
+          {title}
+          {opened.readOnly && <span className="text-t3"> {t`(read-only)`}</span>}
         </h2>
         <span className="flex-none text-small text-t2" role="status">
           {isModified ? 'Modified' : ''}
@@ -181,7 +183,7 @@ function Problems({ problems, onChoose }: { problems: readonly EditorProblem[]; 
   const errors = problems.filter(({ severity }) => severity === 'error').length;
   return (
     <ul
-      aria-label={t`What docker would say of it`}
+      aria-label={t`Problems`}
       aria-live="polite"
       className={`max-h-[30%] flex-none overflow-y-auto bg-chrome text-small ${problems.length > 0 ? 'border-t border-line' : ''}`}
     >
@@ -196,10 +198,8 @@ function Problems({ problems, onChoose }: { problems: readonly EditorProblem[]; 
             <span aria-hidden="true" className="w-3 flex-none font-bold">
               {severity === 'error' ? '✕' : '!'}
             </span>
-            <span className="sr-only">{severity}, </span>
-            <span className="w-14 flex-none whitespace-nowrap text-t3">
-              {t`line`} {line}
-            </span>
+            <span className="sr-only">{severity === 'error' ? t`Error` : t`Warning`}, </span>
+            <span className="w-14 flex-none whitespace-nowrap text-t3">{t`line ${line}`}</span>
             <span className={`min-w-0 font-mono break-words whitespace-pre-wrap ${index < errors ? '' : 'text-t2'}`}>
               {message}
             </span>

@@ -1,16 +1,14 @@
-/**
- * From a watched swarm into a simulated one: what the daemon tells at this moment becomes a start, which the same page then begins by itself, away from the
- * real swarm. There a failure can be tried before it happens.
- */
+/** Turns the current state of a watched swarm into a scenario and opens it in the simulator, where failures can be tried safely. */
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
 import { startFromDocker } from '../../../scenarios/start-from-docker.ts';
+import { Button } from '../../components/button.tsx';
 import { TAKEN_HOME } from '../../state/requested-start.ts';
 import { call } from '../../state/worker-client.ts';
 
-export default function TakeHomeButton() {
+export default function SimulateButton() {
   const [failure, setFailure] = useState('');
-  const takeHome = async () => {
+  const simulate = async () => {
     const read = async (path: string) =>
       (await call<'request'>({ call: 'request', host: '', request: { method: 'GET', path } })).response.body;
     const [nodes, services, networks] = await Promise.all(['/nodes', '/services', '/networks'].map(read));
@@ -20,13 +18,12 @@ export default function TakeHomeButton() {
     location.assign('?simulate');
   };
   return (
-    <button
-      type="button"
-      title={failure || t`The same cluster as a simulation, where anything may be tried`}
-      onClick={() => void takeHome().catch((error: Error) => setFailure(error.message))}
-      className="mr-1 h-8 rounded-control border border-line2 px-3 font-semibold whitespace-nowrap text-t1 hover:bg-raise"
+    <Button
+      tooltip={failure || t`Copies this swarm into the simulator, where you can try anything safely`}
+      onClick={() => void simulate().catch((error: Error) => setFailure(error.message))}
+      className="mr-1"
     >
-      {failure ? t`Cannot be taken home` : t`Continue in the simulator`}
-    </button>
+      {failure ? t`Could not copy the swarm` : t`Continue in the simulator`}
+    </Button>
   );
 }
