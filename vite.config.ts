@@ -118,6 +118,16 @@ function firstFiles(id: string, graph: { getModuleInfo(id: string): { importedId
   return first.has(id) ? 'first' : 'page';
 }
 
+/** React Aria ships its own texts in over thirty languages, and skips those that are undefined. The page needs two. */
+const ariaLocales: Plugin = {
+  name: 'aria-locales',
+  enforce: 'pre',
+  load: {
+    filter: { id: /node_modules\/react-(?:aria|stately)[^/]*\/.*\/intl\/(?:.*\/)?(?!en-|de-)[a-z]{2}-[A-Z]{2}\.mjs$/ },
+    handler: () => 'export default undefined;',
+  },
+};
+
 /** `npm run build:single`: everything in one page, which also works from a disk. */
 const isSingle = process.env.SWARMSCOPE_SINGLE === '1';
 
@@ -167,7 +177,7 @@ const allInside: Plugin = {
 };
 
 const single = {
-  plugins: [...words(), firstWorld, workerInside, react(), tailwindcss(), allInside],
+  plugins: [...words(), firstWorld, ariaLocales, workerInside, react(), tailwindcss(), allInside],
   worker: { format: 'iife' as const, plugins: words, rolldownOptions: { output: { codeSplitting: false } } },
   build: {
     outDir: 'dist-single',
@@ -181,7 +191,9 @@ const single = {
 };
 
 const folder = {
-  plugins: underTest ? words() : [...words(), firstWorld, react(), tailwindcss(), bootFirst, policy, offline],
+  plugins: underTest
+    ? words()
+    : [...words(), firstWorld, ariaLocales, react(), tailwindcss(), bootFirst, policy, offline],
   worker: { format: 'es' as const, plugins: words },
   build: {
     outDir: language ? `dist/${language}` : 'dist',

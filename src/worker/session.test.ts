@@ -452,31 +452,52 @@ describe('commands', () => {
   });
 });
 
+test('help lists examples, and explains one command', async () => {
+  const page = await Page.open();
+  const run = async (data: string) => {
+    page.session.receive({ type: 'terminal-input', host: 'node1', data });
+    await page.wall(500);
+    return page.terminal('node1').join('\n');
+  };
+  expect(await run('help\r')).toMatch(/^docker node ls +List the nodes/m);
+  expect(await run('help docker service\r')).toContain('Usage:  docker service COMMAND');
+  expect(await run('help nonsense\r')).toContain('No manual entry for nonsense');
+});
+
 describe('a terminal without power', () => {
   const power = (page: Page, on: boolean) =>
     page.call({ call: 'fault', fault: { kind: on ? 'power-on' : 'power-off', machine: 'node2' } });
 
-  test('says so, takes nothing, and begins anew with the power', async () => {
+  const off = 'node2 is powered off. Start it to get a prompt.';
+  const type = (page: Page, data: string) => page.session.receive({ type: 'terminal-input', host: 'node2', data });
+
+  test('answers typing, runs nothing, and has the typed text at its next prompt', async () => {
     const page = await Page.open();
-    page.session.receive({ type: 'terminal-input', host: 'node2', data: 'echo before\r' });
+    type(page, 'echo before\r');
     await page.wall(50);
     await power(page, false);
-    page.session.receive({ type: 'terminal-input', host: 'node2', data: 'echo lost\r' });
-    page.session.receive({ type: 'terminal-type', host: 'node2', command: 'echo lost too' });
-    page.session.receive({ type: 'terminal-note', host: 'node2', text: 'cable cut: node2' });
+    type(page, 'echo later\r');
     await page.wall(50);
-    const dark = [
-      'docker@node2:~$ echo before',
-      'before',
-      'docker@node2:~$',
-      'node2 is powered off. Start it to get a prompt.',
-      'cable cut: node2',
-    ];
+    const dark = ['docker@node2:~$ echo before', 'before', 'docker@node2:~$', off, off];
     expect(page.terminal('node2')).toEqual(dark);
     await power(page, true);
-    page.session.receive({ type: 'terminal-input', host: 'node2', data: '\x1b[A' });
     await page.wall(50);
-    expect(page.terminal('node2')).toEqual([...dark, 'docker@node2:~$ echo before']);
+    expect(page.terminal('node2')).toEqual([...dark, 'docker@node2:~$ echo later']);
+    type(page, '\x1b[A');
+    await page.wall(50);
+    expect(page.terminal('node2').at(-1)).toBe('docker@node2:~$ echo before');
+  });
+
+  test('hands the unfinished line and late keys to the next host, which does not run them', async () => {
+    const page = await Page.open();
+    type(page, 'docker sw');
+    await page.wall(50);
+    await power(page, false);
+    type(page, 'arm le');
+    page.session.receive({ type: 'terminal-move', host: 'node3', from: 'node2', note: 'moved' });
+    type(page, 'ave -f\x1b[D\r');
+    await page.wall(50);
+    expect(page.terminal('node3')).toEqual(['moved', 'docker@node3:~$ docker swarm leave -f']);
   });
 
   test('loses the command that ran, but no note', async () => {
@@ -491,8 +512,8 @@ describe('a terminal without power', () => {
     expect(page.terminal('node2')).toEqual([
       'docker@node2:~$ echo runs; sleep 30; echo never',
       'runs',
-      '',
       'power off: node2',
+      '',
       'node2 is powered off. Start it to get a prompt.',
       'docker@node2:~$',
     ]);

@@ -38,7 +38,12 @@ export default function CrashDialog({ crash }: { crash: Crash }) {
             {t`Download the session`}
           </a>
         )}
-<Button size="large" onClick={() => void loadStart(start, { clients: true })}>{t`Restart the scenario`}</Button>
+        {start && (
+          <Button
+            size="large"
+            onClick={() => void loadStart(start, { clients: true })}
+          >{t`Restart the scenario`}</Button>
+        )}
       </div>
     </Dialog>
   );

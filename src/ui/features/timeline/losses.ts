@@ -46,7 +46,11 @@ export function lossesIn(events: readonly TraceEvent[], from: number, now: Micro
 export const isLoss = ({ kind }: TraceEvent): boolean => kind === 'net.dropped';
 
 /** Returns the label of a stretch. */
-export const lossText = ({ reason, count }: Losses): string => t`${reasonText(reason) || t`on the way`}: ${count} lost`;
+export function lossText(losses: Losses): string {
+  const { count } = losses;
+  const reason = reasonText(losses.reason);
+  return reason ? t`${reason}: ${count} lost` : t`${count} lost`;
+}
 
 /** A stretch on the lane, in pixels, and how wide its words are. */
 interface LabelWish {

@@ -1,0 +1,54 @@
+import { describe, expect, it } from 'vitest';
+import { steadySwarm, withMachine } from '../../views/canvas/testing-fixture.ts';
+import { suggestions } from './suggestions.ts';
+import { liveHost } from './terminal-host.ts';
+
+const steady = steadySwarm({ managers: 3, workers: 2, services: [{ name: 'web', replicas: 6 }] });
+const [web] = steady.services;
+const oneDead = withMachine(steady, 'node1', { power: false });
+
+describe('suggested commands', () => {
+  it.each([
+    [
+      'create a swarm where there is none',
+      { ...withMachine(steady, 'node1', { swarm: 'inactive' }), quorum: null },
+      'node1',
+      null,
+      'docker swarm init --advertise-addr',
+    ],
+    ['create the first service', { ...steady, services: [] }, 'node1', null, 'docker service create'],
+    ['scale a service', steady, 'node1', null, 'docker service scale web=10'],
+    ['follow the selected node', steady, 'node1', 'machine:node4', 'docker node ps node4'],
+    ['start a dead node', oneDead, 'node2', null, 'docker-machine start node1'],
+    [
+      'unlock a locked manager',
+      withMachine(steady, 'node1', { swarm: 'locked' }),
+      'node1',
+      null,
+      'docker swarm unlock',
+    ],
+    [
+      'roll back a paused update',
+      { ...steady, services: [{ ...web, updateStatus: { state: 'paused', message: '' } }] },
+      'node1',
+      null,
+      'docker service rollback web',
+    ],
+  ])('%s', (_, snapshot, host, selection, command) => {
+    expect(suggestions(snapshot, host, selection).slice(0, 3)).toContainEqual(expect.stringContaining(command));
+  });
+
+  it('offer a worker nothing that needs a manager', () => {
+    const commands = suggestions(steady, 'node4', null);
+    expect(commands).toContain('docker ps');
+    expect(commands.filter((command) => /^docker (node|service)/.test(command))).toEqual([]);
+  });
+});
+
+it('the terminal moves to a connected manager, then to any manager, then to any node that is on', () => {
+  const unplugged = withMachine(oneDead, 'node2', { cable: false });
+  const lastManager = withMachine(unplugged, 'node3', { power: false });
+  const noManager = withMachine(lastManager, 'node2', { power: false });
+  const hosts = [oneDead, unplugged, lastManager, noManager].map(({ machines }) => liveHost(machines)?.name);
+  expect(hosts).toEqual(['node2', 'node3', 'node2', 'node4']);
+});

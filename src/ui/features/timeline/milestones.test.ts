@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import { milestonesOf, placeMilestones } from './milestones.ts';
+
+const event = (id, kind, machine, data) => ({ id, at: id * 1e6, kind, cause: 0, machine, objects: [], data });
+const milestone = (at) => ({ id: at, at, label: 'node1 killed', isFailure: true });
+const sides = (times, width) => placeMilestones(times.map(milestone), 100, width).map(({ at, side }) => [at, side]);
+
+it('names the turning points of a failover and nothing else', () => {
+  const events = [
+    event(1, 'swarm.init', 'node1', {}),
+    event(2, 'raft.leader', 'node1', { members: 1 }),
+    event(3, 'task.state', 'node1', { state: 'running' }),
+    event(4, 'input.fault', 'node1', { kind: 'power-off' }),
+    event(5, 'raft.leader', 'node2', { members: 3 }),
+    event(6, 'node.state', 'node2', { hostname: 'node3', state: 'ready' }),
+    event(7, 'node.state', 'node2', { hostname: 'node1', state: 'down' }),
+  ];
+  expect(milestonesOf(events).map(({ label }) => label)).toEqual([
+    'Swarm created',
+    'node1 killed',
+    'node2 elected',
+    'node1 marked Down',
+  ]);
+});
+
+it('puts a label after its dot, or before it at the end of the track', () => {
+  expect(sides([10, 99], 1000)).toEqual([
+    [10, 'right'],
+    [99, 'left'],
+  ]);
+});
+
+it('drops labels, then dots, where they would overlap', () => {
+  expect(sides([1, 4, 4.1, 8], 1000)).toEqual([
+    [1, null],
+    [4.1, null],
+    [8, 'right'],
+  ]);
+});
