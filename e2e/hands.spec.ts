@@ -2,7 +2,8 @@
 import { expect, type Page } from '@playwright/test';
 import { plugOf } from '../src/ui/views/canvas/hands/plug.ts';
 import { layoutRaft } from '../src/ui/views/canvas/raft-layout.ts';
-import { type Spot, type SwarmPage, test } from './swarm-page.ts';
+import type { Spot } from './picture-page.ts';
+import { type SwarmPage, test } from './swarm-page.ts';
 
 /** Where the plug of a machine is. */
 async function plug(swarm: SwarmPage, machine: string): Promise<Spot & { loose: Spot }> {

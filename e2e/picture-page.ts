@@ -1,0 +1,183 @@
+/** Finds objects in the region "The swarm": by `data-ref` in DOM views, and on the map of a large cluster by the layout that draws it. */
+import { createHash } from 'node:crypto';
+import type { Locator, Page } from '@playwright/test';
+import type { ObjectRef } from '../src/protocol/events.ts';
+import { clusterTargets, indexTargets } from '../src/ui/views/canvas/hit-test.ts';
+import { layoutScene, type Measure } from '../src/ui/views/canvas/layout.ts';
+import type { Box } from '../src/ui/views/canvas/scene.ts';
+import { fontOf } from '../src/ui/views/canvas/stage-look.ts';
+
+/** A point on the page. */
+export interface Spot {
+  x: number;
+  y: number;
+}
+
+/** Shares of a box's width and height at which a click is tried, the centre first. */
+const clickSpots = [0.5, 0.12, 0.3, 0.7, 0.88].flatMap((down) =>
+  [0.5, 0.25, 0.75, 0.08, 0.92].map((across) => [across, down] as const),
+);
+
+/** On the map, a click selects a small object within this distance. */
+const CLICK_SLACK = 2;
+
+export class PicturePage {
+  readonly page: Page;
+  readonly stage: Locator;
+  /** The canvas map that replaces the cards of a large cluster. */
+  readonly map: Locator;
+  /** `Raft: 3 of 3 managers, quorum 2, term 2` */
+  readonly raftTitle: Locator;
+  readonly #widths = new Map<string, number>();
+
+  constructor(page: Page) {
+    this.page = page;
+    this.stage = page.getByRole('tabpanel', { name: 'The swarm' });
+    this.map = this.stage.locator('[data-stage]');
+    this.raftTitle = this.stage.locator('[data-raft-title]');
+  }
+
+  object(ref: ObjectRef): Locator {
+    return this.stage.locator(`[data-ref="${ref}"]`).first();
+  }
+
+  /** A node's card in the Overview. Its text has the role, the notes and the tasks. */
+  card(name: string): Locator {
+    return this.stage.locator(`[data-node="${name}"]`);
+  }
+
+  /** The button that selects a node or task in the Overview, by the start of its name: `node1, Leader`, `web.3, Running`. */
+  selectButton(beginning: string): Locator {
+    return this.stage.getByRole('button', { name: new RegExp(`^${escaped(beginning)}`) });
+  }
+
+  /** Lists the tiles of each card in the Overview, as `web.3, Running`. */
+  tasksShown(): Promise<Record<string, string[]>> {
+    return this.stage
+      .locator('[data-node]')
+      .evaluateAll((cards) =>
+        Object.fromEntries(
+          cards.map((card) => [
+            card.getAttribute('data-node'),
+            [...card.querySelectorAll('[data-look] > [aria-pressed]')].map((tile) => tile.getAttribute('aria-label')),
+          ]),
+        ),
+      );
+  }
+
+  /** Returns an object's box, and a point in it that belongs to no smaller object and to no action button. */
+  async placeOf(ref: ObjectRef): Promise<{ box: Box; spot: Spot }> {
+    if (!ref.startsWith('service:') && (await this.map.count()) > 0) return this.#placeOnMap(ref);
+    await this.object(ref).scrollIntoViewIfNeeded();
+    return this.object(ref).evaluate((element, spots) => {
+      const { x, y, width: w, height: h } = element.getBoundingClientRect();
+      for (const [across, down] of spots) {
+        const spot = { x: Math.floor(x + w * across), y: Math.floor(y + h * down) };
+        const hit = document.elementFromPoint(spot.x, spot.y);
+        const button = hit?.closest('button');
+        const isAction = button && button !== element && element.contains(button) && !button.matches('[aria-pressed]');
+        if (hit?.closest('[data-ref]') === element && !isAction) return { box: { x, y, w, h }, spot };
+      }
+      throw new Error(`${element.getAttribute('data-ref')} is covered`);
+    }, clickSpots);
+  }
+
+  async #placeOnMap(ref: ObjectRef): Promise<{ box: Box; spot: Spot }> {
+    const snapshot = await this.page.evaluate(() => window.swarmscope.snapshot());
+    const area = await this.stageArea();
+    const scene = await this.measured((measure) =>
+      layoutScene(snapshot, { width: area.w, height: area.h, zoom: 1, measure }, snapshot.now, null),
+    );
+    const index = indexTargets(clusterTargets(scene));
+    const box = index.boxOf(ref);
+    if (!box) throw new Error(`${ref} is not on the map`);
+    for (const [across, down] of clickSpots) {
+      // A click reports whole pixels.
+      const spot = { x: Math.floor(area.x + box.x + box.w * across), y: Math.floor(area.y + box.y + box.h * down) };
+      if (index.at(spot.x - area.x, spot.y - area.y, CLICK_SLACK)?.ref !== ref) continue;
+      return { box: { ...box, x: area.x + box.x, y: area.y + box.y }, spot };
+    }
+    throw new Error(`${ref} is covered`);
+  }
+
+  /** Returns the box of the map if it is shown, else of the whole region. */
+  async stageArea(): Promise<Box> {
+    const area = await ((await this.map.count()) > 0 ? this.map : this.stage).boundingBox();
+    if (!area) throw new Error('the picture is not on the page');
+    return { x: area.x, y: area.y, w: Math.floor(area.width), h: Math.floor(area.height) };
+  }
+
+  /** Computes a canvas layout with the browser's text widths, repeating it until every width that it asks for is known. */
+  async measured<Layout>(layOut: (measure: Measure) => Layout): Promise<Layout> {
+    for (;;) {
+      const missing = new Map<string, string>();
+      const layout = layOut((text, size, weight) => {
+        const width = this.#widths.get(`${weight} ${text}`);
+        if (width === undefined) missing.set(`${weight} ${text}`, fontOf(40, weight));
+        return (width ?? text.length * 0.5) * size;
+      });
+      if (missing.size === 0) return layout;
+      const widths = await this.page.evaluate(
+        (texts) => {
+          const pen = new OffscreenCanvas(1, 1).getContext('2d')!;
+          return texts.map(([key, font]) => {
+            pen.font = font;
+            return pen.measureText(key.slice(key.indexOf(' ') + 1)).width / 40;
+          });
+        },
+        [...missing],
+      );
+      [...missing.keys()].forEach((key, index) => void this.#widths.set(key, widths[index]!));
+    }
+  }
+
+  async clickOn(ref: ObjectRef, button: 'left' | 'right' = 'left'): Promise<void> {
+    const { spot } = await this.placeOf(ref);
+    await this.page.mouse.click(spot.x, spot.y, { button });
+  }
+
+  async tapOn(ref: ObjectRef): Promise<void> {
+    const { spot } = await this.placeOf(ref);
+    await this.page.touchscreen.tap(spot.x, spot.y);
+  }
+
+  /** Hashes what the picture shows, or a box of it. The map has one layer for what stands and one for what moves. */
+  async pixels(box?: Box, layer: 'standing' | 'moving' = 'standing'): Promise<string> {
+    if ((await this.map.count()) > 0)
+      return fingerprint(this.map.locator('canvas').nth(layer === 'standing' ? 0 : 1), box);
+    const { x, y, w, h } = box ?? (await this.stageArea());
+    const image = await this.page.screenshot({ clip: { x, y, width: w, height: h }, animations: 'disabled' });
+    return createHash('sha1').update(image).digest('hex');
+  }
+
+  timelinePixels(): Promise<string> {
+    return fingerprint(this.page.getByRole('img', { name: /^Timeline of events/ }));
+  }
+
+  /** A line of the map's outline for screen readers, by the start of its text. */
+  outlineLine(beginning: string | RegExp): Locator {
+    const name = typeof beginning === 'string' ? new RegExp(`^${escaped(beginning)}`) : beginning;
+    return this.map.getByRole('treeitem', { name });
+  }
+}
+
+/** Hashes the pixels of a canvas, or of the part of it inside a box of the page. */
+function fingerprint(canvas: Locator, box?: Box): Promise<string> {
+  return canvas.evaluate((element, wanted) => {
+    const from = element as HTMLCanvasElement;
+    const place = from.getBoundingClientRect();
+    const ratio = from.width / place.width;
+    const { x, y, w, h } = wanted ?? { x: place.x, y: place.y, w: place.width, h: place.height };
+    // A copy: reading from the page's own canvas would change how the browser draws it.
+    const copy = new OffscreenCanvas(Math.ceil(w * ratio), Math.ceil(h * ratio)).getContext('2d', {
+      willReadFrequently: true,
+    })!;
+    copy.drawImage(from, Math.round((place.x - x) * ratio), Math.round((place.y - y) * ratio));
+    let hash = 2166136261;
+    for (const byte of copy.getImageData(0, 0, copy.canvas.width, copy.canvas.height).data)
+      hash = Math.imul(hash ^ byte, 16777619);
+    return (hash >>> 0).toString(16);
+  }, box ?? null);
+}
+
+const escaped = (text: string) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
