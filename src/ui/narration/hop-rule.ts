@@ -1,152 +1,250 @@
-/**
- * The rule of a hop for people. In English it stands as the engine gives it; another language finds it here. What iptables prints stays as it is on
- * a real host.
- */
-import { t } from '@lingui/core/macro';
-import { reasonText, reworded, type Wordings } from './reason-text.ts';
+/** Words what happened to a packet at one hop. Rules that iptables lists stay as a real host prints them. */
+import { plural, t } from '@lingui/core/macro';
+import type { HopRule } from '../../protocol/hop-rules.ts';
+import { shortContainerName } from './docker-terms.ts';
+import { dropDetailText } from './reasons.ts';
 
-const wordings: Wordings = [
-  // Rules as iptables lists them.
-  [/^((?:mangle|filter|DOCKER:|DOCKER-INGRESS:) .*)$/, (rule) => rule],
-  [/^as the connection before: (.+)$/, (rule) => t`as the connection before: ${hopRule(rule)}`],
-  // Names and the way out.
-  [/^nobody knows the name (.+)$/, (name) => t`nobody knows the name ${name}`],
-  [
-    /^127\.0\.0\.11: (\S+) is no name of docker's; asked outside: (.*)$/,
-    (name, address) => t`127.0.0.11: ${name} is no name of docker's; asked outside: ${address}`,
-  ],
-  [
-    /^127\.0\.0\.11: (\S+) on (\S+) is (.+) \(shuffled at every query\)$/,
-    (name, network, addresses) => t`127.0.0.11: ${name} on ${network} is ${addresses} (shuffled at every query)`,
-  ],
-  [
-    /^127\.0\.0\.11: (\S+) on (\S+) is (.+)$/,
-    (name, network, addresses) => t`127.0.0.11: ${name} on ${network} is ${addresses}`,
-  ],
-  [
-    /^(\S+): ([^;]+); the client takes the next address of (\S+): (\S+)$/,
-    (tried, why, name, address) =>
-      t`${tried}: ${reasonText(why)}; the client takes the next address of ${name}: ${address}`,
-  ],
-  [/^(\S+) talks to itself$/, (who) => t`${who} talks to itself`],
-  [
-    /^(\S+) sends by (\S+): (\S+) is on (\S+)$/,
-    (who, device, to, network) => t`${who} sends by ${device}: ${to} is on ${network}`,
-  ],
-  [
-    /^(\S+) has no route to (\S+): it is on (.*), which is internal$/,
-    (who, to, networks) => t`${who} has no route to ${to}: it is on ${networks}, which is internal`,
-  ],
-  [
-    /^(\S+) is on none of (.*): default route by (\S+)$/,
-    (to, networks, device) => t`${to} is on none of ${networks}: default route by ${device}`,
-  ],
-  [/^a process on (\S+) asks its own host$/, (host) => t`a process on ${host} asks its own host`],
-  [/^a process on (\S+) sends by eth0$/, (host) => t`a process on ${host} sends by eth0`],
-  [/^a client outside the cluster sends to (\S+)$/, (host) => t`a client outside the cluster sends to ${host}`],
-  [
-    /^(\S+) is no machine of this network: default route, and nobody answers$/,
-    (to) => t`${to} is no machine of this network: default route, and nobody answers`,
-  ],
-  // Between machines.
-  [/^(\S+) to (\S+): ESP around (.+)$/, (from, to, outer) => t`${from} to ${to}: ESP around ${outer}`],
-  [/^(\S+) to (\S+): (UDP .+)$/, (from, to, outer) => t`${from} to ${to}: ${outer}`],
-  [/^sent again \((\d+)\. time\)$/, (count) => t`sent again (${count}. time)`],
-  [/^(\S+) to (\S+)$/, (from, to) => t`${from} to ${to}`],
-  [
-    /^lost between (.+) and (.+?): (.+)$/,
-    (from, to, why) => t`lost between ${endText(from)} and ${endText(to)}: ${reasonText(why)}`,
-  ],
-  // Doors and addresses rewritten.
-  [
-    /^no rule for (\w+) port (\d+), and nothing listens on it$/,
-    (protocol, port) => t`no rule for ${protocol} port ${port}, and nothing listens on it`,
-  ],
-  [/^its container has no interface on this host$/, () => t`its container has no interface on this host`],
-  [
-    /^(\S+): its containers may not talk to each other \(enable_icc=false\)$/,
-    (bridge) => t`${bridge}: its containers may not talk to each other (enable_icc=false)`,
-  ],
-  [/^(\S+): (\S+) is this host$/, (bridge, address) => t`${bridge}: ${address} is this host`],
-  [/^masquerade undone: (\S+) becomes (\S+)$/, (from, to) => t`masquerade undone: ${from} becomes ${to}`],
-  [/^(\w+) undone: port (\d+) becomes (\d+)$/, (rule, from, to) => t`${rule} undone: port ${from} becomes ${to}`],
-  [/^(\w+) undone: (\S+) becomes (\S+)$/, (rule, from, to) => t`${rule} undone: ${from} becomes ${to}`],
-  [/^(nat .+): port (\d+) becomes (\d+)$/, (rule, from, to) => t`${rule}: port ${from} becomes ${to}`],
-  [
-    /^(nat .+): (\S+) becomes (\S+), so that the answer comes back here$/,
-    (rule, from, to) => t`${rule}: ${from} becomes ${to}, so that the answer comes back here`,
-  ],
-  [/^(nat .+): (\S+) becomes (\S+)$/, (rule, from, to) => t`${rule}: ${from} becomes ${to}`],
-  // Load balancers.
-  [/^enters the ingress sandbox by eth1$/, () => t`enters the ingress sandbox by eth1`],
-  [/^leaves the ingress sandbox by eth1$/, () => t`leaves the ingress sandbox by eth1`],
-  [
-    /^(lb-\S+): (\S+) is the virtual IP of (\S+), held by this node's load balancer$/,
-    (balancer, address, service) =>
-      t`${balancer}: ${address} is the virtual IP of ${service}, held by this node's load balancer`,
-  ],
-  [/^(lb-\S+): out to the client$/, (balancer) => t`${balancer}: out to the client`],
-  [/^(FWM \d+ rr): 1 destination, next is (.+)$/, (mark, next) => t`${mark}: 1 destination, next is ${next}`],
-  [
-    /^(FWM \d+ rr): (\d+) destinations, next is (.+)$/,
-    (mark, count, next) => t`${mark}: ${count} destinations, next is ${next}`,
-  ],
-  [/^no destination with a weight$/, () => t`no destination with a weight`],
-  // Bridges and capsules.
-  [/^br0: (\S+) is (\S+), on this machine$/, (address, who) => t`br0: ${address} is ${who}, on this machine`],
-  [/^br0: back to where it came from$/, () => t`br0: back to where it came from`],
-  [/^br0: nobody here has (\S+) any more$/, (address) => t`br0: nobody here has ${address} any more`],
-  [
-    /^nobody on this network is known to have (\S+)$/,
-    (address) => t`nobody on this network is known to have ${address}`,
-  ],
-  [
-    /^vxlan0: (\S+) is behind (\S+): wrapped in (UDP \d+, VNI \d+), then (ESP .+), key (\d+)$/,
-    (address, peer, outer, esp, key) =>
-      t`vxlan0: ${address} is behind ${peer}: wrapped in ${outer}, then ${esp}, key ${key}`,
-  ],
-  [
-    /^vxlan0: (\S+) is behind (\S+): wrapped in (.+)$/,
-    (address, peer, outer) => t`vxlan0: ${address} is behind ${peer}: wrapped in ${outer}`,
-  ],
-  [/^vxlan0: (VNI \d+) is (\S+): unwrapped$/, (vni, network) => t`vxlan0: ${vni} is ${network}: unwrapped`],
-  [/^vxlan0: unwrapped$/, () => t`vxlan0: unwrapped`],
-  [/^vxlan0: wrapped for the way back, (VNI \d+)$/, (vni) => t`vxlan0: wrapped for the way back, ${vni}`],
-  [/^the peer is gone$/, () => t`the peer is gone`],
-  [/^this machine has no such network \(any more\)$/, () => t`this machine has no such network (any more)`],
-  [/^(\S+): to (\S+)$/, (bridge, to) => t`${bridge}: to ${to}`],
-  [/^(\S+): out of (\S+)$/, (bridge, from) => t`${bridge}: out of ${from}`],
-  // At the other end.
-  [/^arrives at (\S+)$/, (host) => t`arrives at ${host}`],
-  [/^arrives in (\S+)$/, (task) => t`arrives in ${task}`],
-  [/^leaves (\S+)$/, (place) => t`leaves ${place}`],
-  [/^the container is gone$/, () => t`the container is gone`],
-  [/^(\S+) takes no port (\d+) from ingress$/, (task, port) => t`${task} takes no port ${port} from ingress`],
-  [/^nothing listens on this machine$/, () => t`nothing listens on this machine`],
-  [/^nothing listens on (.+)$/, (end) => t`nothing listens on ${end}`],
-  [
-    /^(\S+) is paused: it takes the connection, and says nothing$/,
-    (task) => t`${task} is paused: it takes the connection, and says nothing`,
-  ],
-  [
-    /^the load balancer itself answers the ping: that says nothing about tasks$/,
-    () => t`the load balancer itself answers the ping: that says nothing about tasks`,
-  ],
-  [/^(\S+) answers the ping$/, (who) => t`${who} answers the ping`],
-  [/^(\S+) takes the connection$/, (who) => t`${who} takes the connection`],
-  [/^(\S+) answers$/, (who) => t`${who} answers`],
-  [/^answers$/, () => t`answers`],
-  // Home again.
-  [/^answer arrives$/, () => t`answer arrives`],
-  [/^answer arrives at the client$/, () => t`answer arrives at the client`],
-  [/^answer arrives at (\S+)$/, (who) => t`answer arrives at ${who}`],
-  [/^answer arrives on (\S+)$/, (host) => t`answer arrives on ${host}`],
-];
+export function hopRuleText(rule: HopRule): string {
+  const container = 'container' in rule ? shortContainerName(rule.container) : '';
+  switch (rule.code) {
+    case 'dns-answer': {
+      const { name, network } = rule;
+      const addresses = rule.addresses.join(', ');
+      return rule.addresses.length > 1
+        ? t`Docker's DNS (127.0.0.11) resolves ${name} on ${network} to ${addresses}, in random order.`
+        : t`Docker's DNS (127.0.0.11) resolves ${name} on ${network} to ${addresses}.`;
+    }
+    case 'dns-forwarded': {
+      const { name, address } = rule;
+      return t`Docker's DNS (127.0.0.11) forwards ${name} to the host's resolver, which returns ${address}.`;
+    }
+    case 'dns-unknown': {
+      const { name } = rule;
+      return t`DNS cannot resolve ${name}.`;
+    }
+    case 'next-address': {
+      const { tried, name, address } = rule;
+      return t`The connection to ${tried} failed, so the client tries the next address of ${name}, ${address}.`;
+    }
+    case 'route': {
+      const { device, address, network } = rule;
+      return t`${container} sends through ${device}, because ${address} is on ${network}.`;
+    }
+    case 'no-route': {
+      const { address, networks } = rule;
+      return t`${container} has no route to ${address}: its networks (${networks}) are internal.`;
+    }
+    case 'default-route': {
+      const { address, networks, device } = rule;
+      return t`${address} is outside the container's networks (${networks}), so it takes the default route through ${device}.`;
+    }
+    case 'host-local': {
+      const { node } = rule;
+      return t`A process on ${node} connects to its own host.`;
+    }
+    case 'host-sends': {
+      const { node } = rule;
+      return t`A process on ${node} sends through eth0.`;
+    }
+    case 'client-sends': {
+      const { node } = rule;
+      return t`A client outside the cluster connects to ${node}.`;
+    }
+    case 'unroutable': {
+      const { address } = rule;
+      return t`No host has the address ${address}. The packet takes the default route and gets no reply.`;
+    }
+    case 'wire': {
+      const { from, to } = rule;
+      if (from === '') return t`The packet travels from the client to ${to}.`;
+      return to === ''
+        ? t`The packet travels from ${from} to the client.`
+        : t`The packet travels from ${from} to ${to}.`;
+    }
+    case 'tunnel': {
+      const { from, to, port, vni } = rule;
+      return rule.encrypted
+        ? t`The VXLAN packet (UDP ${port}, VNI ${vni}) travels from ${from} to ${to}, encrypted with IPsec.`
+        : t`The VXLAN packet (UDP ${port}, VNI ${vni}) travels from ${from} to ${to}.`;
+    }
+    case 'to-internet': {
+      const { node } = rule;
+      return t`The packet leaves ${node} for the internet by the default route.`;
+    }
+    case 'from-internet': {
+      const { node } = rule;
+      return t`The reply travels from the internet to ${node}.`;
+    }
+    case 'node-in': {
+      const { node } = rule;
+      return t`The packet arrives at ${node}.`;
+    }
+    case 'node-out': {
+      const { node } = rule;
+      return t`The packet leaves ${node}.`;
+    }
+    case 'lost':
+      return `${lostText(rule)} ${dropDetailText(rule.detail)}`;
+    case 'retransmit': {
+      const { attempt } = rule;
+      return t`TCP retransmits the packet (attempt ${attempt}).`;
+    }
+    case 'iptables':
+      return shortContainerName(rule.rule);
+    case 'nat': {
+      const { from, to } = rule;
+      if (rule.target === 'REDIRECT') return t`REDIRECT rewrites the destination port from ${from} to ${to}.`;
+      if (rule.target === 'MASQUERADE') return t`MASQUERADE rewrites the source address from ${from} to ${to}.`;
+      return t`SNAT rewrites the source address from ${from} to ${to}, so that the reply returns to this node.`;
+    }
+    case 'nat-undone': {
+      const { target, from, to } = rule;
+      return t`Conntrack reverses the ${target} rule: ${from} becomes ${to}.`;
+    }
+    case 'conntrack':
+      return `${t`The packet follows the established connection.`} ${hopRuleText(rule.rule)}`;
+    case 'port-unpublished': {
+      const { protocol, port } = rule;
+      return t`Port ${port}/${protocol} is not published, and no process listens on it.`;
+    }
+    case 'icc-disabled': {
+      const { bridge } = rule;
+      return t`Containers on ${bridge} cannot reach each other (enable_icc=false).`;
+    }
+    case 'bridge-host': {
+      const { bridge, address } = rule;
+      return t`${bridge} delivers the packet to the host itself (${address}).`;
+    }
+    case 'bridge-to': {
+      const { bridge } = rule;
+      return t`${bridge} forwards the packet to ${container}.`;
+    }
+    case 'bridge-from': {
+      const { bridge } = rule;
+      return t`${bridge} receives the reply from ${container}.`;
+    }
+    case 'bridge-local': {
+      const { address } = rule;
+      return t`The bridge br0 forwards the packet to ${container} (${address}) on this node.`;
+    }
+    case 'address-unknown': {
+      const { address } = rule;
+      return t`No known endpoint on this network has the address ${address}.`;
+    }
+    case 'address-gone': {
+      const { address } = rule;
+      return t`No container on this node has the address ${address} any more.`;
+    }
+    case 'vip': {
+      const { network, address, service } = rule;
+      return t`${address} is the virtual IP of ${service}. This node's load balancer for ${network} takes the packet.`;
+    }
+    case 'lb-out': {
+      const { network } = rule;
+      return t`The load balancer for ${network} returns the reply to the client.`;
+    }
+    case 'ipvs': {
+      const { count, address } = rule;
+      return plural(count, {
+        one: `IPVS picks the only task, ${container} (${address}).`,
+        other: `IPVS picks ${container} (${address}) from # tasks, round robin.`,
+      });
+    }
+    case 'encapsulate': {
+      const { address, peer, port, vni } = rule;
+      return rule.esp
+        ? t`${address} is on the node at ${peer}. vxlan0 encapsulates the packet (UDP ${port}, VNI ${vni}) and IPsec encrypts it.`
+        : t`${address} is on the node at ${peer}. vxlan0 encapsulates the packet (UDP ${port}, VNI ${vni}).`;
+    }
+    case 'encapsulate-reply': {
+      const { vni } = rule;
+      return t`vxlan0 encapsulates the reply (VNI ${vni}).`;
+    }
+    case 'decapsulate': {
+      const { vni, network } = rule;
+      return t`vxlan0 decapsulates the packet: VNI ${vni} is ${network}.`;
+    }
+    case 'loopback':
+      return t`${container} connects to itself.`;
+    case 'container-in':
+      return t`The packet arrives in ${container}.`;
+    case 'container-out':
+      return t`The reply leaves ${container}.`;
+    case 'paused':
+      return t`${container} is paused. It accepts the connection but does not respond.`;
+    case 'container-replies':
+      return t`${container} responds.`;
+    case 'reply-at-container':
+      return t`The reply arrives at ${container}.`;
+    case 'no-ingress-port': {
+      const { port } = rule;
+      return t`${container} has no ingress rule for port ${port}.`;
+    }
+    case 'not-listening': {
+      const { address } = rule;
+      return t`No process listens on ${address}.`;
+    }
+    case 'host-process': {
+      const { process, port } = rule;
+      return t`${process} listens on port ${port}.`;
+    }
+    case 'internet-closed': {
+      const { address, port } = rule;
+      return t`${address} drops the packet: port ${port} is closed.`;
+    }
+    case 'internet-replies': {
+      const { host } = rule;
+      return t`${host} responds from the internet.`;
+    }
+    case 'ping-reply': {
+      const by = shortContainerName(rule.by);
+      return t`${by} replies to the ping.`;
+    }
+    case 'accepted': {
+      const by = shortContainerName(rule.by);
+      return t`${by} accepts the connection.`;
+    }
+    case 'reply-at-node': {
+      const { node } = rule;
+      return t`The reply arrives at ${node}.`;
+    }
+    case 'no-interface':
+      return t`The container has no interface on this host.`;
+    case 'ingress-in':
+      return t`The packet enters the ingress sandbox through eth1.`;
+    case 'ingress-out':
+      return t`The reply leaves the ingress sandbox through eth1.`;
+    case 'no-backend':
+      return t`IPVS has no running task to send the connection to.`;
+    case 'bridge-back':
+      return t`The bridge br0 forwards the reply.`;
+    case 'decapsulate-reply':
+      return t`vxlan0 decapsulates the reply.`;
+    case 'peer-gone':
+      return t`The destination node is no longer a VXLAN peer.`;
+    case 'network-absent':
+      return t`The network does not exist on this node.`;
+    case 'container-gone':
+      return t`The container no longer exists.`;
+    case 'node-not-listening':
+      return t`No process on this node accepts the connection.`;
+    case 'lb-ping-reply':
+      return t`The load balancer itself replies to the ping, so this says nothing about the tasks.`;
+    case 'replies':
+      return t`The host responds.`;
+    case 'reply-arrives':
+      return t`The reply arrives.`;
+    case 'reply-at-client':
+      return t`The reply arrives at the client.`;
+  }
+}
 
-const endText = (end: string): string => (end === 'the client' ? t`the client` : end);
+function lostText({ from, to, outside }: Extract<HopRule, { code: 'lost' }>): string {
+  if (from && to) return t`The packet is lost between ${from} and ${to}.`;
+  const node = from || to;
+  return outside === 'client'
+    ? t`The packet is lost between ${node} and the client.`
+    : t`The packet is lost between ${node} and the internet.`;
+}
 
-/** Is the rule one that other languages have words for? */
-export const isKnownRule = (rule: string): boolean => reworded(rule, wordings) !== null;
-
-/** `web.1 takes the connection`, in the language of the page. */
-export const hopRule = (rule: string): string => reworded(rule, wordings) ?? rule;
+export { hopRule, isKnownRule } from './hop-rule-legacy.ts';
