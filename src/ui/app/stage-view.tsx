@@ -15,7 +15,8 @@ import { Overview } from '../views/overview/overview-view.tsx';
 const SideBySide = part(() => import('../features/comparison/side-by-side.tsx'));
 const Stage = part(() => import('../views/canvas/stage.tsx'));
 const NetworkView = part(() => import('../views/network/network-view.tsx'));
-const CutStrip = part(() => import('../views/canvas/hands/cut-strip.tsx'));
+const CutStrip = part(() => import('../views/canvas/tools/cut-strip.tsx'));
+const ViewOverlays = part(() => import('../views/canvas/view-overlays.tsx'));
 const GoalGhosts = part(() => import('../views/canvas/goal-ghosts.tsx'));
 const SchedulerView = part(() => import('../views/scheduler/scheduler-view.tsx'));
 
@@ -72,6 +73,7 @@ export function StageView({ phone = false }: { phone?: boolean }) {
             </Suspense>
           </div>
           <Suspense fallback={null}>{lacks && <GoalGhosts />}</Suspense>
+          <Suspense fallback={null}>{afterPicture && <ViewOverlays />}</Suspense>
           <canvas ref={over} className="pointer-events-none absolute inset-0 h-full w-full" width={0} />
         </div>
       </div>

@@ -16,7 +16,7 @@ import { MoreMenu } from './more-menu.tsx';
 import { ViewTabs } from './view-tabs.tsx';
 
 const SimulateButton = part(() => import('./simulate-button.tsx'));
-const StageTools = part(() => import('../../views/canvas/hands/stage-tools.tsx'));
+const ToolsMenu = part(() => import('../../views/canvas/tools-menu.tsx'));
 
 export function TopBar() {
   const watched = useWatched();
@@ -62,7 +62,7 @@ function Actions({ iconsOnly }: { iconsOnly: boolean }) {
   const dialogButton = { variant: 'quiet', 'aria-haspopup': 'dialog', className: 'font-semibold text-t1!' } as const;
   return (
     <div className="ml-auto flex flex-none items-center">
-      <Suspense fallback={null}>{afterPicture && <StageTools phone />}</Suspense>
+      <Suspense fallback={null}>{afterPicture && <ToolsMenu iconOnly={iconsOnly} />}</Suspense>
       {watched ? (
         <Suspense fallback={null}>
           <SimulateButton />

@@ -2,11 +2,11 @@
 
 import { ownSize } from '../../state/element-scale.ts';
 import type { Lens } from '../../state/world.ts';
-import { cutsOf } from '../../views/canvas/hands/cuts.ts';
 import { clusterTargets } from '../../views/canvas/hit-test.ts';
 import type { LogPanel } from '../../views/canvas/raft-layout.ts';
 import type { Box } from '../../views/canvas/scene.ts';
 import { stageOnPage } from '../../views/canvas/stage-on-page.ts';
+import { cutsOf } from '../../views/canvas/tools/cuts.ts';
 import type { City } from '../../views/network/city-layout.ts';
 import { networkOnPage } from '../../views/network/network-on-page.ts';
 import type { Marked } from './differences.ts';

@@ -74,7 +74,7 @@ async function paintStage([lower, upper]: readonly [SvgBrush, SvgBrush], width: 
   const { snapshot, lens, theme, selection, time } = useWorld.getState();
   const painter = new StagePainter(canvasFor(lower), canvasFor(upper), virtualNow, () => {});
   // The Raft lens and the painting of links come on a turn of their own.
-  await Promise.all([import('../../views/canvas/raft-lens.ts'), import('../../views/canvas/hands/painting.ts')]);
+  await import('../../views/canvas/raft-lens.ts');
   await new Promise((resolve) => setTimeout(resolve, 0));
   painter.update({
     snapshot,

@@ -4,8 +4,8 @@
  */
 import { drawCross, drawCrown, drawPower, drawScissors } from './draw-glyphs.ts';
 import { drawHolding } from './draw-holding.ts';
+import { drawPlug, hasPlug, plugOf } from './draw-plug.ts';
 import { drawTask, drawWords } from './draw-task.ts';
-import { drawPlug, hasPlug, plugOf } from './hands/plug.ts';
 import type { MachineMark, TaskMark } from './scene.ts';
 import { type Brush, drawText, forgetFont, type StageLook } from './stage-look.ts';
 

@@ -7,9 +7,7 @@ import { ownPoint, ownSize } from '../../state/element-scale.ts';
 import type { View } from '../../state/geometry.ts';
 import { usePanels } from '../../state/panels.ts';
 import { splitRef } from '../../state/rows.ts';
-import { useTools } from '../../state/tools.ts';
 import { useWorld } from '../../state/world.ts';
-import { bindHands } from './hands/hands.ts';
 import type { StagePainter } from './stage-painter.ts';
 
 const LONG_PRESS_MS = 500;
@@ -26,9 +24,7 @@ export interface PointerBinding {
 
 /** Pan and zoom by d3, selection, hover, menu and terminal by pointer. */
 export function bindPointer(element: HTMLElement, painter: StagePainter, onView: (view: View) => void): PointerBinding {
-  // Before d3: a hand that takes hold of something keeps pan and zoom away.
-  const hands = bindHands(element, painter);
-  const behavior = zoomOver(element, painter, onView, () => hands.isBusy);
+  const behavior = zoomOver(element, painter, onView);
   const host = select(element);
   host.call(behavior).on('dblclick.zoom', null);
   const world = () => useWorld.getState();
@@ -51,13 +47,12 @@ export function bindPointer(element: HTMLElement, painter: StagePainter, onView:
   on('pointermove', (event) => {
     if (event.pointerType === 'touch' || event.buttons !== 0) return;
     const ref = onCanvas(event) ? refAt(event) : null;
-    const hand = onCanvas(event) ? hands.cursorAt(ownPoint(element, event)) : '';
-    element.style.cursor = hand || (ref === null ? '' : 'pointer');
+    element.style.cursor = ref === null ? '' : 'pointer';
     world().setHover(ref);
   });
   on('pointerleave', () => world().setHover(null));
   on('click', (event) => {
-    if (hands.takeClick() || !onCanvas(event) || event.defaultPrevented) return;
+    if (!onCanvas(event) || event.defaultPrevented) return;
     if (pressedLong) {
       pressedLong = false;
       return;
@@ -89,7 +84,6 @@ export function bindPointer(element: HTMLElement, painter: StagePainter, onView:
     const ref = painter.at(x, y, TOUCH_SLACK);
     if (ref === null) return;
     press = setTimeout(() => {
-      if (useTools.getState().gesture) return;
       pressedLong = true;
       world().openMenu(ref, touch.clientX, touch.clientY);
     }, LONG_PRESS_MS);
@@ -106,7 +100,6 @@ export function bindPointer(element: HTMLElement, painter: StagePainter, onView:
     },
     unbind() {
       cancel.abort();
-      hands.unbind();
       endPress();
       host.on('.zoom', null);
     },
@@ -123,7 +116,6 @@ function zoomOver(
   element: HTMLElement,
   painter: StagePainter,
   onView: (view: View) => void,
-  isTaken: () => boolean,
 ): ZoomBehavior<HTMLElement, unknown> {
   // d3 reckons in pixels of the page.
   const scale = () => ownSize(element).scale;
@@ -146,7 +138,7 @@ function zoomOver(
     })
     .clickDistance(5)
     .filter((event: Event) => {
-      if (!(event.target instanceof HTMLCanvasElement) || isTaken()) return false;
+      if (!(event.target instanceof HTMLCanvasElement)) return false;
       if (event instanceof MouseEvent && event.button !== 0) return false;
       return !(event instanceof WheelEvent) || event.cancelable;
     })

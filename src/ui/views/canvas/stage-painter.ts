@@ -8,14 +8,12 @@ import type { Micros, ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { paletteNow, type Theme } from '../../look/palette.ts';
 import { firstPicture } from '../../state/first-picture.ts';
-import type { Point, View } from '../../state/geometry.ts';
-import type { ToolState } from '../../state/tools.ts';
+import type { View } from '../../state/geometry.ts';
 import { clusterAt, paintCluster, paintClusterMoving, Routes } from './cluster-lens.ts';
 import { ShapeStore } from './draw-message.ts';
 import { emphasisOf, resolveSelection } from './emphasis.ts';
 import { Flights } from './flights.ts';
 import type { Frame, Moving } from './frame.ts';
-import type { Stand } from './hands/stand.ts';
 import { layoutScene, type Scene } from './layout.ts';
 import { clusterThings, raftThings, type Thing } from './lens-things.ts';
 import type { RaftScene } from './raft-layout.ts';
@@ -63,8 +61,6 @@ async function fetchRaftLens(): Promise<RaftLens> {
   return { layout, lens, memory: new lens.RaftMemory() };
 }
 
-const fetchHandsPainting = () => import('./hands/painting.ts');
-
 /** Of a map with more tasks than this, pictures are moved while a hand zooms it ... */
 const MOST_LIVE = 3000;
 /** ... until it has rested for so long. */
@@ -98,16 +94,11 @@ export class StagePainter {
   #raftLens: RaftLens | null = null;
   #input = emptyInput;
   #view: View = { k: 1, x: 0, y: 0 };
-  #painting: typeof import('./hands/painting.ts') | null = null;
-  #hands: Pick<ToolState, 'gesture' | 'nearLink'> = { gesture: null, nearLink: null };
-  /** Hands or odd links are on the upper canvas: it is painted whole. */
-  #handsPainted = false;
   readonly #stills = new Stills();
   /** Wall time at which the hand that zooms a large map will have rested; 0: none does. */
   #restAt = 0;
   /** The last scene of the whole map. */
   #whole: Scene | null = null;
-  #stand: { scene: Scene | RaftScene; view: View; stand: Stand } | null = null;
   #width = 0;
   #height = 0;
   #density = 1;
@@ -142,10 +133,6 @@ export class StagePainter {
       this.#raftLens = raftLens;
       this.#repaint();
     });
-    void firstPicture.then(fetchHandsPainting).then((painting) => {
-      this.#painting = painting;
-      this.#repaint();
-    });
   }
 
   get width(): number {
@@ -169,32 +156,12 @@ export class StagePainter {
     return this.#raft;
   }
 
-  /** Where things stand on the screen now, for hands. */
-  get stand(): Stand | null {
-    const scene = this.#raft ?? this.#scene;
-    if (!scene || !this.#painting) return null;
-    const { clusterStand, raftStand } = this.#painting;
-    if (this.#stand?.scene !== scene || this.#stand.view !== this.#view) {
-      const stand = 'seats' in scene ? raftStand(scene, this.#view) : clusterStand(scene, this.#view);
-      this.#stand = { scene, view: this.#view, stand };
-    }
-    return this.#stand.stand;
-  }
-
   /** Its things, for the switch from or to another lens; null: the lens is not laid out yet. */
   things(lens: StageInput['lens']): Thing[] | null {
     const look = this.#frame?.look;
     if (!look) return null;
     if (lens === 'raft') return this.#raft ? raftThings(this.#raft, this.#view, look) : null;
     return this.#scene ? clusterThings(this.#scene, this.#view, look) : null;
-  }
-
-  /** A hand moves on the stage. */
-  setHands(hands: Pick<ToolState, 'gesture' | 'nearLink'>): void {
-    if (this.#hands.gesture === hands.gesture && this.#hands.nearLink === hands.nearLink) return;
-    this.#hands = hands;
-    this.#needsMoving = true;
-    this.#schedule();
   }
 
   resize(width: number, height: number, density: number): void {
@@ -280,7 +247,6 @@ export class StagePainter {
     if (snapshot && snapshot.messages !== before?.messages)
       this.#flights.take(snapshot.messages, performance.now(), this.#input.playing ? this.#input.rate : 0);
     if (this.#flights.live.size > 0 || !this.#input.playing) this.#needsMoving = true;
-    if (snapshot?.links !== before?.links) this.#needsMoving = true;
     // Timers begin anew with every heartbeat: soon enough to be seen, not with every picture.
     if (snapshot?.machines !== before?.machines)
       this.#nextTimerAt = Math.min(this.#nextTimerAt, this.#movedAt + TIMER_NEWS_MS);
@@ -386,16 +352,6 @@ export class StagePainter {
     this.#onScene(this.#scene);
   }
 
-  /** The way of a message on the screen. */
-  #wayBetween(from: string, to: string): readonly Point[] | null {
-    const { k, x, y } = this.#view;
-    if (this.#raft) {
-      const way = this.#raftLens?.memory.between(this.#raft, from, to);
-      return way?.points.map((point) => ({ x: point.x * k + x, y: point.y * k + y })) ?? null;
-    }
-    return this.#scene ? (this.#routes.between(this.#scene, this.#view, from, to)?.points ?? null) : null;
-  }
-
   #paintStanding(frame: Frame): number {
     if (this.#raft) {
       const painted = this.#painted;
@@ -421,20 +377,12 @@ export class StagePainter {
     this.#flights.sweep(now, wall, rate);
     let moving: Moving = { flying: false, timerMs: null };
     const raftLens = this.#raftLens;
-    const painting = this.#painting;
-    const cuts = this.#input.snapshot && painting ? painting.cutsOf(this.#input.snapshot) : null;
-    const hasHands = this.#hands.gesture !== null || this.#hands.nearLink !== null || (cuts?.odd.length ?? 0) > 0;
-    if (hasHands || this.#handsPainted) raftLens?.memory.forget();
     if (this.#raft && raftLens) {
       const { lens, memory } = raftLens;
       moving = lens.paintRaftMoving(this.#upperBrush, this.#raft, frame, this.#flights, memory, now, wall);
     } else if (this.#scene) {
       moving = paintClusterMoving(this.#upperBrush, this.#scene, frame, this.#flights, this.#routes, now, wall);
     }
-    const stand = hasHands || (cuts?.letters.size ?? 0) > 0 ? this.stand : null;
-    this.#handsPainted = stand !== null;
-    if (stand && cuts && painting)
-      painting.paintHands(this.#upperBrush, this.#hands, cuts, stand, frame, (a, b) => this.#wayBetween(a, b));
     const playing = rate > 0;
     this.#needsMoving = playing && moving.flying;
     const expiry = this.#scene?.nextExpiry ?? null;

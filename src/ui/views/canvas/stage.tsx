@@ -28,7 +28,6 @@ import { withPreview } from './with-preview.ts';
 
 /** What one does on the stage comes after the first picture. */
 const MiniMap = part(() => import('./mini-map.tsx'));
-const HandsView = part(() => import('./hands/hands-view.tsx'));
 
 export default function Stage(): JSX.Element {
   const place = useRef<HTMLDivElement>(null);
@@ -65,10 +64,7 @@ export default function Stage(): JSX.Element {
     void firstPicture.then(async () => {
       const { bindPointer } = await retrying(() => import('./pointer.ts'));
       if (gone || !place.current) return;
-      pointer = bindPointer(place.current, own, (view) => {
-        const isZoomed = view.k > 1.001;
-        useTools.getState().set({ view, showAll: isZoomed ? reset.current : null });
-      });
+      pointer = bindPointer(place.current, own, (view) => useTools.getState().set({ view }));
       const { reset: showAll, zoomBy, moveTo } = pointer;
       useTools.getState().set({ move: { showAll, zoomBy, moveTo } });
       reset.current = pointer.reset;
@@ -77,7 +73,7 @@ export default function Stage(): JSX.Element {
       observer.disconnect();
       forgetDensity();
       gone = true;
-      useTools.getState().set({ showAll: null, move: null, view: wholeView });
+      useTools.getState().set({ move: null, view: wholeView });
       pointer?.unbind();
       for (const leave of untell) leave();
       if (stageOnPage.painter === own) stageOnPage.painter = null;
@@ -114,8 +110,6 @@ export default function Stage(): JSX.Element {
   // biome-ignore lint/correctness/useExhaustiveDependencies: another palette is read from the page itself.
   useEffect(() => painter.current?.setPalette(), [projector]);
 
-  useEffect(() => useTools.subscribe((state) => painter.current?.setHands(state)), []);
-
   // biome-ignore lint/correctness/useExhaustiveDependencies: another lens begins unzoomed.
   useEffect(() => reset.current(), [lens]);
 
@@ -128,12 +122,7 @@ export default function Stage(): JSX.Element {
     >
       <canvas aria-label={summary} className="absolute inset-0 h-full w-full" ref={lower} role="img" />
       <canvas className="pointer-events-none absolute inset-0 h-full w-full" ref={upper} />
-      {afterPicture && (
-        <Suspense fallback={null}>
-          <HandsView />
-          {scene && <MiniMap scene={scene} />}
-        </Suspense>
-      )}
+      {afterPicture && <Suspense fallback={null}>{scene && <MiniMap scene={scene} />}</Suspense>}
       <Outline onFocusRef={setFocus} scene={scene} />
     </section>
   );

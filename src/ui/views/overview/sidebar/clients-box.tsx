@@ -1,27 +1,12 @@
 /** The clients outside the swarm: how many requests they send, and how many of those succeeded. */
 import { t } from '@lingui/core/macro';
 import { type JSX, memo } from 'react';
-import { ambientLoad, setClientRate, useCanFault } from '../../../actions/quick-actions.ts';
-import { Menu } from '../../../components/menu.tsx';
+import { useCanFault } from '../../../actions/quick-actions.ts';
 import { useWorld } from '../../../state/world.ts';
-
-const RATES = [0, 1, 2, 5, 20, 100];
-
-const rateText = (perSecond: number): string => (perSecond === 0 ? t`Off` : t`${perSecond} req/s`);
+import { ClientRateMenu } from '../../canvas/client-rate-menu.tsx';
 
 export const ClientsBox = memo(function ClientsBox(): JSX.Element | null {
-  const isSimulated = useCanFault();
-  const rate = useWorld(({ snapshot }) => {
-    const load = ambientLoad(snapshot);
-    return load?.running ? load.perSecond : 0;
-  });
-  if (!isSimulated) return null;
-  const items = RATES.map((perSecond) => ({
-    label: rateText(perSecond),
-    checked: perSecond === rate,
-    onAction: () => void setClientRate(perSecond),
-  }));
-  const current = rateText(rate);
+  if (!useCanFault()) return null;
   return (
     <section
       aria-label={t`Clients`}
@@ -29,15 +14,7 @@ export const ClientsBox = memo(function ClientsBox(): JSX.Element | null {
     >
       <div className="flex items-center justify-between gap-1">
         <h2 className="text-lens font-bold">{t`Clients`}</h2>
-        <Menu
-          variant="quiet"
-          size="small"
-          aria-label={t`Request rate: ${current}`}
-          placement="top end"
-          sections={[{ title: t`Requests to published ports`, selection: 'single', items }]}
-        >
-          {current}
-        </Menu>
+        <ClientRateMenu />
       </div>
       <Counters />
     </section>

@@ -17,18 +17,18 @@ const told = (links: LinkView[]) => {
   return [...cuts.islands.map(({ letter, machines }) => `${letter} ${machines.join('+')}`), ...odd];
 };
 
-describe('what is cut', () => {
+describe('cutsOf', () => {
   it.each<[string, LinkView[], string[]]>([
     ['nothing', [], []],
     ['both directions alike are one line', both('node1', 'node2', { delayMs: 200 }), ['1 node1↔node2 200 ms']],
-    ['one direction is told as such', [link('node2', 'node1', { cut: true })], ['1 node2→node1 cut']],
+    ['one direction is listed as such', [link('node2', 'node1', { cut: true })], ['1 node2→node1 cut']],
     [
       'directions that differ are two',
       [link('node1', 'node2', { cut: true }), link('node2', 'node1', { loss: 0.1 })],
-      ['1 node1→node2 cut', '2 node2→node1 10 % lost'],
+      ['1 node1→node2 cut', '2 node2→node1 10 % loss'],
     ],
     [
-      'cuts that part the cluster are its islands, and no more',
+      'cuts that split the cluster are listed only as partitions',
       [
         ...names.slice(1).flatMap((name) => both('node1', name, { cut: true })),
         ...both('node2', 'node3', { delayMs: 50 }),

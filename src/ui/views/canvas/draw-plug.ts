@@ -1,7 +1,7 @@
 /** The plug of a machine's cable: where it is, and what it looks like. */
-import type { Point } from '../../../state/geometry.ts';
-import type { Box, MachineMark } from '../scene.ts';
-import type { Brush } from '../stage-look.ts';
+import type { Point } from '../../state/geometry.ts';
+import type { Box, MachineMark } from './scene.ts';
+import type { Brush } from './stage-look.ts';
 
 /** A loose plug lies this far beside its socket, in the gap between machines. */
 const LOOSE = 26;

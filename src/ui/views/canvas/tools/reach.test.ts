@@ -28,12 +28,12 @@ const around =
   (...island: string[]): AlsoCut =>
   (a, b) =>
     island.includes(a) !== island.includes(b);
-const told = (snapshot: Snapshot, also?: AlsoCut) =>
+const described = (snapshot: Snapshot, also?: AlsoCut) =>
   islandsOf(snapshot, also).map(({ letter, machines, verdict }) => `${letter} ${machines.join('+')}: ${verdict}`);
 
 describe('islands', () => {
   it('are one while nothing is cut', () => {
-    expect(told(world())).toEqual(['A node1+node2+node3+node4+node5+node6: 5 of 5 managers: keeps leader node1']);
+    expect(described(world())).toEqual(['A node1+node2+node3+node4+node5+node6: 5 of 5 managers: keeps leader node1']);
   });
 
   it.each([
@@ -45,7 +45,7 @@ describe('islands', () => {
       ['node4', 'node5'],
       ['3 of 5 managers: keeps leader node1', '2 of 5 managers: no quorum'],
     ],
-    [['node6'], ['5 of 5 managers: keeps leader node1', 'no manager: what runs goes on, nothing can change']],
+    [['node6'], ['5 of 5 managers: keeps leader node1', 'no manager: containers keep running, nothing can change']],
   ])('around %j', (island, verdicts) => {
     expect(islandsOf(world(), around(...island)).map(({ verdict }) => verdict)).toEqual(verdicts);
   });
@@ -53,7 +53,7 @@ describe('islands', () => {
   it('need both directions cut', () => {
     expect(islandsOf(world({ links: names.slice(1).map((name) => cut('node1', name)) }))).toHaveLength(1);
     const both = names.slice(1).flatMap((name) => [cut('node1', name), cut(name, 'node1')]);
-    expect(told(world({ links: both }))[0]).toBe('A node1: 1 of 5 managers: no quorum');
+    expect(described(world({ links: both }))[0]).toBe('A node1: 1 of 5 managers: no quorum');
   });
 
   it('hold together over one machine that reaches both', () => {
@@ -61,8 +61,8 @@ describe('islands', () => {
     expect(islandsOf(world({ links }))).toHaveLength(1);
   });
 
-  it('count nobody without power, and leave alone who has no cable', () => {
-    expect(told(world({ off: ['node2'], loose: ['node3'] }))).toEqual([
+  it('leave out nodes that are off, and isolate a disconnected one', () => {
+    expect(described(world({ off: ['node2'], loose: ['node3'] }))).toEqual([
       'A node1+node4+node5+node6: 3 of 5 managers: keeps leader node1',
       'B node3: 1 of 5 managers: no quorum',
     ]);
@@ -72,10 +72,10 @@ describe('islands', () => {
 it.each([
   [{ cut: true }, 'cut'],
   [{ delayMs: 200 }, '200 ms'],
-  [{ delayMs: 20.5, jitterMs: 5, loss: 0.05 }, '21 ms, ±5 ms, 5 % lost'],
-  [{ clogged: true }, 'clogged'],
+  [{ delayMs: 20.5, jitterMs: 5, loss: 0.05 }, '21 ms, ±5 ms, 5 % loss'],
+  [{ clogged: true }, 'packets held back'],
   [{}, ''],
-])('a link with %j is told as "%s"', (change, text) => {
+])('a link with %j is described as "%s"', (change, text) => {
   expect(linkText({ ...cut('node1', 'node2'), cut: false, ...change })).toBe(text);
 });
 

@@ -1,25 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { Point } from '../../../state/geometry.ts';
-import { distanceToLine, isInside, isOut, sideOf, wholeStroke } from './stroke.ts';
+import { isInside, sideOf, wholeStroke } from './stroke.ts';
 
 const at = (x: number, y: number): Point => ({ x, y });
 const circle = Array.from({ length: 24 }, (_, step) =>
   at(100 + 50 * Math.cos((step / 23) * 2 * Math.PI), 100 + 50 * Math.sin((step / 23) * 2 * Math.PI)),
 );
 
-describe('a cable', () => {
-  it('gives when pulled far, and holds only when brought back near', () => {
-    let out = false;
-    const states = [10, 40, 45, 40, 25, 19, 30].map((distance) => {
-      out = isOut(out, distance);
-      return out;
-    });
-    expect(states).toEqual([false, false, true, true, true, false, false]);
-  });
-});
-
 describe('a stroke', () => {
-  it('parts the whole stage, however short it is', () => {
+  it('divides the whole view, however short it is', () => {
     const stroke = wholeStroke([at(100, 100), at(100, 140)]);
     const left = [at(0, 0), at(90, 500), at(99, 120)].map((point) => sideOf(stroke, point));
     const right = [at(101, 120), at(700, 3), at(150, 900)].map((point) => sideOf(stroke, point));
@@ -42,12 +31,7 @@ describe('a stroke', () => {
   });
 });
 
-it('a lasso holds what has its middle inside', () => {
+it('a lasso selects a box whose centre is inside', () => {
   expect(isInside(circle, { x: 90, y: 90, w: 40, h: 20 })).toBe(true);
   expect(isInside(circle, { x: 140, y: 90, w: 40, h: 20 })).toBe(false);
-});
-
-it('a line is as far away as its nearest point', () => {
-  expect(distanceToLine(at(5, 3), at(0, 0), at(10, 0))).toBe(3);
-  expect(distanceToLine(at(13, 4), at(0, 0), at(10, 0))).toBe(5);
 });

@@ -1,0 +1,54 @@
+/** A line above the view that lists the partitions, or else the degraded links, and can restore them. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import { carryOut } from '../../../actions/effects.ts';
+import { mendActs } from '../../../actions/link-acts.ts';
+import { Button } from '../../../components/button.tsx';
+import { useWorld } from '../../../state/world.ts';
+import { cutsOf } from './cuts.ts';
+import { Tag } from './node-tags.tsx';
+import { namesText } from './reach.ts';
+
+/** Further entries are only counted. */
+export const MAX_ENTRIES = 4;
+
+export function restoreLinks(): void {
+  const { snapshot } = useWorld.getState();
+  if (snapshot) carryOut(mendActs(snapshot));
+}
+
+export default function CutStrip(): JSX.Element {
+  const { islands, odd } = useWorld(({ snapshot }) => cutsOf(snapshot));
+  const entries =
+    islands.length > 1
+      ? islands.map(({ letter, machines, verdict, hasQuorum }) => ({
+          tag: letter,
+          names: namesText(machines, 3),
+          text: verdict,
+          isGrave: !hasQuorum,
+        }))
+      : odd.map(({ number, from, to, both, words }) => ({
+          tag: String(number),
+          names: `${from} ${both ? '↔' : '→'} ${to}`,
+          text: words,
+          isGrave: false,
+        }));
+  const more = entries.length - MAX_ENTRIES;
+  return (
+    <section
+      aria-label={t`Network faults`}
+      className="flex flex-none flex-wrap items-center gap-x-5 gap-y-1 px-5 pb-1 text-small max-[720px]:px-[14px]"
+    >
+      {entries.slice(0, MAX_ENTRIES).map(({ tag, names, text, isGrave }) => (
+        <span key={tag} className="flex min-h-6 items-center gap-2">
+          <Tag text={tag} />
+          <span>
+            <b>{names}</b> <span className={isGrave ? 'text-danger' : ''}>{text}</span>
+          </span>
+        </span>
+      ))}
+      {more > 0 && <span>{t`and ${more} more`}</span>}
+      <Button size="small" onClick={restoreLinks} className="ml-auto">{t`Restore all links`}</Button>
+    </section>
+  );
+}

@@ -1,0 +1,62 @@
+/** Summarises the links that are cut or degraded: as partitions where they split the cluster, otherwise one by one. */
+import { t } from '@lingui/core/macro';
+import type { LinkView, Snapshot } from '../../../../protocol/snapshot.ts';
+import { type Island, islandsOf, linkText } from './reach.ts';
+
+export interface Cuts {
+  /** More than one means that the cluster is partitioned. Disconnected nodes are left out, because they say so themselves. */
+  islands: readonly Island[];
+  /** Each node's partition, while there are several. */
+  letters: ReadonlyMap<string, string>;
+  /** The affected links that the partitions do not account for. */
+  odd: readonly OddLink[];
+}
+
+export interface OddLink {
+  /** Also shown on the link's two nodes. */
+  number: number;
+  from: string;
+  to: string;
+  /** The other direction is in the same state. */
+  both: boolean;
+  words: string;
+}
+
+const none: Cuts = { islands: [], letters: new Map(), odd: [] };
+const cache = new WeakMap<readonly LinkView[], { key: string; cuts: Cuts }>();
+
+/** Returns the same object until a link, a node's power or the quorum changes. */
+export function cutsOf(snapshot: Snapshot | null): Cuts {
+  if (!snapshot?.links?.length) return none;
+  const { links, machines, quorum } = snapshot;
+  const key = `${machines.map(({ power, cable }) => Number(power) * 2 + Number(cable)).join('')} ${quorum?.leader} ${quorum?.members.length}`;
+  const cached = cache.get(links);
+  if (cached?.key === key) return cached.cuts;
+  const islands = islandsOf({ machines: machines.filter(({ cable }) => cable), links, quorum });
+  const letters = new Map(
+    islands.flatMap(({ letter, machines: names }) => names.map((name) => [name, letter] as const)),
+  );
+  const isBetweenIslands = ({ from, to, cut }: LinkView) => cut && letters.get(from) !== letters.get(to);
+  const cuts: Cuts = {
+    islands,
+    letters: islands.length > 1 ? letters : new Map(),
+    odd: oddLinks(links.filter((link) => !isBetweenIslands(link))),
+  };
+  cache.set(links, { key, cuts });
+  return cuts;
+}
+
+/** Merges the two directions of a link if they are in the same state. */
+function oddLinks(links: readonly LinkView[]): OddLink[] {
+  const texts = new Map(links.map((link) => [`${link.from} ${link.to}`, linkText(link)]));
+  const isSymmetric = ({ from, to }: LinkView): boolean => texts.get(`${from} ${to}`) === texts.get(`${to} ${from}`);
+  return links
+    .filter((link) => link.from < link.to || !isSymmetric(link))
+    .map((link, index) => ({
+      number: index + 1,
+      from: link.from,
+      to: link.to,
+      both: isSymmetric(link),
+      words: linkText(link) || t`degraded`,
+    }));
+}

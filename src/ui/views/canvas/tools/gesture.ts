@@ -1,0 +1,52 @@
+/** Works out what a stroke over the current view would do, and does it when the pointer is released. */
+import type { ObjectRef } from '../../../../protocol/events.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { carryOut } from '../../../actions/effects.ts';
+import { partitionActs } from '../../../actions/link-acts.ts';
+import type { Point } from '../../../state/geometry.ts';
+import type { Tool } from '../../../state/tools.ts';
+import { useWorld } from '../../../state/world.ts';
+import type { ObjectBoxes } from '../object-boxes.ts';
+import { type Island, islandsOf } from './reach.ts';
+import { centreOf, isInside, sideOf, wholeStroke } from './stroke.ts';
+
+export type Gesture = { path: readonly Point[]; boxes: ObjectBoxes } & (
+  | {
+      tool: 'scissors' /** The nodes on one side of the stroke. */;
+      side: readonly string[];
+      islands: readonly Island[];
+    }
+  | { tool: 'lasso'; refs: readonly ObjectRef[] }
+);
+
+export function gestureOf(tool: Tool, path: readonly Point[], boxes: ObjectBoxes, snapshot: Snapshot): Gesture {
+  if (tool === 'lasso') return { tool, path, boxes, refs: refsInside(path, boxes) };
+  const side = smallerSide(path, boxes, snapshot);
+  const inside = new Set(side);
+  const islands = side.length > 0 ? islandsOf(snapshot, (a, b) => inside.has(a) !== inside.has(b)) : [];
+  return { tool, path, boxes, side, islands };
+}
+
+/** Nodes that the view does not show stay with the larger side. */
+function smallerSide(path: readonly Point[], boxes: ObjectBoxes, { machines }: Snapshot): string[] {
+  const stroke = wholeStroke(path);
+  const sides: [string[], string[]] = [[], []];
+  for (const { name } of machines) {
+    const box = boxes.get(`machine:${name}`);
+    if (box) sides[sideOf(stroke, centreOf(box)) ? 0 : 1].push(name);
+  }
+  return sides[0].length < sides[1].length ? sides[0] : sides[1];
+}
+
+/** Returns the nodes inside a lasso; if there are none, the tasks and containers. */
+function refsInside(path: readonly Point[], boxes: ObjectBoxes): ObjectRef[] {
+  const inside = [...boxes].filter(([, box]) => isInside(path, box)).map(([ref]) => ref);
+  const machines = inside.filter((ref) => ref.startsWith('machine:'));
+  return machines.length > 0 ? machines : inside.filter((ref) => /^(task|container):/.test(ref));
+}
+
+export function finishGesture(gesture: Gesture): void {
+  const { snapshot, pick } = useWorld.getState();
+  if (gesture.tool === 'lasso') pick(gesture.refs);
+  else if (snapshot) carryOut(partitionActs(snapshot, gesture.side));
+}

@@ -1,0 +1,192 @@
+/** The panel for a node's links: delay, jitter and loss as sliders, and cuts by direction. The view stays usable beside it. */
+import { t } from '@lingui/core/macro';
+import { X } from 'lucide-react';
+import { type JSX, useEffect, useRef, useState } from 'react';
+import { usualLink } from '../../../../protocol/snapshot.ts';
+import { carryOut } from '../../../actions/effects.ts';
+import {
+  type DirectionFault,
+  directionActs,
+  linkActs,
+  linkBetween,
+  type QualityField,
+  qualityActs,
+  qualityOf,
+} from '../../../actions/link-acts.ts';
+import { Button } from '../../../components/button.tsx';
+import { type LinkChoice, useTools } from '../../../state/tools.ts';
+import { useWorld } from '../../../state/world.ts';
+import { floatingPanel } from './look.ts';
+
+interface Scale {
+  field: QualityField;
+  name: string;
+  /** The slider's values; the first is the default. */
+  stops: readonly number[];
+  text(value: number): string;
+}
+
+const milliseconds = (value: number): string => (value >= 1000 ? `${value / 1000} s` : `${value} ms`);
+const durations = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000];
+const scales: readonly Scale[] = [
+  { field: 'delayMs', name: t`Delay`, stops: [usualLink.delayMs, ...durations, 5000], text: milliseconds },
+  {
+    field: 'jitterMs',
+    name: t`Jitter`,
+    stops: [usualLink.jitterMs, ...durations],
+    text: (value) => `± ${milliseconds(value)}`,
+  },
+  {
+    field: 'loss',
+    name: t`Loss`,
+    stops: [0, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5, 0.7, 0.9, 1],
+    text: (value) => `${Math.round(value * 100)} %`,
+  },
+];
+
+/** A slider that is moved by keys takes effect after it has rested this long. */
+const KEY_REST_MS = 250;
+
+const choose = (link: LinkChoice | null): void => useTools.getState().set({ link });
+
+export default function LinkPanel({ link: { from, to } }: { link: LinkChoice }): JSX.Element {
+  const panel = useRef<HTMLElement>(null);
+  useEffect(() => {
+    let before = document.activeElement;
+    // A menu that opened the panel gives the focus back to its own button first.
+    const timer = setTimeout(() => {
+      if (panel.current?.contains(document.activeElement)) return;
+      before = document.activeElement;
+      panel.current?.querySelector('input')?.focus();
+    }, 50);
+    return () => {
+      clearTimeout(timer);
+      if (before instanceof HTMLElement) before.focus({ preventScroll: true });
+    };
+  }, []);
+  const names = useWorld(({ snapshot }) => snapshot?.machines.map(({ name }) => name).join(' ') ?? '').split(' ');
+  const select = 'h-8 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-1 max-[720px]:h-11';
+  return (
+    <section
+      ref={panel}
+      aria-label={t`Link quality`}
+      data-tool-panel=""
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape') return;
+        event.stopPropagation();
+        choose(null);
+      }}
+      className={`${floatingPanel} top-2 right-2 grid max-h-[calc(100%-16px)] w-[300px] gap-1 overflow-y-auto px-3 pt-1 pb-3`}
+    >
+      <div className="flex items-center justify-between gap-2">
+        <h2 className="text-lens font-bold">{t`Link quality`}</h2>
+        <Button variant="quiet" icon={X} aria-label={t`Close`} onClick={() => choose(null)} className="-mr-2" />
+      </div>
+      <div className="flex items-center gap-2">
+        <select
+          aria-label={t`First node`}
+          value={from}
+          onChange={({ target: { value } }) => choose({ from: value, to: to === value ? null : to })}
+          className={select}
+        >
+          {names.map((name) => (
+            <option key={name}>{name}</option>
+          ))}
+        </select>
+        ↔
+        <select
+          aria-label={t`Second node`}
+          value={to ?? ''}
+          onChange={({ target }) => choose({ from, to: target.value || null })}
+          className={select}
+        >
+          <option value="">{t`all other nodes`}</option>
+          {names.map((name) => name !== from && <option key={name}>{name}</option>)}
+        </select>
+      </div>
+      {scales.map((scale) => (
+        <QualitySlider key={`${scale.field} ${from} ${to}`} scale={scale} from={from} to={to} />
+      ))}
+      {to !== null && <Direction from={from} to={to} />}
+      {to !== null && <Direction from={to} to={from} />}
+      <Button onClick={() => reset(from, to)} className="mt-1">{t`Reset`}</Button>
+    </section>
+  );
+}
+
+function reset(from: string, to: string | null): void {
+  const { snapshot } = useWorld.getState();
+  if (!snapshot) return;
+  const { links = [], machines } = snapshot;
+  const others = to === null ? machines.map(({ name }) => name) : [to];
+  const isChosen = (a: string, b: string): boolean => a === from && others.includes(b);
+  const clogged = links.filter(
+    (link) => link.clogged && (isChosen(link.from, link.to) || isChosen(link.to, link.from)),
+  );
+  const { delayMs, jitterMs, loss } = usualLink;
+  carryOut([
+    ...others.flatMap((other) => linkActs(links, [from, other], false)),
+    ...clogged.flatMap((link) => directionActs('link-unclog', link.from, link.to)),
+    ...qualityActs(snapshot, from, to, { delayMs, jitterMs, loss }),
+  ]);
+}
+
+function apply(field: QualityField, from: string, to: string | null, value: number): void {
+  const { snapshot } = useWorld.getState();
+  if (snapshot) carryOut(qualityActs(snapshot, from, to, { [field]: value }));
+}
+
+/** Takes effect when it is released. */
+function QualitySlider({ scale, from, to }: { scale: Scale } & LinkChoice): JSX.Element {
+  const { field, name, stops, text } = scale;
+  const value = useWorld(({ snapshot }) => (snapshot ? qualityOf(snapshot, from, to)[field] : stops[0]!));
+  // The chosen stop is shown until the snapshot has caught up with it.
+  const [chosen, setChosen] = useState<number | null>(null);
+  const [isPressed, setPressed] = useState(false);
+  const wanted = chosen === null ? value : stops[chosen]!;
+  useEffect(() => {
+    if (isPressed) return;
+    if (wanted === value) return setChosen(null);
+    const timer = setTimeout(() => apply(field, from, to, wanted), KEY_REST_MS);
+    return () => clearTimeout(timer);
+  }, [isPressed, wanted, value, field, from, to]);
+  const nearest = stops.findIndex((stop) => stop >= value);
+  return (
+    <label className="flex items-center gap-2">
+      <span className="min-w-12 flex-none text-t2">{name}</span>
+      <input
+        type="range"
+        min={0}
+        max={stops.length - 1}
+        value={chosen ?? (nearest < 0 ? stops.length - 1 : nearest)}
+        aria-valuetext={text(wanted)}
+        onChange={({ target }) => setChosen(Number(target.value))}
+        onPointerDown={() => setPressed(true)}
+        onPointerUp={() => setPressed(false)}
+        onPointerCancel={() => setPressed(false)}
+        className="h-7 min-w-0 flex-1 accent-accent max-[720px]:h-11"
+      />
+      <span className="w-16 flex-none text-right font-mono text-caption">{text(wanted)}</span>
+    </label>
+  );
+}
+
+function Direction({ from, to }: { from: string; to: string }): JSX.Element {
+  const link = useWorld(({ snapshot }) => linkBetween(snapshot?.links ?? [], from, to));
+  const button = (label: string, kind: DirectionFault, tooltip?: string): JSX.Element => (
+    <Button size="small" tooltip={tooltip} onClick={() => carryOut(directionActs(kind, from, to))}>
+      {label}
+    </Button>
+  );
+  return (
+    <fieldset className="flex min-w-0 items-center gap-1" aria-label={t`From ${from} to ${to}`}>
+      <span className="grow truncate text-t2">
+        {from} → {to}
+      </span>
+      {link?.cut ? button(t`Restore`, 'link-mend') : button(t`Cut`, 'link-cut')}
+      {link?.clogged
+        ? button(t`Release`, 'link-unclog')
+        : button(t`Hold`, 'link-clog', t`Holds packets back until you release them`)}
+    </fieldset>
+  );
+}

@@ -1,0 +1,7 @@
+/** The class names that the panels floating over a view share. */
+
+export const floatingPanel =
+  'absolute z-20 rounded-card border border-line2 bg-stage text-small text-t1 shadow-overlay';
+
+/** A bar at the bottom of the view. */
+export const floatingBar = `${floatingPanel} inset-x-0 bottom-2 mx-auto flex w-fit max-w-[calc(100%-16px)] flex-wrap items-center gap-2 px-3 py-1.5 max-[720px]:fixed max-[720px]:bottom-40`;

@@ -1,0 +1,47 @@
+/** Marks nodes with the letter of their partition and the numbers of their degraded links. */
+import type { JSX } from 'react';
+import type { ObjectBoxes } from '../object-boxes.ts';
+
+/** A smaller node would disappear under its tag. */
+const MIN_WIDTH = 36;
+
+/** A letter in a square stands for a partition, a number in a circle for a link. */
+export function Tag({ text }: { text: string }): JSX.Element {
+  const shape = /^\d/.test(text)
+    ? 'rounded-full border-[1.5px] border-t1 bg-stage'
+    : 'rounded-[4px] bg-inverse text-on-inverse';
+  return (
+    <span className={`flex size-5 flex-none items-center justify-center text-caption font-bold ${shape}`}>{text}</span>
+  );
+}
+
+interface Props {
+  boxes: ObjectBoxes;
+  tags: readonly (readonly [machine: string, text: string])[];
+}
+
+/** The list above the view gives screen readers the same information. */
+export function NodeTags({ boxes, tags }: Props): JSX.Element {
+  const byMachine = new Map<string, string[]>();
+  for (const [machine, text] of tags) byMachine.set(machine, [...(byMachine.get(machine) ?? []), text]);
+  return (
+    <div aria-hidden="true" className="pointer-events-none absolute inset-0 overflow-hidden">
+      {[...byMachine].map(([machine, texts]) => {
+        const box = boxes.get(`machine:${machine}`);
+        if (!box || box.w < MIN_WIDTH) return null;
+        return (
+          <div
+            key={machine}
+            data-tag-of={machine}
+            className="absolute flex gap-0.5"
+            style={{ left: box.x - 5, top: Math.max(0, box.y - 11) }}
+          >
+            {texts.map((text) => (
+              <Tag key={text} text={text} />
+            ))}
+          </div>
+        );
+      })}
+    </div>
+  );
+}

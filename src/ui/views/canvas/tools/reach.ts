@@ -1,0 +1,89 @@
+/**
+ * Works out the partitions that cut links create, and what each can do: only a majority of the managers can elect a leader and
+ * commit (Raft paper, section 5.2). It also answers for cuts that are only being drawn.
+ */
+import { plural, t } from '@lingui/core/macro';
+import type { LinkView, Snapshot } from '../../../../protocol/snapshot.ts';
+
+/** A group of nodes that can reach each other. */
+export interface Island {
+  /** Also shown on the group's nodes. */
+  letter: string;
+  machines: readonly string[];
+  verdict: string;
+  hasQuorum: boolean;
+}
+
+/** Returns true if a pair counts as cut in both directions, in addition to the real cuts. */
+export type AlsoCut = (a: string, b: string) => boolean;
+
+type Topology = Pick<Snapshot, 'machines' | 'links' | 'quorum'>;
+
+/** Returns the partitions in node order. Nodes that are off belong to none; a disconnected node is alone. */
+export function islandsOf(snapshot: Topology, alsoCut: AlsoCut = () => false): Island[] {
+  const isCut = cutPairs(snapshot.links ?? []);
+  const disconnected = new Set(snapshot.machines.filter(({ cable }) => !cable).map(({ name }) => name));
+  const apart = (a: string, b: string): boolean =>
+    disconnected.has(a) || disconnected.has(b) || isCut(a, b) || alsoCut(a, b);
+  const left = new Set(snapshot.machines.filter(({ power }) => power).map(({ name }) => name));
+  const islands: Set<string>[] = [];
+  for (const first of left) {
+    left.delete(first);
+    const island = new Set([first]);
+    for (const member of island) {
+      for (const other of left) {
+        if (apart(member, other)) continue;
+        left.delete(other);
+        island.add(other);
+      }
+    }
+    islands.push(island);
+  }
+  return islands.map((island, index) => ({
+    letter: String.fromCharCode(65 + (index % 26)),
+    machines: snapshot.machines.map(({ name }) => name).filter((name) => island.has(name)),
+    ...verdictOf(snapshot, island),
+  }));
+}
+
+function cutPairs(links: readonly LinkView[]): AlsoCut {
+  const cut = new Set(links.filter((link) => link.cut).map(({ from, to }) => `${from} ${to}`));
+  return (a, b) => cut.size > 0 && cut.has(`${a} ${b}`) && cut.has(`${b} ${a}`);
+}
+
+function verdictOf({ quorum }: Topology, island: ReadonlySet<string>): Pick<Island, 'verdict' | 'hasQuorum'> {
+  if (!quorum || quorum.members.length === 0) return { verdict: t`no swarm yet`, hasQuorum: false };
+  const { leader, needed, members } = quorum;
+  const total = members.length;
+  const here = members.filter(({ machine }) => island.has(machine)).length;
+  if (here === 0) return { verdict: t`no manager: containers keep running, nothing can change`, hasQuorum: false };
+  if (here < needed) return { verdict: t`${here} of ${total} managers: no quorum`, hasQuorum: false };
+  if (leader === null || !island.has(leader))
+    return { verdict: t`${here} of ${total} managers: elects a new leader`, hasQuorum: true };
+  const verdict = plural(total, {
+    one: `the only manager: keeps leader ${leader}`,
+    other: `${here} of # managers: keeps leader ${leader}`,
+  });
+  return { verdict, hasQuorum: true };
+}
+
+/** Lists up to `most` names; a longer list is cut off with a count of the rest. */
+export function namesText(names: readonly string[], most = 4): string {
+  if (names.length <= most) return names.join(', ');
+  const name = names.slice(0, most - 1).join(', ');
+  const others = names.length - most + 1;
+  return t`${name} and ${others} more`;
+}
+
+/** Describes how one direction of a link differs from the default; empty if it does not. */
+export function linkText({ cut, clogged, delayMs, jitterMs, loss }: LinkView): string {
+  if (cut) return t`cut`;
+  const parts = clogged ? [t`packets held back`] : [];
+  const percent = rounded(loss * 100);
+  if (delayMs >= 1) parts.push(`${rounded(delayMs)} ms`);
+  if (jitterMs >= 1) parts.push(`±${rounded(jitterMs)} ms`);
+  if (loss > 0) parts.push(t`${percent} % loss`);
+  return parts.join(', ');
+}
+
+const rounded = (value: number): number => Number(value.toFixed(value >= 10 ? 0 : 1));

@@ -1,0 +1,43 @@
+/** The actions for several selected objects at once. */
+import { t } from '@lingui/core/macro';
+import { X } from 'lucide-react';
+import type { JSX } from 'react';
+import type { ObjectRef } from '../../../../protocol/events.ts';
+import { ActionButtons } from '../../../actions/action-buttons.tsx';
+import { carryOut } from '../../../actions/effects.ts';
+import { partitionActs } from '../../../actions/link-acts.ts';
+import { useCanFault } from '../../../actions/quick-actions.ts';
+import { Button } from '../../../components/button.tsx';
+import { refName, splitRef } from '../../../state/rows.ts';
+import { useTools } from '../../../state/tools.ts';
+import { useWorld } from '../../../state/world.ts';
+import { floatingBar } from './look.ts';
+import { namesText } from './reach.ts';
+
+export function SelectionBar({ picked }: { picked: readonly ObjectRef[] }): JSX.Element {
+  const names = useWorld(({ snapshot }) => namesText(picked.map((ref) => refName(snapshot, ref))));
+  const count = picked.length;
+  const nodes = picked.filter((ref) => ref.startsWith('machine:')).map((ref) => splitRef(ref).id);
+  const hasLinks = useCanFault() && nodes.length === count;
+  const [from, to] = nodes;
+  const partition = (): void => {
+    const { snapshot } = useWorld.getState();
+    if (snapshot) carryOut(partitionActs(snapshot, nodes));
+  };
+  return (
+    <fieldset aria-label={t`Selection`} data-tool-panel="" className={floatingBar}>
+      <span className="pr-1 font-semibold">{t`${count} selected: ${names}`}</span>
+      <ActionButtons reference={picked.at(-1)!} className="" />
+      {hasLinks && <Button onClick={partition}>{t`Partition from the other nodes`}</Button>}
+      {hasLinks && count === 2 && from && to && (
+        <Button onClick={() => useTools.getState().set({ link: { from, to } })}>{t`Link quality…`}</Button>
+      )}
+      <Button
+        variant="quiet"
+        icon={X}
+        aria-label={t`Clear the selection`}
+        onClick={() => useWorld.getState().select(null)}
+      />
+    </fieldset>
+  );
+}

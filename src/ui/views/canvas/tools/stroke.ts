@@ -1,0 +1,56 @@
+/** The geometry of what the user draws: a stroke that divides the view in two, and a lasso. */
+import type { Point } from '../../../state/geometry.ts';
+import type { Box } from '../scene.ts';
+
+/** A stroke whose ends come this close is a loop. */
+const CLOSING_DISTANCE = 28;
+/** A distance that lies outside any view. */
+const FAR = 20_000;
+/** The direction of a stroke's end is measured over this many pixels, to even out a shaky hand. */
+const END_LENGTH = 36;
+
+/** Closes a loop, or extends an open stroke at both ends so that it divides the whole view. */
+export function wholeStroke(path: readonly Point[]): Point[] {
+  const [first, last] = [path[0], path.at(-1)];
+  if (!first || !last || path.length < 2) return [...path];
+  const hasLeft = path.some(({ x, y }) => Math.hypot(x - first.x, y - first.y) > 2 * CLOSING_DISTANCE);
+  if (hasLeft && Math.hypot(last.x - first.x, last.y - first.y) < CLOSING_DISTANCE) return [...path, first];
+  return [extended(path), ...path, extended(path.toReversed())];
+}
+
+/** Returns a far point in the direction in which the path's first end points. */
+function extended(path: readonly Point[]): Point {
+  const end = path[0]!;
+  const inner = path.find(({ x, y }) => Math.hypot(x - end.x, y - end.y) >= END_LENGTH) ?? path.at(-1)!;
+  const length = Math.hypot(end.x - inner.x, end.y - inner.y) || 1;
+  return { x: end.x + ((end.x - inner.x) / length) * FAR, y: end.y + ((end.y - inner.y) / length) * FAR };
+}
+
+/** Returns the side of a whole stroke that a point is on. Only a comparison of two results has a meaning. */
+export function sideOf(stroke: readonly Point[], point: Point): boolean {
+  // Counts the crossings on the way to a far point, in a direction that a stroke is unlikely to follow.
+  const outside = { x: point.x + FAR * 3.1, y: point.y + FAR * 1.7 };
+  let side = false;
+  for (let index = 1; index < stroke.length; index++)
+    if (crosses(stroke[index - 1]!, stroke[index]!, point, outside)) side = !side;
+  return side;
+}
+
+function crosses(a: Point, b: Point, c: Point, d: Point): boolean {
+  const turn = (p: Point, q: Point, r: Point) => (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x);
+  return turn(a, b, c) > 0 !== turn(a, b, d) > 0 && turn(c, d, a) > 0 !== turn(c, d, b) > 0;
+}
+
+export const centreOf = ({ x, y, w, h }: Box): Point => ({ x: x + w / 2, y: y + h / 2 });
+
+/** Returns true if the centre of the box lies inside the path, which is treated as closed. */
+export function isInside(path: readonly Point[], box: Box): boolean {
+  const point = centreOf(box);
+  let inside = false;
+  for (let index = 0; index < path.length; index++) {
+    const [a, b] = [path[index]!, path[(index + 1) % path.length]!];
+    if (a.y > point.y !== b.y > point.y && point.x < ((b.x - a.x) * (point.y - a.y)) / (b.y - a.y) + a.x)
+      inside = !inside;
+  }
+  return inside;
+}
