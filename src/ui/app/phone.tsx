@@ -37,7 +37,7 @@ export function Phone() {
       </main>
       <Sheet isCovered={terminalOpen} />
       <TimeBar phone />
-      <div className={`flex-none ${browserOpen ? 'h-[50dvh]' : terminalOpen ? 'h-[36dvh]' : 'h-12'}`}>
+      <div className={`flex-none ${browserOpen ? 'h-[50dvh]' : terminalOpen ? 'h-[40dvh]' : 'h-12'}`}>
         <TerminalPanel folded={!terminalOpen} onFold={onFold} />
       </div>
     </div>

@@ -12,7 +12,7 @@ const CHARACTER_WIDTH = 7.25;
 const CHIP_EXTRA = 28;
 const MOST_SHOWN = 3;
 
-export function SuggestedCommands({ host }: { host: string }) {
+export function SuggestedCommands({ host, className }: { host: string; className: string }) {
   const row = useRef<HTMLFieldSetElement>(null);
   let room = useWidth(row);
   const lines = useWorld(({ snapshot, selection }) =>
@@ -35,7 +35,7 @@ export function SuggestedCommands({ host }: { host: string }) {
     <fieldset
       ref={row}
       aria-label={t`Suggested commands`}
-      className="flex min-w-0 flex-1 items-center justify-end gap-1.5"
+      className={`flex min-w-0 flex-1 items-center justify-end gap-1.5 ${className}`}
     >
       {shown.map((command, position) => (
         <button
@@ -43,7 +43,7 @@ export function SuggestedCommands({ host }: { host: string }) {
           key={position}
           type="button"
           onClick={() => run(command)}
-          className="h-6 flex-none rounded-full border border-line2 px-2.5 font-mono text-caption whitespace-nowrap text-t2 hover:bg-raise hover:text-t1 max-[720px]:h-11"
+          className="h-6 flex-none rounded-full border border-line2 px-2.5 font-mono text-caption whitespace-nowrap text-t2 hover:bg-raise hover:text-t1 max-[720px]:h-11 max-[720px]:rounded-control"
         >
           {command}
         </button>

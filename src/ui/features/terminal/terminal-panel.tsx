@@ -57,9 +57,19 @@ export function TerminalPanel({ folded = false, onFold, children }: TerminalPane
       <div
         id="terminal-tabs"
         data-theme="dark"
-        className="flex h-8 flex-none items-center gap-1 border-t border-line bg-stage px-2 text-t1 max-[720px]:h-12 max-[720px]:gap-0 max-[720px]:px-1"
+        className="flex h-8 flex-none items-center gap-1 border-t border-line bg-stage px-2 text-t1 max-[720px]:h-auto max-[720px]:min-h-12 max-[720px]:flex-wrap max-[720px]:gap-0 max-[720px]:px-1"
       >
         {host && <Header host={host} />}
+        {host && (
+          <SuggestedCommands
+            host={host}
+            className={
+              folded || browserOpen
+                ? ''
+                : 'max-[720px]:order-last max-[720px]:mb-1 max-[720px]:basis-full max-[720px]:justify-start'
+            }
+          />
+        )}
         {onFold && (
           <Button
             variant="quiet"
@@ -67,6 +77,7 @@ export function TerminalPanel({ folded = false, onFold, children }: TerminalPane
             icon={folded ? ChevronUp : ChevronDown}
             aria-label={folded ? t`Show the terminal` : t`Hide the terminal`}
             onClick={() => onFold(!folded)}
+            className="ml-auto"
           />
         )}
       </div>
@@ -135,7 +146,6 @@ function Header({ host }: { host: string }) {
       >
         {t`Screen reader mode`}
       </button>
-      <SuggestedCommands host={host} />
     </>
   );
 }

@@ -33,7 +33,7 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
   await fontIsThere();
   const element = document.createElement('div');
   element.className =
-    'absolute inset-0 px-4 pb-0.5 data-dropping:outline-2 data-dropping:-outline-offset-4 data-dropping:outline-t1';
+    'absolute inset-y-0 right-0 left-4 max-[720px]:left-2 data-dropping:outline-2 data-dropping:-outline-offset-4 data-dropping:outline-t1';
   parent.append(element);
   const terminal = new Terminal({
     fontFamily: fontMono,

@@ -51,7 +51,7 @@ export function Scrubber({ phone = false, children }: { phone?: boolean; childre
   return (
     <div className={`flex items-center ${phone ? 'h-12 px-1' : 'h-9 gap-1 pr-2 pl-4'}`}>
       {!watched && <PlayButton />}
-      <Clock mostDecimals={phone ? 2 : 6} className={phone ? 'text-small!' : 'ml-1'} />
+      <Clock mostDecimals={phone ? 2 : 6} className={phone ? 'ml-1.5 text-small!' : 'ml-1'} />
       {watched ? <LiveNote showsPast={showsPast} /> : !(phone && showsPast) && <SpeedMenu note={note} />}
       <Breakpoints phone={phone} />
       <Track onDragging={setDragging} />
