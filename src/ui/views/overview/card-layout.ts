@@ -10,6 +10,8 @@ export interface PlacedTile {
   box: Box;
   /** The wording of its state that fits; empty if none does. */
   state: string;
+  /** Empty if there is no room for it. */
+  image: string;
 }
 
 export interface CardPlan {
@@ -82,7 +84,10 @@ export function placeTiles(plan: CardPlan, x: number, y: number, density: Densit
       w: tileWidth,
       h: tileHeight,
     };
-    return { tile, box, state: stateThatFits(tile, tileWidth, density, measure) };
+    const room = tileWidth - tileInset(density) - 3;
+    const hasLine = density.name === 'large' && !tile.states.includes(tile.image);
+    const image = hasLine && measure(tile.image, density.taskState, 400) <= room ? tile.image : '';
+    return { tile, box, state: stateThatFits(tile, tileWidth, density, measure), image };
   });
 }
 

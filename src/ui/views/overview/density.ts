@@ -2,7 +2,7 @@
 
 export interface Density {
   name: 'large' | 'normal' | 'small' | 'chips' | 'cells';
-  /** `tile`: name and state on two lines. `chip`: one line. `cell`: a numbered square without a button. */
+  /** `tile`: name and state on two lines, and the image on a third if the density is large. `chip`: one line. `cell`: a numbered square without a button. */
   task: 'tile' | 'chip' | 'cell';
   /** Between cards, inside a card, and between tiles. */
   gap: number;
@@ -39,7 +39,7 @@ const large: Density = {
   powerButton: 36,
   killButton: 32,
   statusLine: 25,
-  tileHeight: 68,
+  tileHeight: 92,
   band: 96,
   pitch: 28,
 };
@@ -80,7 +80,7 @@ const small: Density = {
   pitch: 16,
 };
 
-const chips: Density = {
+export const chips: Density = {
   ...small,
   name: 'chips',
   task: 'chip',
@@ -101,6 +101,8 @@ const chips: Density = {
 const cells: Density = { ...chips, name: 'cells', task: 'cell', tileGap: 2, taskName: 12 };
 
 const TOUCH_TARGET = 44;
+/** In a lower picture, large cards would fit only until the first service is created. */
+const LARGE_FROM = 480;
 
 function forTouch(density: Density): Density {
   const tileHeight = density.task === 'cell' ? density.tileHeight : Math.max(density.tileHeight, TOUCH_TARGET);
@@ -108,9 +110,9 @@ function forTouch(density: Density): Density {
 }
 
 /** Returns the densities that show task names, roomiest first, and the one that does not. */
-export function densities(touch: boolean): { named: Density[]; cells: Density } {
+export function densities(touch: boolean, height: number): { named: Density[]; cells: Density } {
   // A one-line chip would be as tall as a tile at the size of a finger.
   if (touch)
     return { named: [normal, small, { ...chips, task: 'tile' as const }].map(forTouch), cells: forTouch(cells) };
-  return { named: [large, normal, small, chips], cells };
+  return { named: [...(height >= LARGE_FROM ? [large] : []), normal, small, chips], cells };
 }

@@ -63,7 +63,7 @@ describe('Raft messages in the Overview', () => {
   it('end short of their destination when they are dropped', () => {
     const dropped = { at: now, reason: 'cut' };
     const flights = flightsOf([messageOf('raft.heartbeat', 'node2', 'node1', now - 200, now, { dropped })]);
-    flights.advance(600, now);
+    flights.advance(500, now);
     expect(flights.list[0]).toMatchObject({ failed: true });
     expect(hasArrived(flights.list[0]!)).toBe(true);
     expect(flights.list[0]!.progress).toBeLessThan(0.7);

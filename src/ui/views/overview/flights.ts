@@ -38,8 +38,8 @@ const RAFT_TRAVEL_MS = { heartbeat: 800, entries: 500, vote: 1000 } as const;
 const REQUEST_PIXELS_PER_MS = 0.75;
 const REQUEST_TRAVEL_MS = { least: 600, most: 2000 } as const;
 const REST_MS = { answered: 350, typed: 1200, failed: 1100, dropped: 450 } as const;
-/** A dropped message is drawn this far along its arc. */
-const DROP_SHARE = 0.62;
+/** A dropped message ends in the middle of its arc, where a broken link has its cross. */
+const DROP_SHARE = 0.5;
 /** Requests in the air at once, by kind. */
 const MOST = { load: 5, internal: 4, typed: 6 } as const;
 /** Nothing older than this can still be on screen. */
@@ -51,6 +51,8 @@ export class Flights {
   list: Flight[] = [];
   #layout: Layout;
   #lastRequest = 0;
+  /** Entry node of the last labelled request. Clients dial the nodes in turn, so the label could otherwise fall on the same one every time. */
+  #lastLabelled: string | null = null;
   #seenMessages = new Set<number>();
 
   constructor(layout: Layout) {
@@ -138,7 +140,9 @@ export class Flights {
     if (peers.length >= MOST[kind] - (failure ? 0 : 1)) return;
     const route = this.#routeOf(request);
     if (!route) return;
-    const isLabelled = kind === 'typed' || (kind === 'load' && !peers.some(({ label }) => label !== ''));
+    const isLabelFree = kind === 'load' && !peers.some(({ label }) => label !== '');
+    const isLabelled = kind === 'typed' || (isLabelFree && request.entry !== this.#lastLabelled);
+    if (isLabelFree) this.#lastLabelled = isLabelled ? request.entry : null;
     const label = origin.kind === 'container' || !title ? addressOf(target) : shortened(title);
     const length = lengthOf(route.line);
     const { least, most } = REQUEST_TRAVEL_MS;

@@ -1,5 +1,7 @@
 /** Points, boxes and polylines, in pixels from the picture's top left corner. */
 
+import { line as d3Line } from 'd3-shape';
+
 export interface Point {
   x: number;
   y: number;
@@ -38,9 +40,14 @@ export function pointAlong(line: Polyline, travelled: number): Point & { leftwar
   return { ...line.at(-1)!, leftwards };
 }
 
+const svgLine = d3Line<Point>(
+  ({ x }) => x,
+  ({ y }) => y,
+).digits(1);
+
 /** Returns the `d` attribute of an SVG path. */
 export function pathOf(line: Polyline): string {
-  return line.map(({ x, y }, index) => `${index === 0 ? 'M' : 'L'}${x.toFixed(1)} ${y.toFixed(1)}`).join('');
+  return svgLine(line) ?? '';
 }
 
 export function overlaps(a: Box, b: Box): boolean {

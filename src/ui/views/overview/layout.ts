@@ -1,6 +1,6 @@
 /**
  * Lays out the Overview: a pure function from the model and the available space to boxes. From top to bottom, each row of nodes has its
- * Raft band, cards, network lines, ports and client line. One row is preferred to large type, and names are preferred to everything else:
+ * Raft band, cards, network lines, ports and client line. Fewer rows are preferred to larger type, and names to everything else:
  * a small cluster scrolls rather than lose them.
  */
 import { t } from '@lingui/core/macro';
@@ -13,7 +13,7 @@ import {
   tileWidthOf,
   WIRE_PITCH,
 } from './card-layout.ts';
-import { type Density, densities } from './density.ts';
+import { chips, type Density, densities } from './density.ts';
 import type { Box, Measure, Point } from './geometry.ts';
 import type { NodeModel, OverviewModel } from './model.ts';
 
@@ -102,7 +102,7 @@ interface Plan {
 
 /** Returns null if the cluster is too large for cards. */
 export function layoutOverview(model: OverviewModel, space: Space): Layout | null {
-  const { named, cells } = densities(space.touch);
+  const { named, cells } = densities(space.touch, space.height);
   const attempt = (choices: readonly Density[], mostRows: number, mustFit: boolean): Layout | null => {
     for (let rows = 1; rows <= Math.min(mostRows, Math.max(1, model.nodes.length)); rows++) {
       for (const density of choices) {
@@ -120,6 +120,7 @@ export function layoutOverview(model: OverviewModel, space: Space): Layout | nul
   const tiles = model.nodes.reduce((sum, node) => sum + node.tiles.length, 0);
   const mayScroll = model.nodes.length <= SCROLLS.nodes;
   return (
+    attempt(named.slice(0, -1), 2, true) ??
     attempt(named, MOST_ROWS, true) ??
     (mayScroll && tiles <= SCROLLS.tiles ? attempt(named.slice(-1), SCROLLS.nodes, false) : null) ??
     attempt([cells], MOST_ROWS, true)
@@ -165,7 +166,7 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
   const extraPitch = Math.floor(Math.min((perRow * 0.3) / Math.max(1, model.networks.length), density.pitch * 0.6));
   const extraClient = Math.floor(Math.min(perRow * 0.1, 16));
   const rest = perRow - extraBand - extraPitch * model.networks.length - extraClient;
-  const extraBody = Math.floor(Math.min(rest, tileHeight * 3));
+  const extraBody = Math.floor(Math.min(rest, tileHeight * 2));
   const pitch = density.pitch + extraPitch;
 
   const titles = model.raft?.titles ?? [];
@@ -225,7 +226,8 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
   const trayLeft = trayHasOwnLine ? left : space.width - bandRight >= TRAY_MIN_WIDTH ? bandRight + gap : titleRight;
   const tray = placeTray(model, { x: trayLeft, y: start, w: space.width - 14 - trayLeft, h: TRAY_HEIGHT }, measure);
   const hasLegend =
-    bandRight - titleRight > measure(t`heartbeat`, density.label, 600) + 36 && !(tray && tray.box.x < bandRight);
+    bandRight - titleRight > measure(t`heartbeat` + t`log entry`, density.label, 600) + 64 &&
+    !(tray && tray.box.x < bandRight);
   const { hasNameColumn } = plan;
   return {
     model,
@@ -257,7 +259,7 @@ function portLabelOf(ports: readonly number[], characters: number): string {
 /** Lines up the tasks without a node at the right end of `room`. */
 function placeTray({ pending }: OverviewModel, room: Box, measure: Measure): Tray | null {
   if (pending.length === 0) return null;
-  const density = densities(false).named.at(-1)!;
+  const density = chips;
   const title = t`Pending`;
   const MORE_WIDTH = 44;
   const tiles: PlacedTile[] = [];
@@ -270,7 +272,7 @@ function placeTray({ pending }: OverviewModel, room: Box, measure: Measure): Tra
     );
     if (used + w + (tiles.length + 1 < pending.length ? MORE_WIDTH : 0) > room.w) break;
     const box = { x: used, y: room.y + 2, w, h: density.tileHeight };
-    tiles.push({ tile, box, state: stateThatFits(tile, w, density, measure) });
+    tiles.push({ tile, box, state: stateThatFits(tile, w, density, measure), image: '' });
     used += w + density.tileGap;
   }
   const more = pending.length - tiles.length;

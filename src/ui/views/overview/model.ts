@@ -14,6 +14,7 @@ import { containerTile, slotOf, type Tile, taskTile } from './tiles.ts';
 
 export interface NodeModel extends NodeStatus {
   name: string;
+  address: string;
   /** It is a member of the Raft group, whether or not it is running. */
   isManager: boolean;
   power: boolean;
@@ -70,13 +71,14 @@ export function overviewModel(snapshot: Snapshot, shown: Shown, hues: ReadonlyMa
   const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
   const nodes = shown.machines
     .map((machine): NodeModel => {
-      const { name, power } = machine;
+      const { name, address, power } = machine;
       const status = nodeStatus(machine, nodeWithId(snapshot, machine.nodeId), snapshot);
       const partition = letters.get(name) ?? null;
       return {
         ...status,
         notes: [...status.notes, ...linkNotes(name, partition, odd)],
         name,
+        address,
         isManager: snapshot.quorum ? members.has(name) : machine.role === 'manager',
         power,
         isReachable: isAlive(machine) && machine.cable,

@@ -67,13 +67,14 @@ function raftNotes(raft: RaftView, now: Micros): Note[] {
     return [{ text: t`${votes} of ${needed} votes`, tone: 'accent', hint }];
   }
   if (raft.role === 'leader' || now - raft.electionTimerStarted < raft.electionTimeoutBase * OVERDUE_SHARE) return [];
-  const hint = t`It has had no heartbeat from a leader. When its election timer runs out, it becomes a candidate.`;
+  const hint = t`It gets no heartbeat from a leader. When its election timer runs out, it becomes a candidate.`;
   return [{ text: countdownText('election', 19_900_000), tone: 'accent', countdown: 'election', hint }];
 }
 
 /** Reports what the managers have recorded about the node. */
 function membershipNotes(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): Note[] {
-  if (machine.swarm === 'inactive' && machine.power) return [];
+  if (machine.swarm === 'inactive' && machine.power)
+    return [{ text: machine.address, tone: 'plain', hint: t`Its IP address` }];
   if (!node) {
     const isStranger = machine.swarm === 'active' && machine.power && snapshot.nodes.length > 0;
     const hint = t`The managers of the swarm that is shown have no record of this node.`;
@@ -140,5 +141,5 @@ function storageNotes({ volumes = [], secrets = [], configs = [] }: MachineView)
 
 export function countdownText(countdown: Countdown, left: Micros): string {
   const seconds = Math.ceil(Math.max(0, left) / 1e6);
-  return countdown === 'down' ? t`Down in ${seconds} s` : t`Timeout in ${seconds} s`;
+  return countdown === 'down' ? t`Down in ${seconds} s` : t`Election in ${seconds} s`;
 }

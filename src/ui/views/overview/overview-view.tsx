@@ -11,12 +11,14 @@ import { useOverviewModel } from './use-model.ts';
 
 const ClusterMap = part(() => import('../canvas/stage.tsx'));
 
-const SIDEBAR_WIDTH = { usual: 200, wide: 240 } as const;
+const SIDEBAR_WIDTH = { usual: 206, wide: 250 } as const;
 /** Below this width the sidebar moves under the picture; from the other on it gets wider. */
 const STACKED_BELOW = 720;
 const WIDE_FROM = 1700;
 /** Kept free when the picture scrolls, so that a scrollbar covers nothing. */
 const SCROLLBAR = 10;
+/** Kept free under a stacked picture, so that the Clients box is in sight if possible. */
+const CLIENTS_HEIGHT = 76;
 
 export function Overview(): JSX.Element {
   const root = useRef<HTMLDivElement>(null);
@@ -29,7 +31,13 @@ export function Overview(): JSX.Element {
   const layout = useMemo(() => {
     if (model === null || model === 'too large' || width === 0) return null;
     const within = (room: number) =>
-      layoutOverview(model, { width: room, height, touch, measure, clients: isStacked ? 'below' : 'left' });
+      layoutOverview(model, {
+        width: room,
+        height: isStacked ? height - CLIENTS_HEIGHT : height,
+        touch,
+        measure,
+        clients: isStacked ? 'below' : 'left',
+      });
     const whole = within(width - sidebar);
     const scrolls = whole !== null && (isStacked || whole.height > height);
     return scrolls && !touch ? within(width - sidebar - SCROLLBAR) : whole;
@@ -54,7 +62,7 @@ export function Overview(): JSX.Element {
       className={`relative h-full overflow-x-hidden bg-stage ${isStacked ? 'overflow-y-auto' : 'flex overflow-y-hidden'}`}
     >
       {!isStacked && (
-        <div className="flex flex-none flex-col justify-between gap-2 py-1.5 pl-3" style={{ width: sidebar }}>
+        <div className="flex flex-none flex-col justify-between gap-2 py-1.5 pl-5" style={{ width: sidebar }}>
           <ServicesPanel />
           <ClientsBox />
         </div>

@@ -113,7 +113,9 @@ function PendingTray({ tray: { box, title, tiles, more, density } }: { tray: Tra
 }
 
 function NoSwarmHint({ layout: { left, rows, density, model } }: { layout: Layout }): JSX.Element {
-  const command = 'docker swarm init';
+  const [first] = model.nodes;
+  const node = first?.name ?? '';
+  const command = `docker swarm init --advertise-addr ${first?.address}`;
   return (
     <p
       className="absolute right-3 flex items-center text-t2"
@@ -125,12 +127,11 @@ function NoSwarmHint({ layout: { left, rows, density, model } }: { layout: Layou
       }}
     >
       <span>
-        {model.nodes.length === 0 ? (
+        {!first ? (
           t`There is no node to show.`
         ) : (
           <Trans>
-            There is no swarm yet. Type <code className="font-semibold text-t1">{command}</code> in the terminal to
-            create one.
+            To create a swarm, run <code className="font-semibold text-t1">{command}</code> on {node}.
           </Trans>
         )}
       </span>

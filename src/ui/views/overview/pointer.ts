@@ -15,17 +15,25 @@ function refAt(event: MouseEvent): ObjectRef | null {
 
 const isAction = (event: MouseEvent): boolean => targetOf(event)?.closest('[data-action]') !== null;
 
+/** The node that the last single click fell on. */
+let clickedNode: string | undefined;
+
 export const pictureHandlers: DOMAttributes<HTMLElement> = {
+  // A click opens the inspector, which moves the cards. The second click of a double click must not hit what has moved under it.
+  onClickCapture(event) {
+    if (event.detail < 2) {
+      clickedNode = isAction(event) ? undefined : targetOf(event)?.closest<HTMLElement>('[data-node]')?.dataset.node;
+    } else if (clickedNode !== undefined) {
+      event.stopPropagation();
+      usePanels.getState().set({ terminalHost: clickedNode, terminalFolded: false });
+    }
+  },
   onClick(event) {
     if (isAction(event)) return;
     const ref = refAt(event);
     const { select, togglePick } = useWorld.getState();
     if (!event.shiftKey) select(ref);
     else if (ref) togglePick(ref);
-  },
-  onDoubleClick(event) {
-    const card = isAction(event) ? null : targetOf(event)?.closest<HTMLElement>('[data-node]');
-    if (card) usePanels.getState().set({ terminalHost: card.dataset.node, terminalFolded: false });
   },
   onContextMenu(event) {
     const ref = refAt(event);

@@ -41,6 +41,8 @@ export function RaftBands({ layout }: { layout: Layout }): JSX.Element | null {
                   <span className="flex items-center gap-1.5 text-accent">
                     <span className="size-2.5 rounded-full bg-accent" />
                     {t`heartbeat`}
+                    <span className="ml-2 size-2.5 bg-accent" />
+                    {t`log entry`}
                   </span>
                 )}
               </div>

@@ -101,7 +101,8 @@ export function requestRoute(layout: Layout, request: RequestView): RequestRoute
   const sender = origin.kind === 'container' ? tileOf(layout, origin.machine, origin.container) : null;
   const receiver = server && tileOf(layout, server.machine, server.container);
   const entry = request.entry === null ? undefined : layout.cards.get(request.entry);
-  if ((origin.kind === 'container' && !sender) || (server && !receiver && !request.failure)) return null;
+  const isAnswererGone = server !== null && !request.failure && !receiver?.placed.tile.canBeKilled;
+  if ((origin.kind === 'container' && !sender) || isAnswererGone) return null;
 
   const line: Point[] = [];
   let network = request.network;

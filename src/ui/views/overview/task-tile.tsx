@@ -31,7 +31,7 @@ interface Props {
   canKill: boolean;
 }
 
-export function TaskTile({ placed: { tile, box, state }, origin, form, canKill }: Props): JSX.Element {
+export function TaskTile({ placed: { tile, box, state, image }, origin, form, canKill }: Props): JSX.Element {
   const theme = useWorld((world) => world.theme);
   const highlight = useTileHighlight(tile);
   const { fill, edge, ink } = serviceIdentity(tile.hueIndex, theme);
@@ -59,6 +59,7 @@ export function TaskTile({ placed: { tile, box, state }, origin, form, canKill }
         >
           <b>{form === 'cell' ? tile.initial : tile.label}</b>
           {state && <span>{state}</span>}
+          {image && <span>{image}</span>}
           {Icon && <Icon aria-hidden="true" size={13} className="flex-none" />}
         </button>
       </Tooltip>

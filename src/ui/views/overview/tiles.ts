@@ -27,6 +27,8 @@ export interface Tile {
   look: TileLook;
   /** Wordings of its state, longest first. The layout takes the first that fits. */
   states: string[];
+  /** Without its registry and namespace. */
+  image: string;
   /** Image, error and other facts for the tooltip. */
   facts: string[];
   /** It runs an image other than the one its service now specifies. */
@@ -64,6 +66,7 @@ export function taskTile(task: TaskView, context: TaskContext): Tile {
     serviceId: task.serviceId,
     hueIndex: service?.hueIndex ?? NO_SERVICE,
     ...taskState(task, container, context),
+    image: shortImage(task.image),
     facts: [task.image, task.err].filter(Boolean),
     outdated: service !== undefined && task.image !== service.image,
     container: container?.id ?? null,
@@ -109,9 +112,11 @@ function troubleOf({ state, health }: ContainerView): State | null {
   return health === 'starting' ? { look: 'starting', states: [t`Health: starting`, t`Starting`] } : null;
 }
 
+const shortImage = (image: string): string => image.slice(image.lastIndexOf('/') + 1);
+
 /** `registry/shop/api:2.1` becomes `api:2.1`, then `2.1`. */
 function imageNames(image: string): string[] {
-  const name = image.slice(image.lastIndexOf('/') + 1);
+  const name = shortImage(image);
   return [name, name.slice(name.indexOf(':') + 1)];
 }
 
@@ -139,6 +144,7 @@ export function containerTile(
     serviceId: null,
     hueIndex: service ? hueOf(service) : NO_SERVICE,
     ...containerState(container, machine.power),
+    image: shortImage(container.image),
     facts: [container.image, ...(taskId === null ? [t`A standalone container: the swarm does not manage it.`] : [])],
     outdated: false,
     container: id,
