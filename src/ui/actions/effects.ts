@@ -78,7 +78,7 @@ export function refuse(reason: string): ButtonResult {
   return { exit: 1, output: reason };
 }
 
-function shownTerminal(): string {
+export function shownTerminal(): string {
   const { snapshot } = useWorld.getState();
   return watchedNow()?.terminal ?? usePanels.getState().terminalHost ?? snapshot?.machines[0]?.name ?? '';
 }

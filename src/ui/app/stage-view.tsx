@@ -14,6 +14,7 @@ import { Overview } from '../views/overview/overview-view.tsx';
 /** Loaded on demand. */
 const SideBySide = part(() => import('../features/comparison/side-by-side.tsx'));
 const Stage = part(() => import('../views/canvas/stage.tsx'));
+const ApplicationView = part(() => import('../views/application/application-view.tsx'));
 const NetworkView = part(() => import('../views/network/network-view.tsx'));
 const CutStrip = part(() => import('../views/canvas/tools/cut-strip.tsx'));
 const ViewOverlays = part(() => import('../views/canvas/view-overlays.tsx'));
@@ -90,7 +91,7 @@ function CurrentView() {
       return <Overview />;
 
     case 'application':
-      return <SchedulerView />;
+      return <ApplicationView />;
 
     case 'raft':
       return <Stage />;

@@ -1,0 +1,51 @@
+/** The Application view: services as boxes, networks as areas, and arrows for the connections that containers really opened. */
+import { type JSX, useEffect, useMemo, useState } from 'react';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { useFilter } from '../../state/filter.ts';
+import { useThrottled } from '../../state/hooks.ts';
+import { useWorld } from '../../state/world.ts';
+import { carries, diagramOf, type Link, linksOf } from './diagram.ts';
+import { DiagramPicture } from './diagram-picture.tsx';
+import { stopFollowing, useFollowing } from './follow-request.ts';
+import { InfoBar } from './info-bar.tsx';
+import type { Emphasis } from './link-arrows.tsx';
+import { NoServices } from './no-services.tsx';
+import { useWalk } from './use-walk.ts';
+
+/** Counts and statuses need no faster updates; the moving dots do not go through React. */
+const REFRESH_MS = 250;
+
+const onSnapshot = (listener: () => void): (() => void) =>
+  useWorld.subscribe((state, before) => state.snapshot !== before.snapshot && listener());
+const readSnapshot = (): Snapshot | null => useWorld.getState().snapshot;
+
+export default function ApplicationView(): JSX.Element | null {
+  const snapshot = useThrottled(onSnapshot, readSnapshot, REFRESH_MS);
+  const filter = useFilter((state) => state.text);
+  const diagram = useMemo(() => snapshot && diagramOf(snapshot, filter), [snapshot, filter]);
+  const walk = useWalk();
+  const [picked, setPicked] = useState<string | null>(null);
+  useEffect(() => useFollowing.subscribe(({ following }) => following && setPicked(null)), []);
+  if (!diagram) return null;
+  const hop = walk?.hops[walk.step];
+  const emphasis: Emphasis = {
+    walk,
+    active: linksOf(diagram).find((link) => (hop ? carries(link, hop.connection) : link.id === picked)),
+    onPick({ id }: Link) {
+      stopFollowing();
+      setPicked(id === picked ? null : id);
+    },
+  };
+  return (
+    <div className="@container flex h-full flex-col">
+      {diagram.groups.length === 0 ? (
+        <NoServices isFiltered={diagram.isFiltered} />
+      ) : (
+        <>
+          <DiagramPicture diagram={diagram} emphasis={emphasis} />
+          <InfoBar diagram={diagram} emphasis={emphasis} />
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,134 @@
+/** Draws the diagram in the middle of its container, which scrolls if even the smallest layout does not fit. */
+import { type JSX, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import type { Diagram, Group } from './diagram.ts';
+import { fitText } from './fit-text.ts';
+import { graphOf, NAME_FONT, titleOf } from './graph.ts';
+import { layOut } from './layout/layout.ts';
+import type { GraphGroup, Layout, PlacedGroup, Point, Size } from './layout/types.ts';
+import { type Emphasis, LinkArrows } from './link-arrows.tsx';
+import { NetworkArea } from './network-area.tsx';
+import { PlainBox } from './plain-box.tsx';
+import { rectStyle } from './rect-style.ts';
+import { sendDot, showTraffic } from './traffic-dots.ts';
+import { WorkloadBox } from './workload-box.tsx';
+
+/** Free space on each side. The horizontal one also leaves room for a scrollbar. */
+const MARGIN = { x: 16, y: 4 };
+
+export function DiagramPicture({ diagram, emphasis }: { diagram: Diagram; emphasis: Emphasis }): JSX.Element {
+  const container = useRef<HTMLDivElement>(null);
+  const [size, setSize] = useState<Size | null>(null);
+  useLayoutEffect(() => {
+    const element = container.current!;
+    const measure = (): void =>
+      setSize({ width: element.offsetWidth - 2 * MARGIN.x, height: element.offsetHeight - 2 * MARGIN.y });
+    const observer = new ResizeObserver(measure);
+    observer.observe(element);
+    measure();
+    return () => observer.disconnect();
+  }, []);
+  // The graph is rebuilt with every diagram; as text it can be compared.
+  const graph = JSON.stringify(graphOf(diagram));
+  const layout = useMemo(() => size && layOut(JSON.parse(graph) as GraphGroup[], size), [graph, size]);
+  return (
+    <div ref={container} className="flex min-h-0 flex-1 overflow-auto" style={{ paddingBlock: MARGIN.y }}>
+      {layout && (
+        <div className="relative isolate m-auto flex-none" style={{ width: layout.width, height: layout.height }}>
+          {layout.groups.map((placed, index) => (
+            <GroupPicture
+              key={placed.id}
+              group={diagram.groups[index]!}
+              placed={placed}
+              diagram={diagram}
+              emphasis={emphasis}
+            />
+          ))}
+          <Traffic diagram={diagram} layout={layout} emphasis={emphasis} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+function GroupPicture(props: {
+  group: Group;
+  placed: PlacedGroup & Point;
+  diagram: Diagram;
+  emphasis: Emphasis;
+}): JSX.Element {
+  const { group, placed, diagram, emphasis } = props;
+  const { density } = placed;
+  const { active } = emphasis;
+  const title = titleOf(group, diagram);
+  const activeBoxes = active && group.links.has(active.id) ? [active.fromBox, active.toBox] : [];
+  const boxes = placed.boxes.toSorted((a, b) => a.rect.x - b.rect.x || a.rect.y - b.rect.y);
+  return (
+    <section aria-label={title || undefined} className="absolute" style={rectStyle(placed)}>
+      {placed.title && (
+        <h2 className="absolute text-body leading-[18px] font-bold whitespace-nowrap" style={rectStyle(placed.title)}>
+          {fitText(title, placed.title.width, NAME_FONT)}
+        </h2>
+      )}
+      {placed.areas.map((area) => (
+        <NetworkArea
+          key={`${area.network} ${area.rect.x} ${area.rect.y}`}
+          area={area}
+          network={diagram.networks.get(area.network)!}
+          stack={group.stack}
+          density={density}
+        />
+      ))}
+      {boxes.map(({ id, rect }) => {
+        const box = group.boxes.get(id)!;
+        const common = { rect, density, isActive: activeBoxes.includes(id) };
+        return box.kind === 'workload' ? (
+          <WorkloadBox key={id} workload={box.workload} {...common} />
+        ) : (
+          <PlainBox key={id} box={box} group={group} {...common} />
+        );
+      })}
+      <LinkArrows group={group} placed={placed} emphasis={emphasis} />
+    </section>
+  );
+}
+
+/** The layer of moving dots. While a request is followed, it shows only that one. */
+function Traffic({ diagram, layout, emphasis }: { diagram: Diagram; layout: Layout; emphasis: Emphasis }): JSX.Element {
+  const layer = useRef<HTMLDivElement>(null);
+  const keys = JSON.stringify(
+    diagram.groups.map(({ links }) =>
+      [...links.values()].map(({ ports }) => ports.flatMap(({ connection }) => connection?.key ?? []).sort()),
+    ),
+  );
+  const lines = useMemo(() => linesByConnection(layout, JSON.parse(keys) as string[][][]), [layout, keys]);
+  const { walk } = emphasis;
+  const hop = walk?.hops[walk.step];
+  const position = walk && `${walk.flow} ${walk.step}`;
+  const followed = hop && lines.get(hop.connection);
+  const isRequest = hop?.kind === 'request';
+  const hasFailed = hop?.outcome?.ok === false;
+  useEffect(() => {
+    const element = layer.current!;
+    const stop = showTraffic(element, position === null ? lines : new Map());
+    // In a handover or a poll the data travels against the arrow, from the server to the caller.
+    if (followed) sendDot(element, isRequest ? followed : followed.toReversed(), hasFailed ? 'failed' : 'followed');
+    return stop;
+  }, [lines, position, followed, isRequest, hasFailed]);
+  useEffect(() => {
+    if (position !== null)
+      layer.current!.parentElement!.querySelector('[aria-current="step"]')?.scrollIntoView({ block: 'nearest' });
+  }, [position]);
+  return <div ref={layer} data-transient aria-hidden="true" className="pointer-events-none absolute inset-0" />;
+}
+
+/** `keys`: the connections of each arrow of each group, in the layout's order. */
+function linesByConnection({ groups }: Layout, keys: readonly string[][][]): Map<string, Point[]> {
+  return new Map(
+    groups.flatMap((group, groupIndex) =>
+      group.arrows.flatMap(({ points }, index) => {
+        const line = points.map(({ x, y }) => ({ x: x + group.x, y: y + group.y }));
+        return keys[groupIndex]![index]!.map((key) => [key, line] as const);
+      }),
+    ),
+  );
+}

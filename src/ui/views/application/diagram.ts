@@ -1,0 +1,180 @@
+/**
+ * Builds the content of the Application view from a snapshot: one group per stack, with its boxes and the links between them.
+ * No link leaves its group. It is drawn where its target is, and a caller from elsewhere appears there as a reference.
+ */
+import type { ConnectionView, Workload } from '../../../protocol/connection-view.ts';
+import type { FlowGoal } from '../../../protocol/network-view.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { matchingServices } from '../../state/filter.ts';
+import { byStatus, type LinkStatus, statusOf } from './link-status.ts';
+import { type NetworkInfo, networksOf, type WorkloadInfo, workloadsOf } from './workloads.ts';
+
+export type Box = { readonly id: string } & (
+  | { readonly kind: 'workload'; readonly workload: WorkloadInfo }
+  /** A workload of another stack, or one that the filter hides. */
+  | { readonly kind: 'reference'; readonly workload: WorkloadInfo; readonly isCaller: boolean }
+  | { readonly kind: 'clients' }
+  /** A name or an address that belongs to no workload. `isExternal`: something else answered there. */
+  | { readonly kind: 'address'; readonly host: string; readonly isExternal: boolean }
+  /** Keeps the area of a network without members in the picture. */
+  | { readonly kind: 'vacancy'; readonly network: string }
+);
+
+/** One port of a link. `connection` is null for a published port that no client has called. */
+export interface LinkPort {
+  readonly target: Pick<FlowGoal, 'port' | 'protocol'>;
+  readonly connection: ConnectionView | null;
+  readonly status: LinkStatus;
+}
+
+/** Everything that one box sends to another. */
+export interface Link {
+  readonly id: string;
+  /** Null: clients. */
+  readonly from: WorkloadInfo | null;
+  /** Null: no workload has the name that was dialled. */
+  readonly to: WorkloadInfo | null;
+  readonly fromBox: string;
+  readonly toBox: string;
+  /** Worst first; never empty. */
+  readonly ports: LinkPort[];
+}
+
+export interface Group {
+  readonly id: string;
+  readonly stack: string | null;
+  readonly boxes: Map<string, Box>;
+  readonly links: Map<string, Link>;
+}
+
+export interface Diagram {
+  readonly groups: readonly Group[];
+  readonly networks: ReadonlyMap<string, NetworkInfo>;
+  /** The workloads that pass the filter. */
+  readonly shown: readonly WorkloadInfo[];
+  readonly isFiltered: boolean;
+}
+
+export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
+  const networks = networksOf(snapshot);
+  const all = workloadsOf(snapshot, networks);
+  const matching = matchingServices(snapshot, filter);
+  const isFiltered = matching !== snapshot.services;
+  const passing = new Set(matching.map(({ id }) => `service:${id}`));
+  const terms = filter
+    .toLowerCase()
+    .split(/[\s,]+/)
+    .filter(Boolean);
+  const shown = all.filter(
+    ({ ref, name, replicas }) =>
+      !isFiltered || (replicas ? passing.has(ref) : terms.some((term) => name.toLowerCase().includes(term))),
+  );
+  const builder = new GroupBuilder(shown);
+  if (!isFiltered)
+    for (const { id, stack } of networks.values())
+      if (!all.some((workload) => workload.networks.includes(id)))
+        builder.groupOf(stack).boxes.set(id, { id, kind: 'vacancy', network: id });
+
+  const connections = snapshot.network?.connections ?? [];
+  for (const workload of shown)
+    for (const { published: port, protocol } of workload.ports) {
+      if (protocol === 'sctp') continue;
+      const connection = connections.find(
+        ({ from, target, to }) =>
+          from === null && target.port === port && target.protocol === protocol && isServedBy(to, workload, all),
+      );
+      const status = connection ? statusOf(connection, snapshot.now) : 'unused';
+      builder.link(null, workload, { target: { port, protocol }, connection: connection ?? null, status });
+    }
+  for (const connection of connections) {
+    const from = connection.from && find(all, connection.from);
+    if (!from) continue;
+    const to = targetOf(connection, from, all);
+    const judged = statusOf(connection, snapshot.now);
+    const status = judged === 'ok' && (from.running === 0 || to?.running === 0) ? 'idle' : judged;
+    if (to !== from && (to || status !== 'idle'))
+      builder.link(from, to, { target: connection.target, connection, status });
+  }
+  return { groups: [...builder.groups.values()], networks, shown, isFiltered };
+}
+
+function find(all: readonly WorkloadInfo[], { kind, id }: Workload): WorkloadInfo | undefined {
+  return all.find(({ ref }) => ref === `${kind}:${id}`);
+}
+
+/** Containers on different nodes can publish the same port; the requests count for the one that answered last. */
+function isServedBy(to: Workload | null, workload: WorkloadInfo, all: readonly WorkloadInfo[]): boolean {
+  return ((to && find(all, to)) ?? workload) === workload;
+}
+
+/** Returns the workload that was reached, or else the one that the caller most likely means by the name. */
+function targetOf(
+  { to, target }: ConnectionView,
+  from: WorkloadInfo,
+  all: readonly WorkloadInfo[],
+): WorkloadInfo | null {
+  const reached = to && find(all, to);
+  if (reached) return reached;
+  const name = target.host.toLowerCase().replace(/^tasks\./, '');
+  const named = all.filter(({ dnsNames }) => dnsNames.includes(name));
+  return (
+    named.find((one) => shareNetwork(one, from)) ??
+    named.find(({ stack }) => stack === from.stack) ??
+    named.find((one) => one.name.toLowerCase() === name) ??
+    null
+  );
+}
+
+export function shareNetwork(a: WorkloadInfo, b: WorkloadInfo): boolean {
+  return a.networks.some((network) => b.networks.includes(network));
+}
+
+class GroupBuilder {
+  readonly groups = new Map<string | null, Group>();
+  private readonly shown: ReadonlySet<WorkloadInfo>;
+
+  constructor(shown: readonly WorkloadInfo[]) {
+    this.shown = new Set(shown);
+    for (const workload of shown)
+      this.groupOf(workload.stack).boxes.set(workload.ref, { id: workload.ref, kind: 'workload', workload });
+  }
+
+  groupOf(stack: string | null): Group {
+    const group = this.groups.get(stack) ?? { id: `stack ${stack ?? ''}`, stack, boxes: new Map(), links: new Map() };
+    this.groups.set(stack, group);
+    return group;
+  }
+
+  link(from: WorkloadInfo | null, to: WorkloadInfo | null, port: LinkPort): void {
+    const home = [to, from].find((workload) => workload && this.shown.has(workload));
+    if (!home) return;
+    const { id: groupId, boxes, links } = this.groupOf(home.stack);
+    const place = (box: Box): string => {
+      if (!boxes.has(box.id)) boxes.set(box.id, box);
+      return box.id;
+    };
+    const { connection } = port;
+    const host = connection?.target.host ?? '';
+    const isExternal = connection?.to === null && connection.succeeded > 0;
+    const fromBox = place(
+      from ? { id: from.ref, kind: 'reference', workload: from, isCaller: true } : { id: 'clients', kind: 'clients' },
+    );
+    const toBox = place(
+      to
+        ? { id: to.ref, kind: 'reference', workload: to, isCaller: false }
+        : { id: `address:${host}`, kind: 'address', host, isExternal },
+    );
+    const id = `${groupId} ${fromBox}>${toBox}`;
+    const link = links.get(id) ?? { id, from, to, fromBox, toBox, ports: [] };
+    links.set(id, link);
+    link.ports.push(port);
+    link.ports.sort(byStatus);
+  }
+}
+
+export const linksOf = ({ groups }: Diagram): Link[] => groups.flatMap(({ links }) => [...links.values()]);
+
+export const worstPort = ({ ports }: Link): LinkPort => ports[0]!;
+
+export const carries = ({ ports }: Link, key: string): boolean =>
+  ports.some(({ connection }) => connection?.key === key);

@@ -1,0 +1,91 @@
+/** Says in words what happened in one hop of a followed request. Redis and SQL commands are recognised by their first word. */
+import { t } from '@lingui/core/macro';
+import type { HopEnd, RequestHop } from '../../../protocol/connection-view.ts';
+import type { Link } from './diagram.ts';
+import { explainFailure } from './explain-link.ts';
+
+export interface HopExplanation {
+  readonly sentence: string;
+  /** What was sent, and the gist of the answer. */
+  readonly exchange: string;
+  /** Why it failed; null if it did not. */
+  readonly failure: string | null;
+}
+
+/** `isVote`: the request is a vote of the voting app. `link`: the arrow that carries the hop, if it is shown. */
+export function explainHop(
+  hops: readonly RequestHop[],
+  index: number,
+  isVote: boolean,
+  link: Link | undefined,
+): HopExplanation {
+  const hop = hops[index]!;
+  const { outcome, target } = hop;
+  // The first line of a database request holds the credentials.
+  const sent = hop.request.replace(/^startup .*\n/, '').replaceAll('\\"', '"');
+  if (outcome && !outcome.ok) {
+    const { host, port } = target;
+    const from = hop.from && taskOf(hop.from);
+    const sentence = from
+      ? t`${from} calls ${host} on port ${port}, and fails.`
+      : t`A client calls port ${port} on ${host}, and fails.`;
+    return { sentence, exchange: sent, failure: explainFailure(outcome.failure, target, link) };
+  }
+  const isTaken = hops
+    .slice(index + 1)
+    .some(({ kind, to }) => kind === 'handover' && to?.container === hop.to?.container);
+  const answer = outcome ? gistOf(outcome) : '';
+  return {
+    sentence: sentenceOf(hop, sent, isVote, isTaken),
+    exchange: answer ? `${sent} → ${answer}` : sent,
+    failure: null,
+  };
+}
+
+function sentenceOf(hop: RequestHop, sent: string, isVote: boolean, isTaken: boolean): string {
+  const { host, port } = hop.target;
+  const from = hop.from && taskOf(hop.from);
+  if (!hop.to) return from ? t`${from} calls ${host} on port ${port}.` : t`A client calls port ${port} on ${host}.`;
+  const to = taskOf(hop.to);
+  const node = hop.to.machine;
+  if (!hop.from || !from)
+    return isVote
+      ? t`A client sends its vote to port ${port} on ${host}. It reaches ${to} on ${node}.`
+      : t`A client calls port ${port} on ${host}. It reaches ${to} on ${node}.`;
+  const caller = hop.from.machine;
+  if (hop.kind === 'handover')
+    return isVote
+      ? t`${from} on ${caller} was waiting for a vote, and takes it from ${to}.`
+      : t`${from} on ${caller} was waiting, and now gets its answer from ${to}.`;
+  if (hop.kind === 'poll')
+    return isVote
+      ? t`${from} on ${caller} keeps asking ${to} for the totals. They now include the vote.`
+      : t`${from} on ${caller} repeats its query to ${to}, and gets a new answer.`;
+  if (/^[LR]PUSH /i.test(sent)) {
+    if (!isVote) return t`${from} adds an item to a queue in ${to} on ${node}.`;
+    return isTaken
+      ? t`${from} puts the vote into a queue in ${to} on ${node}.`
+      : t`${from} puts the vote into a queue in ${to} on ${node}. No worker takes it from there.`;
+  }
+  if (/^(INSERT|UPDATE) /i.test(sent))
+    return isVote ? t`${from} stores the vote in ${to} on ${node}.` : t`${from} writes to ${to} on ${node}.`;
+  return t`${from} calls ${host} on port ${port}. It reaches ${to} on ${node}.`;
+}
+
+/** A task's container is named `SERVICE.SLOT.TASK_ID`; a global task has a node id in place of the slot. */
+function taskOf({ workload, container }: HopEnd): string {
+  if (workload.kind === 'container') return container;
+  const slot = /\.(\d+)\.[a-z0-9]+$/.exec(container)?.[1];
+  return slot === undefined ? workload.name : `${workload.name}.${slot}`;
+}
+
+/** The status of an HTTP answer, the rows of a query, or the value that Redis returned. */
+function gistOf({ status, answer }: { status: number; answer: string }): string {
+  if (status > 0) return String(status);
+  if (answer.startsWith('{')) return /"rows":\[(\[.*\])\]/.exec(answer)?.[1] ?? '';
+  return answer
+    .trim()
+    .split('\r\n')
+    .at(-1)!
+    .replace(/^[:+-]/, '');
+}

@@ -1,0 +1,118 @@
+/** Sends one real request to a published port, and keeps the step of its trace that the view shows. */
+import { t } from '@lingui/core/macro';
+import { create } from 'zustand';
+import type { ConnectCall } from '../../../protocol/network-call.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { shownTerminal } from '../../actions/effects.ts';
+import { openRequest } from '../../state/page-network.ts';
+import { printNote } from '../../state/terminal-sessions.ts';
+import { call } from '../../state/worker-client.ts';
+import { useWorld, wantedTime } from '../../state/world.ts';
+import type { WorkloadInfo } from './workloads.ts';
+
+/** A published TCP port. */
+export interface Entrance {
+  readonly workload: WorkloadInfo;
+  readonly port: number;
+  /** Only the nodes that run the workload accept it. */
+  readonly isHostMode: boolean;
+  readonly takesVotes: boolean;
+}
+
+export type Following =
+  | { readonly phase: 'sending' }
+  | { readonly phase: 'refused'; readonly message: string }
+  /** `isAuto`: steps follow each other by themselves until the user picks one. */
+  | {
+      readonly phase: 'walking';
+      readonly flow: number;
+      readonly isVote: boolean;
+      readonly step: number;
+      readonly isAuto: boolean;
+    };
+
+export const useFollowing = create<{ following: Following | null }>()(() => ({ following: null }));
+
+/** Longer than the time for which the example applications wait for their own back ends. */
+const TIMEOUT_MS = 8000;
+/** While time is paused, it is advanced in these steps until the answer is there, and then once more for what follows it. */
+const STEP_SECONDS = 0.25;
+const AFTERMATH_SECONDS = 1.25;
+
+export function entrancesOf(workloads: readonly WorkloadInfo[]): Entrance[] {
+  return workloads.flatMap((workload) =>
+    workload.ports
+      .filter(({ protocol }) => protocol === 'tcp')
+      .map(({ published, mode }) => ({
+        workload,
+        port: published,
+        isHostMode: mode === 'host',
+        takesVotes: /(^|[/_-])vote([:@]|$)/.test(workload.image),
+      })),
+  );
+}
+
+let votesCast = 0;
+
+export async function followRequest(entrance: Entrance): Promise<void> {
+  const { snapshot } = useWorld.getState();
+  const host = snapshot && hostFor(entrance, snapshot);
+  if (!host) return show({ phase: 'refused', message: t`No node is up that could take the request.` });
+  const { port, takesVotes } = entrance;
+  const body = takesVotes ? `vote=${votesCast++ % 2 === 0 ? 'a' : 'b'}` : '';
+  const headers: Record<string, string> = body ? { 'Content-Type': 'application/x-www-form-urlencoded' } : {};
+  const connect: ConnectCall = {
+    kind: 'connect',
+    target: { host, port, protocol: 'tcp' },
+    request: { protocol: 'http', method: body ? 'POST' : 'GET', path: '/', host, headers, body },
+    timeoutMs: TIMEOUT_MS,
+  };
+  const command = `curl ${body ? `-d ${body} ` : ''}http://${host}:${port}/`;
+  printNote(shownTerminal(), t`A client outside the cluster runs: ${command}`);
+  const sending: Following = { phase: 'sending' };
+  const isCurrent = (): boolean => useFollowing.getState().following === sending;
+  show(sending);
+  try {
+    const result = await withTimePassing(openRequest(connect).result, isCurrent);
+    if (isCurrent()) show(result && { phase: 'walking', flow: result.flow, isVote: takesVotes, step: 0, isAuto: true });
+  } catch (error) {
+    if (isCurrent()) show({ phase: 'refused', message: error instanceof Error ? error.message : String(error) });
+  }
+}
+
+/** A request cannot travel while time stands still, so a paused cluster is advanced just as far as the request needs. */
+async function withTimePassing<Result>(pending: Promise<Result>, isWanted: () => boolean): Promise<Result> {
+  let isSettled = false;
+  const mustAdvance = (): boolean => isWanted() && !wantedTime(useWorld.getState()).playing;
+  const advance = async (): Promise<void> => {
+    while (!isSettled && mustAdvance()) await call<'advance'>({ call: 'advance', seconds: STEP_SECONDS });
+    if (isSettled && mustAdvance()) await call<'advance'>({ call: 'advance', seconds: AFTERMATH_SECONDS });
+  };
+  const settle = (): void => {
+    isSettled = true;
+  };
+  const [result] = await Promise.all([pending.finally(settle), advance()]);
+  return result;
+}
+
+function hostFor({ workload, isHostMode }: Entrance, { machines }: Snapshot): string | undefined {
+  const up = machines.filter(({ power, cable, daemon }) => power && cable && daemon === 'running');
+  return up.find(({ name, swarm }) => (isHostMode ? workload.nodes.includes(name) : swarm === 'active'))?.name;
+}
+
+function show(following: Following | null): void {
+  useFollowing.setState({ following });
+}
+
+export function showStep(step: number, isAuto: boolean): void {
+  const { following } = useFollowing.getState();
+  if (following?.phase === 'walking') show({ ...following, step, isAuto });
+}
+
+export function stopFollowing(): void {
+  show(null);
+}
+
+useWorld.subscribe((state, before) => {
+  if (state.worldNumber !== before.worldNumber) stopFollowing();
+});

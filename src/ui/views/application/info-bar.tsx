@@ -1,0 +1,147 @@
+/** The bar below the diagram. It explains one thing at a time: a step of a followed request, a link, or the picture itself. */
+import { plural, t } from '@lingui/core/macro';
+import { ChevronLeft, ChevronRight, X } from 'lucide-react';
+import type { JSX, ReactNode } from 'react';
+import { Button } from '../../components/button.tsx';
+import { useWatched } from '../../state/watched.ts';
+import { ClientRateMenu } from '../canvas/client-rate-menu.tsx';
+import { FilterControl } from '../canvas/filter-control.tsx';
+import { type Diagram, type Link, linksOf, worstPort } from './diagram.ts';
+import { explainHop } from './explain-hop.ts';
+import { type Explanation, explainLink } from './explain-link.ts';
+import { FollowButtons } from './follow-buttons.tsx';
+import { entrancesOf, showStep, stopFollowing, useFollowing } from './follow-request.ts';
+import type { Emphasis } from './link-arrows.tsx';
+import { byStatus, isTrouble } from './link-status.ts';
+import type { Walk } from './use-walk.ts';
+
+export function InfoBar({ diagram, emphasis }: { diagram: Diagram; emphasis: Emphasis }): JSX.Element {
+  const { walk, active } = emphasis;
+  const isWatched = useWatched() !== undefined;
+  const entrances = isWatched ? [] : entrancesOf(diagram.shown);
+  return (
+    <div className="flex min-h-11 flex-none items-center gap-x-3 gap-y-1 border-t border-line px-4 py-0.5 @max-2xl:flex-wrap @max-2xl:py-2">
+      <FollowButtons entrances={entrances} />
+      <div
+        role="status"
+        className="min-w-0 flex-1 text-body leading-[19px] @max-2xl:order-first @max-2xl:min-h-[57px] @max-2xl:basis-full"
+      >
+        {walk ? (
+          <Step walk={walk} link={active} />
+        ) : (
+          <Situation diagram={diagram} picked={active} isWatched={isWatched} />
+        )}
+      </div>
+      <div className="ml-auto flex flex-none items-center gap-1">
+        {walk ? (
+          <StepButtons walk={walk} />
+        ) : (
+          <>
+            <NextProblem problems={problemsOf(diagram)} emphasis={emphasis} />
+            {entrances.length > 0 && <ClientRateMenu />}
+            <FilterControl />
+          </>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function problemsOf(diagram: Diagram): Link[] {
+  const problems = linksOf(diagram).filter((link) => isTrouble(worstPort(link).status));
+  // A back end that fails is usually the reason for the errors that clients see, so it comes first.
+  return problems.sort((a, b) => Number(!a.from) - Number(!b.from) || byStatus(worstPort(a), worstPort(b)));
+}
+
+function Situation(props: { diagram: Diagram; picked: Link | undefined; isWatched: boolean }): JSX.Element {
+  const { diagram, picked, isWatched } = props;
+  const following = useFollowing((state) => state.following);
+  if (following?.phase === 'sending')
+    return <Message headline={t`The request is on its way.`}>{t`Waiting for the answer…`}</Message>;
+  if (following?.phase === 'refused' && !picked)
+    return (
+      <Message headline={t`The request was not sent.`} isBad>
+        {following.message}
+      </Message>
+    );
+  const link = picked ?? problemsOf(diagram)[0];
+  const { headline, detail } = link ? explainLink(link) : legendOf(diagram, isWatched);
+  return (
+    <Message headline={headline} isBad={link && isTrouble(worstPort(link).status)}>
+      {detail}
+    </Message>
+  );
+}
+
+function legendOf({ shown, groups }: Diagram, isWatched: boolean): Explanation {
+  const boxes = groups.flatMap((group) => [...group.boxes.values()]);
+  const hasAreas = shown.some(({ networks }) => networks.length > 0) || boxes.some(({ kind }) => kind === 'vacancy');
+  if (isWatched)
+    return {
+      headline: t`Boxes are services, and areas are networks.`,
+      detail: t`Docker does not report the connections of a real swarm, so there are no arrows between services.`,
+    };
+  if (hasAreas)
+    return {
+      headline: t`Each arrow is a connection that was really opened.`,
+      detail: t`Areas are networks. Services find each other by name only if they share one.`,
+    };
+  return {
+    headline: t`Clients reach a service through its published port.`,
+    detail: t`To call each other by name, services need a shared overlay network. The Voting app scenario has two.`,
+  };
+}
+
+function Message(props: { headline: string; isBad?: boolean | undefined; children: ReactNode }): JSX.Element {
+  return (
+    <>
+      <p className={`font-bold ${props.isBad ? 'text-danger' : ''}`}>{props.headline}</p>
+      <p className="text-small wrap-anywhere text-t2">{props.children}</p>
+    </>
+  );
+}
+
+/** Of a longer exchange only the start and the end are shown. */
+const EXCHANGE_LENGTH = 84;
+
+function Step({ walk: { hops, step, isVote }, link }: { walk: Walk; link: Link | undefined }): JSX.Element {
+  const { sentence, exchange, failure } = explainHop(hops, step, isVote, link);
+  const shown =
+    exchange.length > EXCHANGE_LENGTH ? `${exchange.slice(0, EXCHANGE_LENGTH - 17)}…${exchange.slice(-16)}` : exchange;
+  return (
+    <Message headline={sentence} isBad={failure !== null}>
+      {failure ?? <code className="font-mono text-caption">{shown}</code>}
+    </Message>
+  );
+}
+
+function StepButtons({ walk: { step, hops } }: { walk: Walk }): JSX.Element {
+  const number = step + 1;
+  const total = hops.length;
+  // These stay enabled at the ends and wrap around, so that they keep the keyboard focus.
+  const move = (by: number) => (): void => showStep((step + by + total) % total, false);
+  return (
+    <>
+      {total > 1 && (
+        <>
+          <Button icon={ChevronLeft} aria-label={t`Previous step`} onClick={move(-1)} />
+          <span className="px-1 text-small whitespace-nowrap tabular-nums">{t`${number} of ${total}`}</span>
+          <Button icon={ChevronRight} aria-label={t`Next step`} onClick={move(1)} />
+        </>
+      )}
+      <Button variant="quiet" icon={X} aria-label={t`Stop following`} onClick={stopFollowing} />
+    </>
+  );
+}
+
+function NextProblem({ problems, emphasis }: { problems: readonly Link[]; emphasis: Emphasis }): JSX.Element | null {
+  const shown = problems.indexOf(emphasis.active ?? problems[0]!);
+  const next = problems[(shown + 1) % problems.length];
+  const count = problems.length;
+  if (!next || next === problems[shown]) return null;
+  return (
+    <Button variant="danger" size="small" tooltip={t`Explain the next one`} onClick={() => emphasis.onPick(next)}>
+      {plural(count, { one: '# problem', other: '# problems' })}
+    </Button>
+  );
+}

@@ -1,0 +1,52 @@
+/** Geometry of the arrows' lines, whose segments are horizontal or vertical. */
+import type { Point } from './layout/types.ts';
+
+const CORNER_RADIUS = 10;
+const HEAD_LENGTH = 9;
+const HEAD_WIDTH = 5;
+
+const distance = (a: Point, b: Point): number => Math.abs(a.x - b.x) + Math.abs(a.y - b.y);
+
+function towards(from: Point, to: Point, length: number): Point {
+  return { x: from.x + Math.sign(to.x - from.x) * length, y: from.y + Math.sign(to.y - from.y) * length };
+}
+
+/** SVG path with rounded corners. With an arrowhead, it ends where the head begins. */
+export function linePath(points: readonly Point[], hasHead: boolean): string {
+  return points
+    .map((point, index) => {
+      const [before, after] = [points[index - 1], points[index + 1]];
+      if (!before) return `M${point.x} ${point.y}`;
+      if (!after) {
+        const end = towards(point, before, hasHead ? Math.min(HEAD_LENGTH - 2, distance(point, before) / 2) : 0);
+        return `L${end.x} ${end.y}`;
+      }
+      const radius = Math.min(CORNER_RADIUS, distance(point, before) / 2, distance(point, after) / 2);
+      const [start, end] = [towards(point, before, radius), towards(point, after, radius)];
+      return `L${start.x} ${start.y}Q${point.x} ${point.y} ${end.x} ${end.y}`;
+    })
+    .join('');
+}
+
+export function headPath(points: readonly Point[]): string {
+  const tip = points.at(-1)!;
+  const base = towards(tip, points.at(-2)!, HEAD_LENGTH);
+  const [dx, dy] = base.y === tip.y ? [0, HEAD_WIDTH] : [HEAD_WIDTH, 0];
+  return `M${tip.x} ${tip.y}L${base.x + dx} ${base.y + dy}L${base.x - dx} ${base.y - dy}Z`;
+}
+
+/** Distance of each point from the first, along the line. */
+export function distancesAlong(points: readonly Point[]): number[] {
+  let total = 0;
+  return points.map((point, index) => {
+    total += distance(point, points[index - 1] ?? point);
+    return total;
+  });
+}
+
+/** The middle of the longest segment. */
+export function middleOf(points: readonly Point[]): Point {
+  const segments = points.slice(1).map((point, index) => [points[index]!, point] as const);
+  const [a, b] = segments.sort((one, other) => distance(...other) - distance(...one))[0]!;
+  return towards(a, b, distance(a, b) / 2 - 3);
+}

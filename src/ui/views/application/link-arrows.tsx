@@ -1,0 +1,142 @@
+/** The arrows of one group: their lines, their port labels, and the numbers of a followed request. */
+import { t } from '@lingui/core/macro';
+import { X } from 'lucide-react';
+import type { JSX } from 'react';
+import { Tooltip } from '../../components/tooltip.tsx';
+import { carries, type Group, type Link, worstPort } from './diagram.ts';
+import { explainLink } from './explain-link.ts';
+import { showStep } from './follow-request.ts';
+import { portsText } from './graph.ts';
+import { LABEL_HEIGHT } from './layout/metrics.ts';
+import type { PlacedArrow, PlacedGroup, Point } from './layout/types.ts';
+import { headPath, linePath, middleOf } from './line-geometry.ts';
+import { byStatus, isTrouble, type LinkStatus } from './link-status.ts';
+import { rectStyle } from './rect-style.ts';
+import type { Walk } from './use-walk.ts';
+
+export interface Emphasis {
+  readonly walk: Walk | null;
+  /** The link that is being explained: the present step of the walk, or the one that the user picked. */
+  readonly active: Link | undefined;
+  onPick(link: Link): void;
+}
+
+const strokes: Record<LinkStatus, { colour: string; width: number; dash?: string }> = {
+  failing: { colour: 'var(--danger)', width: 2, dash: '6 4' },
+  flaky: { colour: 'var(--danger)', width: 2 },
+  ok: { colour: 'var(--t1)', width: 2 },
+  idle: { colour: 'var(--line2)', width: 1.5 },
+  unused: { colour: 'var(--line2)', width: 1.5, dash: '2 4' },
+};
+
+export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis: Emphasis }): JSX.Element {
+  const { group, placed, emphasis } = props;
+  const { walk, active } = emphasis;
+  const arrows = placed.arrows.map((arrow) => {
+    const link = group.links.get(arrow.id)!;
+    const steps = walk?.hops.flatMap(({ connection }, step) => (carries(link, connection) ? step : [])) ?? [];
+    return { arrow, link, steps, status: worstPort(link).status };
+  });
+  return (
+    <>
+      <svg
+        aria-hidden="true"
+        width={placed.width}
+        height={placed.height}
+        className="pointer-events-none absolute overflow-visible"
+      >
+        {arrows
+          .toSorted((a, b) => a.steps.length - b.steps.length || byStatus(b, a))
+          .map(({ arrow: { id, points }, link, steps, status }) => {
+            const stroke = strokes[status];
+            const isFollowed = link === active || (walk !== null && steps.some((step) => step <= walk.step));
+            const colour = isFollowed && !isTrouble(status) ? 'var(--accent)' : stroke.colour;
+            const hasHead = status !== 'unused';
+            return (
+              <g key={id} opacity={walk && steps.length === 0 ? 0.35 : 1}>
+                <path
+                  d={linePath(points, hasHead)}
+                  fill="none"
+                  stroke={colour}
+                  strokeWidth={link === active ? 3.5 : stroke.width}
+                  strokeDasharray={stroke.dash}
+                />
+                {hasHead && <path d={headPath(points)} fill={colour} />}
+              </g>
+            );
+          })}
+      </svg>
+      {arrows.map(({ arrow, link, steps, status }) =>
+        walk && steps.length > 0 ? (
+          <StepNumber key={arrow.id} at={middleOf(arrow.points)} steps={steps} walk={walk} />
+        ) : (
+          <PortLabel key={arrow.id} arrow={arrow} link={link} status={status} emphasis={emphasis} />
+        ),
+      )}
+    </>
+  );
+}
+
+function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; emphasis: Emphasis }): JSX.Element {
+  const { arrow, link, status, emphasis } = props;
+  const { headline, detail } = explainLink(link);
+  const ports = portsText(link);
+  const cross = middleOf(arrow.points);
+  return (
+    <>
+      {status === 'failing' && (
+        <X
+          size={16}
+          strokeWidth={3.5}
+          aria-hidden="true"
+          className="absolute rounded-full bg-stage text-danger"
+          style={{ left: cross.x - 8, top: cross.y - 8 }}
+        />
+      )}
+      {arrow.label && (
+        <Tooltip content={`${headline} ${detail}`}>
+          <button
+            type="button"
+            data-status={status}
+            aria-label={`${ports} ${headline}`}
+            aria-pressed={link === emphasis.active}
+            onClick={() => emphasis.onPick(link)}
+            className="group absolute z-1 flex items-center"
+            style={rectStyle(arrow.label)}
+          >
+            <span
+              className={`w-full rounded-full text-center font-mono text-caption leading-[18px] ${isTrouble(status) ? 'bg-danger font-bold text-on-inverse' : 'bg-stage text-t2 group-hover:bg-raise group-aria-pressed:bg-accent group-aria-pressed:text-on-inverse'}`}
+            >
+              {ports}
+            </span>
+          </button>
+        </Tooltip>
+      )}
+    </>
+  );
+}
+
+/** An arrow that the request took several times shows the latest of these steps that has been reached. */
+function StepNumber({ at, steps, walk }: { at: Point; steps: readonly number[]; walk: Walk }): JSX.Element {
+  const step = steps.findLast((one) => one <= walk.step) ?? steps[0]!;
+  const number = step + 1;
+  const hasFailed = walk.hops[step]!.outcome?.ok === false;
+  const reached = hasFailed ? 'border-danger bg-danger text-on-inverse' : 'border-accent bg-accent text-on-inverse';
+  return (
+    <button
+      type="button"
+      aria-label={t`Step ${number}`}
+      aria-current={step === walk.step ? 'step' : undefined}
+      onClick={() => showStep(step, false)}
+      className={`absolute z-1 rounded-full border-2 text-small leading-none font-bold ${step <= walk.step ? reached : 'border-line2 bg-stage'}`}
+      style={rectStyle({
+        x: at.x - LABEL_HEIGHT / 2,
+        y: at.y - LABEL_HEIGHT / 2,
+        width: LABEL_HEIGHT,
+        height: LABEL_HEIGHT,
+      })}
+    >
+      {number}
+    </button>
+  );
+}

@@ -1,0 +1,27 @@
+/** Judges a connection by its latest outcomes. */
+import type { ConnectionView } from '../../../protocol/connection-view.ts';
+import type { Micros } from '../../../protocol/events.ts';
+
+/** From worst to best. `unused`: a published port that no client has called. */
+export const linkStatuses = ['failing', 'flaky', 'ok', 'idle', 'unused'] as const;
+export type LinkStatus = (typeof linkStatuses)[number];
+
+/** A connection is flaky rather than failing while its last success is younger than this. */
+const RECENT_SUCCESS: Micros = 3_000_000;
+const RECENT_FAILURE: Micros = 6_000_000;
+/** Longer than the restart delays and blocking reads of the example applications. */
+const IDLE_AFTER: Micros = 90_000_000;
+
+export function statusOf({ lastSuccessAt, lastFailure, lastStatus }: ConnectionView, now: Micros): LinkStatus {
+  const sinceSuccess = now - (lastSuccessAt ?? Number.NEGATIVE_INFINITY);
+  const sinceFailure = now - (lastFailure?.at ?? Number.NEGATIVE_INFINITY);
+  if (Math.min(sinceSuccess, sinceFailure) > IDLE_AFTER) return 'idle';
+  if (sinceFailure <= sinceSuccess) return sinceSuccess < RECENT_SUCCESS ? 'flaky' : 'failing';
+  if (lastStatus >= 500) return 'failing';
+  return sinceFailure < RECENT_FAILURE ? 'flaky' : 'ok';
+}
+
+export const isTrouble = (status: LinkStatus): boolean => status === 'failing' || status === 'flaky';
+
+export const byStatus = (a: { status: LinkStatus }, b: { status: LinkStatus }): number =>
+  linkStatuses.indexOf(a.status) - linkStatuses.indexOf(b.status);

@@ -1,0 +1,59 @@
+/** The area of a network, with its name and, if there is room, its subnet. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import { networkColour } from '../../look/network-colour.ts';
+import { useWorld } from '../../state/world.ts';
+import { fitText, textWidth } from './fit-text.ts';
+import { DETAIL_FONT, NAME_FONT } from './graph.ts';
+import { LABEL_HEIGHT } from './layout/metrics.ts';
+import type { Density, PlacedArea } from './layout/types.ts';
+import { objectProps } from './object-props.ts';
+import { rectStyle } from './rect-style.ts';
+import { type NetworkInfo, nameWithin } from './workloads.ts';
+
+interface Props {
+  area: PlacedArea;
+  network: NetworkInfo;
+  stack: string | null;
+  density: Density;
+}
+
+export function NetworkArea({ area: { rect, label }, network, stack, density }: Props): JSX.Element {
+  const { id, name, subnet, position } = network;
+  const colour = useWorld(({ theme }) => networkColour(position, theme));
+  const isMarked = useWorld(({ selection, hover }) => [selection, hover].includes(`network:${id}`));
+  const shown = fitText(nameWithin(name, stack), label.width, NAME_FONT);
+  const hasSubnet = textWidth(shown, NAME_FONT) + textWidth(subnet, DETAIL_FONT) + 8 <= label.width;
+  const isSmall = density === 'tiny' || density === 'compact';
+  return (
+    <>
+      <div
+        data-network={name}
+        className={`pointer-events-none absolute ${isSmall ? 'rounded-card border' : 'rounded-area border-2'}`}
+        style={{
+          ...rectStyle(rect),
+          borderColor: colour,
+          background: `color-mix(in srgb, ${colour} ${isMarked ? 14 : 7}%, transparent)`,
+        }}
+      />
+      <button
+        type="button"
+        {...objectProps(`network:${id}`)}
+        aria-label={t`Network ${name}`}
+        className="absolute z-1 flex items-center gap-2 whitespace-nowrap"
+        style={{
+          left: label.x,
+          top: label.y + label.height - LABEL_HEIGHT,
+          height: LABEL_HEIGHT,
+          minWidth: LABEL_HEIGHT,
+          paddingTop: LABEL_HEIGHT - label.height,
+        }}
+      >
+        <b className="text-body leading-none" style={{ color: colour }}>
+          {shown}
+        </b>
+        {hasSubnet && <span className="font-mono text-caption leading-none text-t2">{subnet}</span>}
+      </button>
+    </>
+  );
+}

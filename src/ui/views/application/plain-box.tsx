@@ -1,0 +1,80 @@
+/** The boxes that are no member of their group: clients, references to other groups, unknown names and empty networks. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import type { Box, Group } from './diagram.ts';
+import { fitText } from './fit-text.ts';
+import type { Density, Rect } from './layout/types.ts';
+import { objectProps } from './object-props.ts';
+import { rectStyle } from './rect-style.ts';
+
+interface Props {
+  box: Exclude<Box, { kind: 'workload' }>;
+  group: Group;
+  rect: Rect;
+  density: Density;
+  isActive: boolean;
+}
+
+interface Line {
+  text: string;
+  isBad?: boolean;
+}
+
+const looks: Record<Density, { name: number; text: number; lines: number }> = {
+  large: { name: 20, text: 16, lines: 2 },
+  full: { name: 16, text: 13, lines: 2 },
+  compact: { name: 14, text: 12, lines: 1 },
+  tiny: { name: 14, text: 12, lines: 0 },
+};
+
+export function PlainBox({ box, group, rect, density, isActive }: Props): JSX.Element {
+  const look = looks[density];
+  const [name, lines] = textsOf(box, group);
+  const width = rect.width - 12;
+  const frame =
+    box.kind === 'clients' ? 'bg-node' : box.kind === 'vacancy' ? 'border-transparent' : 'border-dashed bg-stage';
+  const props = {
+    className: `absolute flex flex-col items-center justify-center rounded-card border border-node-edge leading-snug whitespace-nowrap ${frame} ${isActive ? 'ring-3 ring-accent' : ''}`,
+    style: { ...rectStyle(rect), fontSize: look.text },
+  };
+  const content = (
+    <>
+      {name && <b style={{ fontSize: look.name }}>{fitText(name, width, { size: look.name, style: 'bold' })}</b>}
+      {(name ? lines.slice(Math.max(0, lines.length - look.lines)) : lines).map(({ text, isBad }) => (
+        <span key={text} className={isBad ? 'text-danger' : 'text-t2'}>
+          {fitText(text, width, { size: look.text }, 1)}
+        </span>
+      ))}
+    </>
+  );
+  return box.kind === 'reference' ? (
+    <button type="button" aria-label={name} {...objectProps(box.workload.ref)} {...props}>
+      {content}
+    </button>
+  ) : (
+    <div {...props}>{content}</div>
+  );
+}
+
+/** Returns the name and the lines below it. If there is room for one line only, it is the last. */
+function textsOf(box: Props['box'], { links, stack }: Group): [string, Line[]] {
+  switch (box.kind) {
+    case 'clients': {
+      const rows = [...links.values()].flatMap(({ from, ports }) =>
+        from === null ? ports.flatMap(({ connection }) => connection ?? []) : [],
+      );
+      const answered = rows.reduce((sum, row) => sum + row.succeeded, 0);
+      const failed = rows.reduce((sum, row) => sum + row.failed, 0);
+      const good: Line[] = rows.length > 0 ? [{ text: t`${answered} answered` }] : [];
+      return [t`Clients`, failed > 0 ? [...good, { text: t`${failed} failed`, isBad: true }] : good];
+    }
+    case 'reference': {
+      const { name, stack: home } = box.workload;
+      return [name, [{ text: home === stack ? t`Filtered out` : t`Not in this group` }]];
+    }
+    case 'address':
+      return [box.host, [box.isExternal ? { text: t`External` } : { text: t`Not reached`, isBad: true }]];
+    case 'vacancy':
+      return ['', [{ text: t`No services` }]];
+  }
+}

@@ -1,0 +1,165 @@
+/** The box of a service or a standalone container: name, replicas, image and nodes, with its volumes below it. */
+import { plural, t } from '@lingui/core/macro';
+import { Database, FolderOpen } from 'lucide-react';
+import type { JSX } from 'react';
+import { Tooltip } from '../../components/tooltip.tsx';
+import { serviceIdentity } from '../../look/identity.ts';
+import { useWorld } from '../../state/world.ts';
+import { type Font, firstThatFits, fitText, textWidth } from './fit-text.ts';
+import { metricsOf } from './layout/metrics.ts';
+import type { Density, Rect } from './layout/types.ts';
+import { objectProps } from './object-props.ts';
+import { rectStyle } from './rect-style.ts';
+import { nameWithin, type WorkloadInfo } from './workloads.ts';
+
+const looks: Record<Density, { header: number; name: number; text: number; padding: number; nodeLines: number }> = {
+  large: { header: 42, name: 20, text: 16, padding: 14, nodeLines: 2 },
+  full: { header: 32, name: 16, text: 13, padding: 10, nodeLines: 2 },
+  compact: { header: 26, name: 14, text: 12, padding: 7, nodeLines: 1 },
+  tiny: { header: 26, name: 14, text: 12, padding: 7, nodeLines: 0 },
+};
+
+interface Props {
+  workload: WorkloadInfo;
+  rect: Rect;
+  density: Density;
+  /** It takes part in the step or the connection that is being explained. */
+  isActive: boolean;
+}
+
+export function WorkloadBox({ workload, rect, density, isActive }: Props): JSX.Element {
+  const { ref, name, stack, replicas, mounts } = workload;
+  const theme = useWorld((state) => state.theme);
+  const isSelected = useWorld((state) => state.selection === ref);
+  const isHovered = useWorld((state) => state.hover === ref);
+  const { fill, ink } = serviceIdentity(workload.hueIndex, theme);
+  const look = looks[density];
+  const { boxHeight, volumeHeight } = metricsOf[density];
+  const inner = rect.width - 2 * look.padding - 2;
+  const count = replicas ? `${replicas.achieved}/${replicas.desired}` : '';
+  const isShort = replicas !== null && !replicas.isJob && replicas.achieved < replicas.desired;
+  const hasInlineVolume = mounts.length > 0 && volumeHeight === 0;
+  const countSize = Math.max(12, look.name - 2);
+  const countWidth = textWidth(count, { size: countSize, style: 'bold' }) + (isShort ? 8 : 0);
+  const nameWidth = inner - countWidth - (hasInlineVolume ? 20 : 4);
+  const ring = isActive ? 'ring-3 ring-accent' : isSelected ? 'ring-2 ring-t1' : isHovered ? 'ring-1 ring-t1' : '';
+  const facts = factsOf(workload);
+  return (
+    <Tooltip content={<Facts name={name} facts={facts} />}>
+      <button
+        type="button"
+        {...objectProps(ref)}
+        aria-label={[name, ...facts].join(', ')}
+        aria-current={isSelected || undefined}
+        className="absolute flex flex-col rounded-card text-left whitespace-nowrap focus-visible:outline-offset-2"
+        style={{ ...rectStyle(rect), fontSize: look.text }}
+      >
+        <span
+          className={`flex w-full flex-none flex-col overflow-hidden rounded-card border bg-stage ${isShort ? 'border-danger' : 'border-node-edge'} ${ring}`}
+          style={{ height: boxHeight }}
+        >
+          <span
+            className="flex flex-none items-center gap-1 font-bold"
+            style={{ height: look.header, paddingInline: look.padding, background: fill, color: ink }}
+          >
+            <span className="mr-auto" style={{ fontSize: look.name }}>
+              {fitText(nameWithin(name, stack), nameWidth, { size: look.name, style: 'bold' })}
+            </span>
+            {hasInlineVolume && <Database size={13} aria-hidden="true" className="flex-none" />}
+            <span
+              className={isShort ? 'rounded-sm bg-danger px-1 text-on-inverse' : ''}
+              style={{ fontSize: countSize }}
+            >
+              {count}
+            </span>
+          </span>
+          {look.nodeLines > 0 && <Details workload={workload} density={density} width={inner} isShort={isShort} />}
+        </span>
+        {mounts.length > 0 && volumeHeight > 0 && <Volumes mounts={mounts} stack={stack} width={rect.width} />}
+      </button>
+    </Tooltip>
+  );
+}
+
+function Details(props: { workload: WorkloadInfo; density: Density; width: number; isShort: boolean }): JSX.Element {
+  const { workload, density, width, isShort } = props;
+  const { text: size, padding, nodeLines } = looks[density];
+  const font: Font = { size };
+  const { image, running, nodes } = workload;
+  const shortImage = image.slice(image.lastIndexOf('/') + 1);
+  const isDown = running === 0 || nodes.length === 0;
+  const lines = isDown
+    ? [firstThatFits([t`No running task`, t`Not running`], width, font)]
+    : nodeLinesOf(nodes, width, font, nodeLines);
+  const spare = width - textWidth(lines[0]!, font) - 12;
+  const isOneLine = nodeLines === 1;
+  return (
+    <span
+      className={`flex min-h-0 flex-1 leading-snug ${isOneLine ? 'flex-row-reverse items-center justify-between' : 'flex-col justify-center'}`}
+      style={{ paddingInline: padding }}
+    >
+      <span className="text-t2">
+        {isOneLine && spare < 90 ? '' : firstThatFits([image, shortImage], isOneLine ? spare : width, font, 0)}
+      </span>
+      {lines.map((line) => (
+        <span key={line} className={isDown && isShort ? 'text-danger' : ''}>
+          {line}
+        </span>
+      ))}
+    </span>
+  );
+}
+
+/** Lists the nodes by name if they fit on `most` lines, and counts them otherwise. */
+function nodeLinesOf(nodes: readonly string[], width: number, font: Font, most: number): string[] {
+  const lines: string[] = [];
+  for (const [index, node] of nodes.entries()) {
+    const word = index < nodes.length - 1 ? `${node},` : node;
+    const longer = `${lines.at(-1)} ${word}`;
+    if (lines.length > 0 && textWidth(longer, font) <= width) lines[lines.length - 1] = longer;
+    else if (lines.push(fitText(word, width, font)) > most) return [nodeCount(nodes.length)];
+  }
+  return lines;
+}
+
+const nodeCount = (count: number): string => plural(count, { one: 'on # node', other: 'on # nodes' });
+
+function Volumes({ mounts, stack, width }: Pick<WorkloadInfo, 'mounts' | 'stack'> & { width: number }): JSX.Element {
+  const { type, source } = mounts[0]!;
+  const more = mounts.length > 1 ? ` +${mounts.length - 1}` : '';
+  const name = nameWithin(source, stack);
+  const Icon = type === 'bind' ? FolderOpen : Database;
+  const choices = type === 'bind' ? [name] : name ? [t`Volume ${name}`, name] : [t`Anonymous volume`, t`Volume`];
+  return (
+    <span className="mx-2 flex flex-1 items-center justify-center gap-1 self-stretch rounded-b-card border border-t-0 border-node-edge bg-chrome text-caption">
+      <Icon size={13} aria-hidden="true" className="flex-none" />
+      {firstThatFits(choices, width - 40 - textWidth(more, { size: 12 }), { size: 12 }) + more}
+    </span>
+  );
+}
+
+/** Everything that the box knows, including what it has no room for. */
+function factsOf({ replicas, image, nodes, mounts }: WorkloadInfo): string[] {
+  const { achieved = 0, desired = 0, isJob } = replicas ?? {};
+  const tasks = isJob ? t`${achieved} of ${desired} tasks completed` : t`${achieved} of ${desired} tasks running`;
+  const names = nodes.join(', ');
+  const where = nodes.length > 8 ? nodeCount(nodes.length) : t`on ${names}`;
+  const stored = mounts.map(({ type, source }) =>
+    type === 'bind' ? t`Bind mount ${source}` : source ? t`Volume ${source}` : t`Anonymous volume`,
+  );
+  return [
+    replicas ? tasks : t`Standalone container`,
+    ...(nodes.length > 0 ? [where] : []),
+    t`Image ${image}`,
+    ...stored,
+  ];
+}
+
+function Facts({ name, facts }: { name: string; facts: readonly string[] }): JSX.Element {
+  return (
+    <>
+      <b className="block">{name}</b>
+      <span className="block whitespace-pre-line">{facts.join('\n')}</span>
+    </>
+  );
+}

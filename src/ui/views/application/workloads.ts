@@ -1,0 +1,115 @@
+/** Reads the services, standalone containers and networks of a snapshot in the form that the diagram needs. */
+import type { ObjectRef } from '../../../protocol/events.ts';
+import type { EndpointView } from '../../../protocol/network-view.ts';
+import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import { NO_SERVICE } from '../../look/identity.ts';
+import { machineNamed } from '../../state/rows.ts';
+import { reallyRunning } from '../../state/running-count.ts';
+
+/** A service or a standalone container. */
+export interface WorkloadInfo {
+  readonly ref: ObjectRef;
+  readonly name: string;
+  readonly stack: string | null;
+  readonly image: string;
+  readonly hueIndex: number;
+  /** Containers that really run; after a failure the managers may still count more. */
+  readonly running: number;
+  /** Null for a standalone container. For a job, `achieved` counts completed tasks. */
+  readonly replicas: { readonly achieved: number; readonly desired: number; readonly isJob: boolean } | null;
+  /** Names of the live nodes that run it. */
+  readonly nodes: readonly string[];
+  /** Ids, without the ingress network. */
+  readonly networks: readonly string[];
+  /** Its name and its aliases in lower case, as other containers may dial it. */
+  readonly dnsNames: readonly string[];
+  /** Volumes and bind mounts. */
+  readonly mounts: NonNullable<ServiceView['mounts']>;
+  readonly ports: EndpointView['ports'];
+}
+
+export interface NetworkInfo {
+  readonly id: string;
+  readonly name: string;
+  readonly subnet: string;
+  readonly stack: string | null;
+  /** Chooses its colour. */
+  readonly position: number;
+}
+
+/** Returns the swarm's networks except ingress, then the user-defined bridges of standalone containers. */
+export function networksOf({ networks = [], network }: Snapshot): Map<string, NetworkInfo> {
+  const found = new Map<string, NetworkInfo>();
+  const add = (id: string, name: string, subnet: string, stack: string | null): void => {
+    if (!found.has(id)) found.set(id, { id, name, subnet, stack, position: found.size });
+  };
+  for (const { id, name, subnet, stack, ingress } of networks) if (!ingress) add(id, name, subnet, stack);
+  for (const { interfaces } of network?.endpoints.filter(isStandalone) ?? [])
+    for (const { kind, network: id, networkName } of interfaces)
+      if (kind === 'bridge' && networkName !== 'bridge') add(id, networkName, '', null);
+  return found;
+}
+
+export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, NetworkInfo>): WorkloadInfo[] {
+  const nodes = nodesByService(snapshot);
+  const known = (ids: readonly string[]): string[] => [...new Set(ids)].filter((id) => networks.has(id));
+  const services = snapshot.services.map((service): WorkloadInfo => {
+    const { id, name, image, hueIndex, desired, completed, ports, networks: attached = [], mounts = [] } = service;
+    const running = reallyRunning(snapshot, service);
+    return {
+      ref: `service:${id}`,
+      name,
+      stack: service.stack ?? null,
+      image,
+      hueIndex,
+      running,
+      replicas: { achieved: completed ?? running, desired, isJob: completed !== undefined },
+      nodes: snapshot.machines.map((machine) => machine.name).filter((node) => nodes.get(id)?.has(node)),
+      networks: known(attached.map((network) => network.id)),
+      dnsNames: [name, ...attached.flatMap(({ aliases }) => aliases)].map((one) => one.toLowerCase()),
+      mounts: mounts.filter(({ type }) => type === 'volume' || type === 'bind'),
+      ports: ports.filter(({ published }) => published > 0),
+    };
+  });
+  const containers = (snapshot.network?.endpoints.filter(isStandalone) ?? []).flatMap((endpoint): WorkloadInfo[] => {
+    const { container: id, name, ports, interfaces } = endpoint;
+    const machine = machineNamed(snapshot, endpoint.machine);
+    const container = machine?.containers.find((one) => one.id === id);
+    if (!machine?.power || !container) return [];
+    const volumes = machine.volumes?.filter((volume) => !volume.anonymous && volume.containers.includes(id)) ?? [];
+    return [
+      {
+        ref: `container:${id}`,
+        name,
+        stack: null,
+        image: container.image,
+        hueIndex: NO_SERVICE,
+        running: 1,
+        replicas: null,
+        nodes: [machine.name],
+        networks: known(interfaces.map(({ network }) => network)),
+        dnsNames: [name, container.compose?.service ?? name].map((one) => one.toLowerCase()),
+        mounts: volumes.map((volume) => ({ type: 'volume', source: volume.name, target: '' })),
+        ports,
+      },
+    ];
+  });
+  return [...services, ...containers];
+}
+
+const isStandalone = ({ service }: EndpointView): boolean => service === null;
+
+function nodesByService(snapshot: Snapshot): Map<string, Set<string>> {
+  const nodes = new Map<string, Set<string>>();
+  for (const { serviceId, state, desiredState, machine } of snapshot.tasks) {
+    if (serviceId === null || machine === null || state !== 'running') continue;
+    if (desiredState === 'shutdown' || desiredState === 'remove' || !machineNamed(snapshot, machine)?.power) continue;
+    nodes.set(serviceId, (nodes.get(serviceId) ?? new Set<string>()).add(machine));
+  }
+  return nodes;
+}
+
+/** Inside its stack's part of the diagram, a name needs no `stack_` prefix. */
+export function nameWithin(name: string, stack: string | null): string {
+  return stack !== null && name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name;
+}
