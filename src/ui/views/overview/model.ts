@@ -7,8 +7,8 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
 import { machineNamed, nodeWithId, serviceWithId, taskWithId } from '../../state/rows.ts';
-import { cutsOf } from '../canvas/tools/cuts.ts';
 import { hasEnded, isVisible, isWantedDown } from '../canvas/task-facts.ts';
+import { cutsOf, type OddLink } from '../canvas/tools/cuts.ts';
 import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
 import { containerTile, slotOf, type Tile, taskTile } from './tiles.ts';
 
@@ -76,7 +76,7 @@ export function overviewModel(snapshot: Snapshot, shown: Shown, hues: ReadonlyMa
       const partition = letters.get(name) ?? null;
       return {
         ...status,
-        notes: [...status.notes, ...linkNotes(name, partition, odd)],
+        notes: [...status.notes, ...linkNotes(name, partition, odd, snapshot.links)],
         name,
         address,
         isManager: snapshot.quorum ? members.has(name) : machine.role === 'manager',
@@ -150,16 +150,25 @@ function currentTasks(tasks: readonly TaskView[], now: Micros): TaskView[] {
   return visible.filter((task) => !hasEnded(task.state) || lastEnded.get(slotOf(task)) === task);
 }
 
-function linkNotes(name: string, partition: string | null, odd: ReturnType<typeof cutsOf>['odd']): Note[] {
+function linkNotes(
+  name: string,
+  partition: string | null,
+  odd: readonly OddLink[],
+  all: Snapshot['links'] = [],
+): Note[] {
+  const isCutLink = ({ from, to }: OddLink): boolean =>
+    all.some((link) => link.cut && link.from === from && link.to === to);
   const notes: Note[] = [];
   if (partition !== null) {
     const hint = t`It can reach only the nodes in the same partition.`;
     notes.push({ text: t`Partition ${partition}`, tone: 'danger', hint });
   }
   for (const isCut of [true, false]) {
-    const links = odd.filter(({ from, to, both, cut }) => cut === isCut && (from === name || (both && to === name)));
+    const links = odd.filter(
+      (link) => isCutLink(link) === isCut && (link.from === name || (link.both && link.to === name)),
+    );
     if (links.length === 0) continue;
-    const peerOf = ({ from, to }: (typeof links)[number]) => (from === name ? to : from);
+    const peerOf = ({ from, to }: OddLink) => (from === name ? to : from);
     const hint = links.map((link) => `${peerOf(link)}: ${link.words}`).join('; ');
     const peer = peerOf(links[0]!);
     const count = links.length;

@@ -29,9 +29,12 @@ export function useTileMotion(root: RefObject<HTMLElement | null>, layout: Layou
     last.current = { tiles, width: layout.width, cluster: worldNumber };
     if (reducedMotion || !time.playing || before?.cluster !== worldNumber || before.width !== layout.width) return;
     const byRef = new Map(before.tiles.map((one) => [one.tile.ref, one]));
-    const bySlot = new Map(before.tiles.map((one) => [one.tile.slot, one]));
+    const onCards = before.tiles.filter(({ node }) => node !== null);
     for (const { tile, box, node } of tiles) {
-      const from = byRef.get(tile.ref) ?? bySlot.get(tile.slot);
+      const own = byRef.get(tile.ref);
+      // A replacement passes through the Pending tray for an instant; its way is told from the task that it replaces.
+      const replaced = node === null || own?.node ? undefined : onCards.findLast((one) => one.tile.slot === tile.slot);
+      const from = replaced ?? own;
       if (from && from.box.x === box.x && from.box.y === box.y) continue;
       const element = root.current?.querySelector(`[data-ref="${tile.ref}"]`);
       if (!from) {
