@@ -1,10 +1,9 @@
-/** The page without eyes or mouse: axe on its main states, the main job by keyboard alone, the outline as a mirror of the stage. */
+/** Accessibility: axe on every view and panel, the main job by keyboard alone, and what a screen reader gets. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
-import { isVisible } from '../src/ui/views/canvas/task-facts.ts';
-import { type SwarmPage, test } from './swarm-page.ts';
+import { type SwarmPage, test, viewNames } from './swarm-page.ts';
 
-/** What axe finds that is serious or critical, in words; in a part of the page only, if one is named. */
+/** Lists axe's serious and critical findings, for the whole page or for the selector `part`. */
 async function seriousFindings({ page }: SwarmPage, part?: string): Promise<string[]> {
   const axe = new AxeBuilder({ page });
   // The dark page differs from the light one in its colours only.
@@ -19,34 +18,51 @@ for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`axe, ${colorScheme}`, () => {
     test.use({ colorScheme });
 
-    test('finds nothing serious on a wide screen', async ({ swarm }) => {
+    test('finds nothing serious in any view', async ({ swarm }) => {
+      test.slow();
+      await swarm.open();
+      await swarm.terminal('node1').waitForPrompt();
+      expect(await seriousFindings(swarm), 'first screen').toEqual([]);
+      await swarm.page.getByRole('button', { name: 'Kill the leader' }).click();
+      await expect(swarm.hostButton).toHaveText('node2');
+      await swarm.advance(60);
+      for (const view of viewNames) {
+        await swarm.view(view).click();
+        await expect(swarm.stage.locator('[aria-busy="true"]')).toHaveCount(0);
+        expect(await seriousFindings(swarm, 'main'), view).toEqual([]);
+      }
+    });
+
+    test('finds nothing serious in the panels, menus and dialogs', async ({ swarm }) => {
       test.slow();
       const { page } = swarm;
       await swarm.open();
-      await swarm.terminal('node1').waitForPrompt();
-      // Rows are alike: some say as much as two hundred, in less time.
-      await swarm.inspector.getByRole('combobox', { name: 'Filter events by lane' }).selectOption('you');
-      expect(await seriousFindings(swarm), 'as it opens').toEqual([]);
-
-      await swarm.clickOn('machine:node1');
-      await swarm.actionButton('Power off').click();
-      await swarm.advance(60);
-      await swarm.clickOn('machine:node2', 'right');
-      await expect(page.getByRole('menu')).toBeVisible();
-      expect(await seriousFindings(swarm), 'a leader dead, a menu open').toEqual([]);
-      await page.keyboard.press('Escape');
+      await swarm.openTimeline();
+      await swarm.openEvents();
+      // The rows are alike, and axe is slow on many.
+      await swarm.inspector.getByRole('combobox').selectOption('you');
+      expect(await seriousFindings(swarm), 'timeline and events').toEqual([]);
 
       const task = (await swarm.wantedTasks())[0]!;
       await swarm.clickOn(`task:${task.id}`);
-      await page.keyboard.press('2');
       await swarm.inspector.getByRole('tab', { name: 'JSON' }).click();
       await expect(swarm.inspector.getByRole('region', { name: /^JSON of/ })).toContainText(task.id);
-      expect(await seriousFindings(swarm), 'a task selected, its JSON, Raft lens').toEqual([]);
+      expect(await seriousFindings(swarm, 'aside'), 'inspector').toEqual([]);
 
-      for (const dialog of ['Help and keys', /seed \d+/]) {
-        await page.getByRole('button', { name: dialog }).click();
-        await expect(page.getByRole('dialog')).toBeVisible();
-        expect(await seriousFindings(swarm, 'dialog'), String(dialog)).toEqual([]);
+      for (const trigger of [swarm.speedButton, swarm.hostButton]) {
+        await trigger.click();
+        await expect(page.getByRole('menu')).toBeVisible();
+        expect(await seriousFindings(swarm, '[data-overlay]'), 'menu').toEqual([]);
+        await page.keyboard.press('Escape');
+      }
+      for (const open of [
+        () => swarm.more('Help and shortcuts'),
+        () => swarm.more('Search'),
+        () => swarm.scenarioButton.click(),
+      ]) {
+        await open();
+        await expect(page.locator('dialog')).toBeVisible();
+        expect(await seriousFindings(swarm, 'dialog'), 'dialog').toEqual([]);
         await page.keyboard.press('Escape');
       }
     });
@@ -59,13 +75,14 @@ for (const colorScheme of ['light', 'dark'] as const) {
       test.slow();
       const { page } = swarm;
       await swarm.open();
-      await page.getByRole('group', { name: 'Commands' }).getByRole('button', { name: 'node ls' }).tap();
-      await swarm.terminal('node1').expectText('docker node ls');
+      await page.getByRole('group', { name: 'Suggested commands' }).getByRole('button', { name: 'node ls' }).tap();
+      await swarm.advance(1);
+      await swarm.terminal('node1').expectText('node5');
       expect(await seriousFindings(swarm), 'terminal').toEqual([]);
       await swarm.tapOn('machine:node2');
       await expect(swarm.selected).toHaveText(/^node2/);
-      await page.getByRole('button', { name: 'Pull the sheet up' }).tap();
-      expect(await seriousFindings(swarm), 'sheet pulled up').toEqual([]);
+      await page.getByRole('button', { name: 'Expand the panel' }).tap();
+      expect(await seriousFindings(swarm), 'inspector').toEqual([]);
     });
   });
 }
@@ -75,13 +92,13 @@ test('the main job can be done by keyboard alone', async ({ swarm }) => {
   const key = async (...names: string[]) => {
     for (const name of names) await page.keyboard.press(name);
   };
-  /** Goes back, stop by stop, until one of this role has the focus. */
-  const tabBackTo = async (role: string) => {
-    for (let stops = 0; stops < 20; stops++) {
-      if ((await page.evaluate(() => document.activeElement?.getAttribute('role'))) === role) return;
-      await key('Shift+Tab');
+  const tabTo = async (name: string, direction: 'Tab' | 'Shift+Tab') => {
+    const target = page.getByRole('button', { name, exact: true });
+    for (let stops = 0; stops < 60; stops++) {
+      if (await target.evaluate((element) => element === document.activeElement)) return;
+      await key(direction);
     }
-    throw new Error(`no stop of the Tab key is a ${role}`);
+    throw new Error(`${direction} does not reach ${name}`);
   };
   await swarm.open();
 
@@ -94,63 +111,35 @@ test('the main job can be done by keyboard alone', async ({ swarm }) => {
   await key('Shift+Escape');
   await expect(swarm.hostButton).toBeFocused();
 
-  await tabBackTo('treeitem');
-  await key('Home', 'ArrowDown');
-  await expect(swarm.outlineLine('node1, manager, Leader')).toBeFocused();
-  await expect(swarm.selected).toHaveText(/^node1/);
+  await tabTo('Kill the leader', 'Shift+Tab');
   await key('Enter');
-  const menu = page.getByRole('menu', { name: 'node1' });
-  await expect(menu.getByRole('menuitem', { name: 'Power off' })).toBeFocused();
-  await key('Enter');
-  await expect(menu).toBeHidden();
-  await expect(swarm.narrator).toHaveText(/^You cut the power of node1\./);
-  await expect(swarm.outlineLine('node1, manager, no power')).toBeFocused();
+  await expect(swarm.hostButton).toHaveText('node2');
+  await swarm.advance(70);
+  await expect(swarm.card('node1')).toContainText('Down');
+  expect((await swarm.snapshot()).services.find(({ name }) => name === 'shop')).toMatchObject({ running: 3 });
 
-  await swarm.advanceUntil('a new leader', ({ quorum }) => quorum?.leader !== null, 45);
-  await expect(swarm.narrator).toHaveText(/^node[23] (leads now|wins the election)/);
-  await swarm.advance(50);
-  await expect(swarm.outlineLine('node1, manager, Down')).toBeFocused();
-  await expect(swarm.outlineLine('shop, replicated, 3 of 3 running')).toBeAttached();
-  await key('ArrowRight', 'ArrowDown');
-  await expect(
-    swarm.outlineLine(/^\w+\.\d, lost, last seen running, wants shutdown, replaced on node\d/).first(),
-  ).toBeFocused();
-  await key('ArrowLeft');
-  await expect(swarm.outlineLine('node1, manager, Down')).toBeFocused();
-
-  await key('k');
-  await swarm.advance(20);
-  await expect(swarm.outlineLine(/^node1, manager, term/)).toBeFocused();
-  await expect(page.getByText('3 of 3 managers: writes OK')).toBeVisible();
+  await tabTo('Start node1', 'Tab');
   await key('Space');
-  await expect(page.getByRole('menu')).toBeVisible();
-  await key('Escape');
-  await expect(swarm.outlineLine(/^node1, manager, term/)).toBeFocused();
+  await swarm.advanceUntil('node1 is back', ({ nodes }) => nodes.every(({ state }) => state === 'ready'));
+  await key('t');
+  await expect(swarm.terminal('node2').input).toBeFocused();
+  await page.keyboard.type('docker node ls\n');
+  await swarm.advance(1);
+  await swarm.terminal('node2').expectText(/node1 +Ready/);
 });
 
-test('the outline mirrors all tasks', async ({ swarm }) => {
-  await swarm.open('./?start=12x60');
-  await swarm.run(
-    'node1',
-    'docker service create -d --name far --replicas 2 --constraint node.labels.zone==moon nginx:1.26',
-  );
-  await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node12'));
-  await swarm.advance(40);
-  const { machines, tasks, now } = await swarm.snapshot();
-  await expect(swarm.outlineLine('Machines, 12')).toBeAttached();
-  await expect(swarm.outlineLine('node12, worker, Down')).toBeAttached();
-  for (const { name } of machines) await swarm.openBranch(name);
-  const spoken = await swarm.outlineTasks();
+test('a screen reader finds every running task under its node', async ({ swarm }) => {
+  await swarm.open('./?start=10x40');
+  const { machines } = await swarm.snapshot();
+  const tasks = await swarm.wantedTasks();
+  const spoken = await swarm.tasksShown();
+  expect(tasks).toHaveLength(40);
   for (const { name } of machines) {
-    const visible = tasks.filter((task) => task.machine === name && isVisible(task, now));
-    const names = spoken[name]!.map((line) => line.split(',')[0]);
-    expect(names.sort(), name).toEqual(visible.map((task) => `${task.serviceName}.${task.slot}`).sort());
+    const own = tasks
+      .filter(({ machine }) => machine === name)
+      .map(({ serviceName, slot }) => `${serviceName}.${slot}, Running`);
+    expect(spoken[name].sort(), name).toEqual(own.sort());
   }
-  await expect(swarm.outlineLine('Waiting for a machine, 2')).toBeAttached();
-  await expect(swarm.outlineLine(/^far\.\d, pending, no suitable node/)).toHaveCount(2);
-  await expect(swarm.stage.getByRole('img')).toHaveAccessibleName(
-    /^Map of 12 machines; leader node1; down: node12; web 60 of 60; far 0 of 2\./,
-  );
 });
 
 test('the terminal keeps its text for a screen reader when it is asked to', async ({ swarm }) => {

@@ -22,7 +22,7 @@ async function edit(swarm: SwarmPage, terminal: TerminalPane, command: string): 
 
 const textOf = (page: Page) => page.locator('.cm-content');
 const lineOf = (page: Page, number: number) => page.locator('.cm-line').nth(number - 1);
-const complaints = (page: Page) => page.getByRole('list', { name: 'What docker would say of it' });
+const complaints = (page: Page) => page.getByRole('list', { name: 'Problems' });
 
 async function printed(swarm: SwarmPage, command: string): Promise<string> {
   return (await swarm.run('node1', command)).screen;
@@ -165,11 +165,12 @@ test('an open text stays with its host while one looks at another; a power cut e
   await page.keyboard.type('half a thought');
   await swarm.openTerminal('node1');
   await expect(text).toHaveCount(0);
-  await swarm.openTerminal('node2');
+  await swarm.hostButton.click();
+  await page.getByRole('menuitemradio', { name: 'node2' }).click();
   await expect(lineOf(page, 1)).toHaveText('half a thought');
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node2'));
   await expect(text).toHaveCount(0);
-  await terminal.expectLastLine('node2 has no power');
+  await expect(swarm.hostButton).toHaveText('node1');
 });
 
 /** Drops files on what shows the terminal. */
@@ -194,15 +195,15 @@ test('files dropped on a terminal are written where its shell is; what is no tex
   await terminal.enter('mkdir app; cd app');
   await swarm.advance(0.1);
   await drop(page, 'node1', [{ name: 'compose.yaml', bytes: stack }]);
-  await terminal.expectText(`wrote /home/docker/app/compose.yaml (${stack.length} bytes)`);
+  await terminal.expectText(`Wrote /home/docker/app/compose.yaml (${stack.length} bytes)`);
   await drop(page, 'node1', [
     { name: 'compose.yaml', bytes: 'services: {}\n' },
     { name: 'photo.png', bytes: [0x89, 0x50, 0, 0, 255] },
     { name: 'huge.txt', bytes: 'x'.repeat(1_000_001) },
   ]);
-  await terminal.expectText('replaced /home/docker/app/compose.yaml (13 bytes)');
-  await terminal.expectText('photo.png was not written: it is no text (UTF-8)');
-  await terminal.expectText('huge.txt was not written: 1.0 MB is more than the 1 MB that fits here');
+  await terminal.expectText('Replaced /home/docker/app/compose.yaml (13 bytes)');
+  await terminal.expectText('photo.png was not written: it is not a UTF-8 text file');
+  await terminal.expectText('huge.txt was not written: it is larger than 1 MB');
   expect(await printed(swarm, 'ls app; cat app/compose.yaml')).toBe('compose.yaml\nservices: {}');
 });
 
@@ -228,7 +229,7 @@ test('on a phone the editor has the whole screen', async ({ swarm }) => {
   const { page } = swarm;
   await page.setViewportSize({ width: 390, height: 844 });
   await swarm.open();
-  await page.getByRole('button', { name: 'Terminal of node1' }).click();
+  await page.getByRole('button', { name: 'Show the terminal' }).click();
   await page.locator('.xterm').first().click();
   await page.keyboard.type('nano compose.yaml');
   await page.keyboard.press('Enter');

@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { test } from './swarm-page.ts';
 
-test('a frame shows the shared moment in its lens, with its bookmarks, and leads to the whole page', async ({
+test('a frame shows the shared moment in its view, with its bookmarks, and leads to the whole page', async ({
   swarm,
 }) => {
   const { page } = swarm;
@@ -21,28 +21,29 @@ test('a frame shows the shared moment in its lens, with its bookmarks, and leads
   await page.evaluate(() => window.swarmscope.ready);
   await expect.poll(async () => (await swarm.snapshot()).now).toBe(at);
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
-  await expect(page.getByRole('tablist', { name: 'Lens' })).toHaveCount(0);
+  await expect(page.getByRole('tablist', { name: 'View' })).toHaveCount(0);
   await expect(page.getByRole('complementary', { name: 'Inspector' })).toHaveCount(0);
   const whole = page.getByRole('link', { name: 'Open in Swarmscope' });
   expect(await whole.getAttribute('href')).not.toContain('embed');
 
   await page.goto(`${await whole.getAttribute('href')}`);
   await expect(page.getByRole('tab', { name: 'Raft' })).toHaveAttribute('aria-selected', 'true');
+  await swarm.openTimeline();
   await expect(page.getByRole('button', { name: 'Bookmarks: 1' })).toBeVisible();
 });
 
-test('the address says which panels, which lens, and that time stands', async ({ swarm }) => {
+test('the URL chooses the panels and the view, and pauses time', async ({ swarm }) => {
   const { page } = swarm;
   await page.goto('./?embed=lenses,inspector,terminal&start=1%2B2&lens=network&paused');
   await page.waitForFunction(() => window.swarmscope !== undefined);
   await page.evaluate(() => window.swarmscope.ready);
   await expect(page.getByRole('tab', { name: 'Network' })).toHaveAttribute('aria-selected', 'true');
   await expect(page.getByRole('complementary', { name: 'Inspector' })).toBeVisible();
-  await expect(page.getByRole('tab', { name: 'node1' })).toBeVisible();
+  await expect(swarm.hostButton).toHaveText('node1');
   await expect(page.getByRole('button', { name: 'Play' })).toHaveCount(0);
   await expect.poll(() => page.evaluate(() => window.swarmscope.time.now())).toBeGreaterThan(0);
   const now = (await swarm.snapshot()).now;
-  await page.getByRole('tab', { name: 'Cluster' }).click();
+  await page.getByRole('tab', { name: 'Overview' }).click();
   expect((await swarm.snapshot()).now).toBe(now);
   expect(swarm.complaints).toEqual([]);
 });

@@ -1,182 +1,184 @@
-/** Sizes of screen: nothing scrolls sideways, nothing is cut off, and on a phone the sheet and the chips do what a keyboard does. */
+/** The shell at every window size: the picture's share, the buttons in sight, and panels that open on demand. */
 import { expect } from '@playwright/test';
-import { type SwarmPage, test } from './swarm-page.ts';
+import { expectCleanLayout, laptopSizes, phoneSize } from './layout-checks.ts';
+import { type SwarmPage, test, viewNames } from './swarm-page.ts';
 
-/** What is wrong with the layout: scrolling of the page, controls outside of the window, text that its box cuts off. */
-function layoutFaults({ page }: SwarmPage): Promise<string[]> {
-  return page.evaluate(() => {
-    const faults: string[] = [];
-    const root = document.documentElement;
-    if (root.scrollWidth > innerWidth) faults.push(`the page is ${root.scrollWidth} px wide`);
-    if (root.scrollHeight > innerHeight) faults.push(`the page is ${root.scrollHeight} px high`);
-    /** Boxes in which one can scroll may hold more than they show. */
-    const scrolls = (element: Element | null): boolean => {
-      for (let box = element; box; box = box.parentElement) {
-        const { overflowX, overflowY } = getComputedStyle(box);
-        if ([overflowX, overflowY].some((overflow) => overflow === 'auto' || overflow === 'scroll')) return true;
-      }
-      return false;
-    };
-    const isShown = (element: Element) =>
-      element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) &&
-      !element.closest('.sr-only, .xterm');
-    const name = (element: Element) =>
-      `${element.tagName.toLowerCase()} "${element.getAttribute('aria-label') ?? element.textContent?.trim().slice(0, 50)}"`;
-    const things = 'button, a, input, select, h1, h2, time, canvas, [role=tab], [role=status], [role=menuitem], dialog';
-    for (const element of document.querySelectorAll(things)) {
-      if (!isShown(element) || scrolls(element.parentElement)) continue;
-      const { left, top, right, bottom } = element.getBoundingClientRect();
-      if (left < -1 || top < -1 || right > innerWidth + 1 || bottom > innerHeight + 1)
-        faults.push(`${name(element)} reaches ${[left, top, right, bottom].map(Math.round)}`);
-    }
-    const bar = [...document.querySelectorAll('header > *')].filter(isShown);
-    for (const [index, element] of bar.slice(1).entries()) {
-      const before = bar[index] as Element;
-      if (element.getBoundingClientRect().left < before.getBoundingClientRect().right - 1)
-        faults.push(`${name(element)} lies over ${name(before)}`);
-    }
-    for (const element of document.querySelectorAll('body *')) {
-      const text = [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.textContent?.trim());
-      if (!text || !isShown(element) || scrolls(element)) continue;
-      const { overflowX, textOverflow } = getComputedStyle(element);
-      const cut = element.scrollWidth > element.clientWidth + 1 || element.scrollHeight > element.clientHeight + 3;
-      if (overflowX === 'hidden' && textOverflow !== 'ellipsis' && cut) faults.push(`${name(element)} is cut off`);
-    }
-    return faults;
-  });
+const mainButtons = ['Kill the leader', 'Kill node1', 'Kill node5', 'Kill web.3', 'Add node', 'Add service'];
+const button = ({ page }: SwarmPage, name: string) => page.getByRole('button', { name, exact: true });
+const pictureHeight = async (swarm: SwarmPage) => (await swarm.stage.boundingBox())!.height;
+const terminalRows = (swarm: SwarmPage) => swarm.terminal('node1').box.locator('.xterm-rows > div').count();
+
+/** Checks the top bar, the time bar and the terminal's header, and that the page itself does not scroll. */
+async function expectCleanShell({ page, timeBar }: SwarmPage, situation: string, smallestTarget = 24): Promise<void> {
+  for (const region of [page.getByRole('banner'), timeBar, page.locator('#terminal-tabs')])
+    await expectCleanLayout(region, situation, { smallestTarget, ignore: '.truncate' });
+  const overflow = await page.evaluate(() => [
+    document.documentElement.scrollWidth - innerWidth,
+    document.documentElement.scrollHeight - innerHeight,
+  ]);
+  expect(overflow, situation).toEqual([0, 0]);
 }
 
-for (const [width, height] of [
-  [1440, 900],
-  [1920, 1080],
-] as const) {
-  test(`at ${width} x ${height} everything has its room`, async ({ swarm }) => {
+for (const { width, height } of laptopSizes) {
+  test(`at ${width}x${height} every view has 55 % of the window, and the buttons are in sight`, async ({ swarm }) => {
     const { page } = swarm;
     await page.setViewportSize({ width, height });
     await swarm.open();
     await swarm.terminal('node1').waitForPrompt();
-    expect(await layoutFaults(swarm), 'as it opens').toEqual([]);
+    for (const name of [...mainButtons, 'Learn', 'Share this moment', 'More', 'Timeline', 'Events'])
+      await expect(button(swarm, name), name).toBeInViewport({ ratio: 1 });
+    await expect(swarm.inspector).toHaveCount(0);
+    await expectCleanShell(swarm, 'first screen');
 
-    await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
-    await page.evaluate(() => window.swarmscope.time.speed(0.001));
-    await swarm.painted();
-    await swarm.clickOn('machine:node1');
-    await expect(swarm.selected).toHaveText(/^node1/);
-    expect(await layoutFaults(swarm), 'leader dead').toEqual([]);
-
-    await page.evaluate(() => window.swarmscope.fault('power-off', 'node2'));
-    await swarm.painted();
-    expect(await layoutFaults(swarm), 'no quorum').toEqual([]);
-
-    const { box } = await swarm.placeOf('machine:node5');
-    await page.mouse.click(box.x + box.w - 8, box.y + box.h - 8, { button: 'right' });
-    await expect(page.getByRole('menu', { name: 'node5' })).toBeVisible();
-    expect(await layoutFaults(swarm), 'menu in a corner').toEqual([]);
-    await page.keyboard.press('Escape');
-    for (const dialog of ['Help and keys', /seed \d+/]) {
-      await page.getByRole('button', { name: dialog }).click();
-      await expect(page.getByRole('dialog')).toBeVisible();
-      expect(await layoutFaults(swarm), String(dialog)).toEqual([]);
-      await page.keyboard.press('Escape');
+    await button(swarm, 'Kill the leader').click();
+    await expect(swarm.hostButton).toHaveText('node2');
+    await swarm.advance(60);
+    await expect(swarm.timeBar).toContainText('node1 marked Down');
+    await expectCleanShell(swarm, 'after a failover');
+    for (const view of viewNames) {
+      await swarm.view(view).click();
+      await expect(swarm.stage).toBeInViewport({ ratio: 1 });
+      const box = (await swarm.stage.boundingBox())!;
+      expect((box.width * box.height) / (width * height), view).toBeGreaterThanOrEqual(0.55);
     }
-    await page.keyboard.press('2');
-    await swarm.advance(20);
-    expect(await layoutFaults(swarm), 'Raft').toEqual([]);
-    await page.evaluate(() => window.swarmscope.load('50x400'));
-    await swarm.painted();
-    expect(await layoutFaults(swarm), '50 machines').toEqual([]);
+    await swarm.openEvents();
+    await swarm.openTimeline();
+    await expectCleanShell(swarm, 'timeline and events open');
+    expect(await pictureHeight(swarm)).toBeGreaterThanOrEqual(330);
   });
 }
 
-test.describe('on a phone of 390 x 844', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+test.describe('on a school laptop', () => {
+  test.use({ viewport: { width: 1366, height: 650 } });
 
-  test('everything has its room, and a chip types its command', async ({ swarm }) => {
+  test('panels open on demand, and Escape closes them one by one', async ({ swarm }) => {
     const { page } = swarm;
     await swarm.open();
-    expect(await layoutFaults(swarm), 'as it opens').toEqual([]);
-    const chips = page.getByRole('group', { name: 'Commands' });
-    await chips.getByRole('button', { name: 'service ls' }).tap();
-    const terminal = swarm.terminal('node1');
-    await terminal.expectText('docker service ls');
-    await swarm.advance(1);
-    await terminal.expectText(/web +replicated +6\/6/);
-    expect(await layoutFaults(swarm), 'terminal').toEqual([]);
+    const whole = await swarm.stage.boundingBox();
+    await swarm.clickOn('machine:node2', 'right');
+    await expect(page.getByRole('menu')).toBeVisible();
+    await expect(swarm.inspector, 'a context menu does not move the picture').toHaveCount(0);
+    await page.keyboard.press('Escape');
 
-    const raise = page.getByRole('button', { name: 'Pull the sheet up' });
-    const sheet = page.getByRole('region', { name: 'Terminal of node1' });
-    const low = (await sheet.boundingBox())!.height;
-    await raise.tap();
-    await expect.poll(async () => (await sheet.boundingBox())!.height).toBeGreaterThan(low * 2);
-    await page.getByRole('button', { name: 'Lower the sheet' }).tap();
-    await expect.poll(async () => (await sheet.boundingBox())!.height).toBe(low);
-    await swarm.view('Raft').tap();
-    expect(await layoutFaults(swarm), 'Raft').toEqual([]);
-    await page.getByRole('button', { name: 'Help and settings' }).tap();
-    await expect(page.getByRole('dialog')).toBeVisible();
-    expect(await layoutFaults(swarm), 'help').toEqual([]);
+    await swarm.openTimeline();
+    await swarm.openEvents();
+    await swarm.clickOn('machine:node2');
+    await expect(swarm.selected).toHaveText(/^node2/);
+    await page.keyboard.press('Escape');
+    await expect(swarm.selected).toHaveText('Events');
+    await page.keyboard.press('Escape');
+    await expect(swarm.inspector).toHaveCount(0);
+    await page.keyboard.press('Escape');
+    await expect.poll(() => swarm.stage.boundingBox()).toEqual(whole);
   });
 
-  test('nothing is left of the line around a former leader', async ({ swarm }) => {
+  test('the terminal grows while it is in use, and the click that shrinks it still hits', async ({ swarm }) => {
     await swarm.open();
-    const above = async (name: string): Promise<string> => {
-      const { box } = await swarm.placeOf(`machine:${name}`);
-      return swarm.pixels({ x: box.x + 30, y: box.y - 6, w: 20, h: 4 });
-    };
-    const nothing = await above('node2');
-    expect(await above('node1')).not.toBe(nothing);
-    await swarm.page.evaluate(() => window.swarmscope.fault('daemon-stop', 'node1'));
+    await swarm.terminal('node1').waitForPrompt();
+    const atRest = await pictureHeight(swarm);
+    expect(await terminalRows(swarm)).toBeLessThanOrEqual(4);
+    await swarm.terminal('node1').box.click();
+    await expect.poll(() => terminalRows(swarm)).toBeGreaterThanOrEqual(10);
+    await button(swarm, 'Kill web.3').click({ delay: 150 });
+    await expect.poll(() => pictureHeight(swarm)).toBe(atRest);
+    await swarm.advanceUntil(
+      'web.3 fails',
+      ({ tasks }) => tasks.some(({ slot, state }) => slot === 3 && state === 'failed'),
+      5,
+    );
+  });
+
+  test('a lesson has a full-height column beside the picture', async ({ swarm }) => {
+    await swarm.open('./?lesson=leader-dies');
+    const lesson = swarm.page.getByRole('region', { name: 'Lesson', exact: true });
+    await expect.poll(async () => (await lesson.boundingBox())?.height).toBeGreaterThan(600);
+    const [column, picture] = [(await lesson.boundingBox())!, (await swarm.stage.boundingBox())!];
+    expect(picture.x).toBeGreaterThanOrEqual(column.x + column.width);
+    await expectCleanShell(swarm, 'beside a lesson');
+  });
+});
+
+test('the URL and the keys 1 to 5 choose the view', async ({ swarm }) => {
+  for (const [query, view] of [
+    ['lens=orchestration', 'Scheduler'],
+    ['view=application', 'Application'],
+    ['lens=cluster', 'Overview'],
+  ] as const) {
+    await swarm.open(`./?${query}`);
+    await expect(swarm.view(view)).toHaveAttribute('aria-selected', 'true');
+  }
+  for (const [index, view] of viewNames.entries()) {
+    await swarm.page.keyboard.press(String(index + 1));
+    await expect(swarm.view(view)).toHaveAttribute('aria-selected', 'true');
+  }
+});
+
+test('a menu whose code arrives late loses neither the click nor the keys', async ({ swarm }) => {
+  const { page } = swarm;
+  const letArrive = await swarm.holdBack(/\/overlays-[^/]*\.js$/);
+  await swarm.open();
+  await button(swarm, 'More').press('Enter');
+  await page.keyboard.press('End');
+  await page.keyboard.press('Enter');
+  letArrive();
+  await expect(page.getByRole('dialog', { name: 'Help and shortcuts' })).toBeVisible();
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: phoneSize, hasTouch: true, isMobile: true });
+
+  test('has the same tabs and buttons, and nothing runs off the edge', async ({ swarm }) => {
+    const { page } = swarm;
+    await swarm.open();
+    await expectCleanShell(swarm, 'first screen', 43);
+    expect(await pictureHeight(swarm)).toBeGreaterThan(phoneSize.height * 0.55);
+    for (const name of mainButtons) {
+      await button(swarm, name).scrollIntoViewIfNeeded();
+      await expect(button(swarm, name), name).toBeInViewport({ ratio: 0.99 });
+    }
+    await page.getByRole('group', { name: 'Suggested commands' }).getByRole('button', { name: 'node ls' }).tap();
     await swarm.advance(1);
-    expect(await above('node1')).toBe(nothing);
+    await swarm.terminal('node1').expectText(/node5 +Ready/);
+    await expectCleanShell(swarm, 'terminal open', 43);
+    await button(swarm, 'Hide the terminal').tap();
+    for (const view of viewNames) {
+      await swarm.view(view).tap();
+      await expectCleanShell(swarm, view, 43);
+    }
   });
 
   test('the main job can be done by thumb', async ({ swarm }) => {
     const { page } = swarm;
     await swarm.open();
-    await expect(swarm.narrator).toHaveText(/Kill the leader\. Tap node1, then Power off/);
+    await button(swarm, 'Kill the leader').tap();
+    await expect(swarm.hostButton).toHaveText('node2');
+    await swarm.advance(70);
+    await expect(swarm.card('node1')).toContainText('Down');
+
     await swarm.tapOn('machine:node1');
     await expect(swarm.selected).toHaveText(/^node1/);
-    const off = swarm.actionButton('Power off');
-    expect((await off.boundingBox())!.height, 'as high as a thumb needs').toBeGreaterThanOrEqual(44);
-    await off.tap();
-    await expect(page.getByText('no leader', { exact: true })).toBeVisible();
-    expect(await layoutFaults(swarm), 'leader dead').toEqual([]);
-    await swarm.advance(70);
-    await expect(page.getByText('writes OK', { exact: true })).toBeVisible();
-    await expect(swarm.outlineLine('web, replicated, 6 of 6 running')).toBeAttached();
+    const low = (await swarm.inspector.boundingBox())!.height;
+    await button(swarm, 'Expand the panel').tap();
+    await expect.poll(async () => (await swarm.inspector.boundingBox())!.height).toBeGreaterThan(low * 1.5);
+    await swarm.actionButton('Start node').tap();
+    await swarm.advanceUntil('node1 is back', ({ nodes }) => nodes.every(({ state }) => state === 'ready'));
 
-    // A long press opens the menu.
-    const { spot } = await swarm.placeOf('machine:node1');
-    const touch = await page.context().newCDPSession(page);
-    await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [spot] });
-    const menu = page.getByRole('menu', { name: 'node1' });
-    await expect(menu).toBeVisible();
-    await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-    await menu.getByRole('menuitem', { name: 'Power on' }).tap();
-    await swarm.advance(20);
-    await expect(swarm.outlineLine(/^node1, manager, term/)).toBeAttached();
-
-    await page.getByRole('button', { name: 'Speed 1; tap for 10' }).tap();
-    await expect(page.getByTitle('Virtual seconds per second')).toHaveText('×10');
-    await page.getByRole('button', { name: 'Play' }).tap();
-    await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
+    await swarm.speedButton.tap();
+    await page.getByRole('menuitemradio', { name: '×10', exact: true }).tap();
+    await expect(swarm.speedButton).toHaveText('×10');
+    await button(swarm, 'Play').tap();
+    await expect(button(swarm, 'Pause')).toBeVisible();
   });
 });
 
-test('a window that becomes narrow keeps what the narrator has said, and leaves no menu behind', async ({ swarm }) => {
+test('a window that becomes narrow keeps its caption, and leaves no menu behind', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
-  await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
-  const narrator = page.locator('main').getByRole('status').first();
-  await expect(narrator).toContainText('node1');
-  await expect(narrator).not.toContainText('Kill the leader');
-  const said = await narrator.textContent();
-  await swarm.clickOn('machine:node1', 'right');
-  const menu = page.getByRole('menu', { name: 'node1' });
-  await expect(menu.getByText('node1 has no power')).toHaveCount(1);
-
-  await page.setViewportSize({ width: 390, height: 844 });
-  await expect(page.getByText('no leader', { exact: true })).toBeVisible();
-  await expect(menu).toBeHidden();
-  await expect(narrator).toHaveText(said!);
+  await page.evaluate(() => window.swarmscope.fault('power-off', 'node4'));
+  await expect(swarm.narrator).toContainText('node4');
+  await swarm.clickOn('machine:node4', 'right');
+  await expect(page.getByRole('menu')).toBeVisible();
+  await page.setViewportSize(phoneSize);
+  await expect(page.getByRole('menu')).toBeHidden();
+  await expect(swarm.narrator).toContainText('node4');
 });

@@ -1,4 +1,4 @@
-/** The page for a room: large enough, strong enough, and as much alive as the desk. */
+/** Presentation mode: large text, high contrast, and the same controls. */
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect } from '@playwright/test';
 import { test } from './swarm-page.ts';
@@ -6,13 +6,13 @@ import { test } from './swarm-page.ts';
 test.use({ viewport: { width: 1920, height: 1080 } });
 
 for (const theme of ['dark', 'light'] as const) {
-  test(`for a room, ${theme}: nothing is below 24 px or 7:1`, async ({ swarm }) => {
+  test(`presentation mode, ${theme}: nothing is below 24 px or 7:1`, async ({ swarm }) => {
     const { page } = swarm;
     await page.addInitScript((chosen) => localStorage.setItem('swarmscope.theme', chosen), theme);
     await swarm.open();
     await swarm.leaveText();
     await page.keyboard.press('v');
-    await expect(page.getByRole('button', { name: 'Back to the desk' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Exit presentation mode' })).toBeVisible();
     await swarm.painted();
     const small = await page.evaluate(() => {
       const found: string[] = [];
@@ -34,32 +34,22 @@ for (const theme of ['dark', 'light'] as const) {
   });
 }
 
-test('for a room the stage takes hands where they are, and the desk comes back as it was', async ({ swarm }) => {
+test('presentation mode takes clicks where they land, shows the last command, and ends with V', async ({ swarm }) => {
   const { page, stage } = swarm;
   await swarm.open();
-  const desk = await swarm.pixels();
-  await page.getByRole('button', { name: 'Large, for a room' }).click();
-  await expect(page.getByRole('region', { name: 'Time' })).toBeVisible();
-  await swarm.painted();
-  const area = (await stage.boundingBox())!;
-  // The first manager is at the upper left, whatever the size.
-  const first = { x: area.x + area.width * 0.12, y: area.y + area.height * 0.35 };
-  await page.mouse.click(first.x, first.y, { button: 'right' });
-  await expect(page.getByRole('menu', { name: 'node1' })).toBeVisible();
+  const desktop = await stage.boundingBox();
+  await swarm.more('Presentation mode');
+  await expect(page.getByRole('button', { name: 'Exit presentation mode' })).toBeVisible();
+  const { spot } = await swarm.placeOf('machine:node2');
+  await page.mouse.click(spot.x, spot.y, { button: 'right' });
+  const menu = page.getByRole('menu', { name: 'node2' });
+  await expect(menu).toBeInViewport();
+  expect(Math.abs((await menu.boundingBox())!.x - spot.x)).toBeLessThan(40);
   await page.keyboard.press('Escape');
-  await page.mouse.move(first.x, first.y);
-  await page.mouse.wheel(0, -300);
-  await expect(page.getByRole('button', { name: 'Show all' })).toBeVisible();
-  await page.mouse.click(first.x, first.y, { button: 'right' });
-  await expect(page.getByRole('menu', { name: 'node1' }), 'zoomed, too').toBeVisible();
-  await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Show all' }).click();
-  await page.evaluate(() => window.swarmscope.run('node1', 'docker node ls'));
-  await expect(page.getByText('docker node ls')).toBeVisible();
+  await page.getByRole('button', { name: 'Kill node4' }).click();
+  await expect(page.getByRole('banner')).toContainText('docker-machine kill node4');
+  await expect(swarm.card('node4')).toContainText('Powered off');
 
   await page.keyboard.press('v');
-  await expect(page.getByRole('button', { name: 'Large, for a room' })).toBeVisible();
-  await page.mouse.move(0, 0);
-  await page.keyboard.press('Escape');
-  await expect.poll(() => swarm.pixels()).toBe(desk);
+  await expect.poll(() => stage.boundingBox()).toEqual(desktop);
 });

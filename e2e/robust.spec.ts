@@ -4,7 +4,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { expect } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test, viewNames } from './swarm-page.ts';
 
 const contentTypes: Readonly<Record<string, string>> = {
   '.css': 'text/css',
@@ -39,7 +39,7 @@ test('the built folder works from a path below the root of a server, and asks no
     await expect(swarm.selected).toHaveText(/^node2/);
     expect((await swarm.run('node1', 'docker node ls -q | wc -l')).screen).toBe('3');
     await swarm.openRunning(`${address}index.html?start=first-swarm`);
-    await expect(swarm.narrator).toHaveText(/Kill the leader\./);
+    await expect(swarm.page.getByRole('button', { name: 'Kill the leader' })).toBeVisible();
     expect(asked.filter((url) => !url.startsWith(address))).toEqual([]);
   } finally {
     server.close();
@@ -55,46 +55,51 @@ test('once it is there, the page needs no network', async ({ swarm, context }) =
   await swarm.run('node1', 'echo 1 | jq .');
   await context.setOffline(true);
   await swarm.clickOn('machine:node3', 'right');
-  await page.getByRole('menu').getByRole('menuitem', { name: 'Power off' }).click();
+  await page.getByRole('menu').getByRole('menuitem', { name: 'Kill node' }).click();
+  await swarm.clickOn('machine:node3');
   await expect(swarm.selected).toHaveText(/^node3/);
   await swarm.leaveText();
   await page.keyboard.press('?');
-  await expect(page.getByRole('dialog', { name: 'A Docker Swarm in this tab' })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: 'Help and shortcuts' })).toBeVisible();
   await page.keyboard.press('Escape');
-  await page.keyboard.press('2');
+  for (const view of viewNames) {
+    await swarm.view(view).click();
+    await expect(swarm.stage.locator('[aria-busy="true"]')).toHaveCount(0);
+  }
+  await swarm.openTimeline();
   const terminal = await swarm.openTerminal('node2');
   await terminal.enter('docker service ls');
   await swarm.advance(1);
   await terminal.expectText(/web +replicated/);
-  await page.getByRole('button', { name: /seed \d+/ }).click();
+  await swarm.scenarioButton.click();
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /^3 managers, 2 workers/ })
     .click();
-  await expect(page.getByRole('button', { name: /^3 managers, 2 workers seed/ })).toBeVisible();
+  await expect(swarm.scenarioButton).toHaveText(/^3 managers, 2 workers/);
   await swarm.terminal('node1').waitForPrompt();
 });
 
-test('if the world cannot be started, the page says so', async ({ swarm }) => {
+test('if the worker cannot be started, the page says so', async ({ swarm }) => {
   const { page } = swarm;
   await page.route(/\/worker-(?!client)[^/]*\.js$/, (route) => route.fulfill({ status: 404, body: '' }));
   await page.goto('./');
   await expect(page.getByRole('dialog', { name: 'The simulation has stopped' })).toBeVisible();
-  await expect(page.getByRole('dialog')).toContainText('The worker that runs the world could not be started.');
+  await expect(page.getByRole('dialog')).toContainText("The simulator's worker could not be started.");
   swarm.complaints.splice(0);
 });
 
 test('a part that the network did not bring comes later, or says so; the rest goes on', async ({ swarm }) => {
   const { page } = swarm;
   let failures = 0;
-  await page.route(/\/inspector-[^/]*\.js$/, (route) => (failures++ < 2 ? route.abort() : route.continue()));
-  await page.route(/\/stage-tools-[^/]*\.js$/, (route) => route.abort());
+  await page.route(/\/side-panel-[^/]*\.js$/, (route) => (failures++ < 2 ? route.abort() : route.continue()));
+  await page.route(/\/tools-menu-[^/]*\.js$/, (route) => route.abort());
   let lost = 0;
-  await page.route(/\/(commands|pointer|xterm-view|keeping)-[^/]*\.js$/, (route) =>
+  await page.route(/\/(commands|pointer|xterm-view|autosave)-[^/]*\.js$/, (route) =>
     lost++ < 4 ? route.abort() : route.continue(),
   );
   await swarm.open();
-  await expect(page.getByText('This part of the page could not be fetched.')).toBeVisible();
+  await expect(page.getByText('This part of the page could not be loaded.')).toBeVisible();
   await swarm.clickOn('machine:node2');
   expect((await swarm.run('node1', 'docker node ls -q | wc -l')).screen).toBe('5');
   swarm.complaints.splice(0);
@@ -107,7 +112,7 @@ test('theme and motion are as the system asks; a theme that one has chosen stays
   await swarm.open();
   expect(await theme()).toBe('dark');
   const dark = await swarm.pixels();
-  await page.getByRole('button', { name: 'Use the light theme' }).click();
+  await swarm.more('Light theme');
   expect(await theme()).toBe('light');
   await swarm.painted();
   expect(await swarm.pixels()).not.toBe(dark);
@@ -117,5 +122,5 @@ test('theme and motion are as the system asks; a theme that one has chosen stays
   // Less motion, the same facts.
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
   await swarm.advanceUntil('a new leader', ({ quorum }) => quorum?.leader !== null, 45);
-  await expect(page.getByText('2 of 3 managers: writes OK')).toBeVisible();
+  await expect(swarm.raftTitle).toContainText('2 of 3 managers');
 });

@@ -39,6 +39,8 @@ const NETWORK_CHANGED = 'net::ERR_NETWORK_CHANGED';
 /** What Playwright says where it keeps service workers away. */
 const NO_SERVICE_WORKER = 'Service Worker registration blocked by Playwright';
 
+export const viewNames = ['Overview', 'Application', 'Raft', 'Network', 'Scheduler'] as const;
+
 export class SwarmPage extends PicturePage {
   readonly inspector: Locator;
   /** The inspector's heading: the name of the selected thing. */
@@ -227,11 +229,11 @@ export class SwarmPage extends PicturePage {
 
   /** A button of the selected thing. */
   actionButton(name: string): Locator {
-    return this.inspector.getByRole('group', { name: 'Do something to it' }).getByRole('button', { name });
+    return this.inspector.getByRole('group', { name: 'Actions' }).getByRole('button', { name });
   }
 
   /** The tab of a view. */
-  view(name: 'Overview' | 'Application' | 'Raft' | 'Network' | 'Scheduler'): Locator {
+  view(name: (typeof viewNames)[number]): Locator {
     return this.page.getByRole('tablist', { name: 'View', exact: true }).getByRole('tab', { name });
   }
 

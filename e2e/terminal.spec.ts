@@ -194,7 +194,8 @@ test('a terminal takes the width of its panel', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
-  const long = `echo ${Array.from({ length: 24 }, (_, index) => `w${index + 10}`).join(' ')}`;
+  await terminal.press('Control+l');
+  const long = `echo ${Array.from({ length: 30 }, (_, index) => `w${index + 10}`).join(' ')}`;
   await terminal.type(long);
   await terminal.expectLastLine(`${terminal.prompt} ${long}`);
   await page.setViewportSize({ width: 1000, height: 900 });
@@ -211,35 +212,58 @@ test('a terminal takes the width of its panel', async ({ swarm }) => {
   await line.focus();
   for (let press = 0; press < 5; press++) await page.keyboard.press('ArrowUp');
   await expect.poll(rows).toBeGreaterThan(before);
-  await page.getByRole('button', { name: 'Fold the terminal' }).click();
+  await page.getByRole('button', { name: 'Hide the terminal' }).click();
   await expect(terminal.box).toBeHidden();
-  await page.getByRole('button', { name: 'Unfold the terminal' }).click();
+  await page.getByRole('button', { name: 'Show the terminal' }).click();
   await terminal.expectLastLine(`${terminal.prompt} ${long}`);
 });
 
-test('the terminal of a machine without power says so and takes no keys until power is back', async ({ swarm }) => {
+test('when its node dies, the terminal moves to a live manager and takes the unfinished line along', async ({
+  swarm,
+}) => {
+  const { page } = swarm;
   await swarm.open();
-  const terminal = await swarm.openTerminal('node2');
-  await runTyped(swarm, terminal, 'echo before');
-  await terminal.enter('watch docker node ls');
+  const first = await swarm.openTerminal('node1');
+  await first.type('docker no');
+  await first.expectLastLine(`${first.prompt} docker no`);
+  await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
+  const second = swarm.terminal('node2');
+  await second.expectText('node1 is down, so this terminal moved to node2.');
+  await expect(second.input).toBeFocused();
+  await swarm.advance(30);
+  await page.keyboard.type('de ls\n');
   await swarm.advance(1);
-  await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node2'));
-  await terminal.expectLastLine('node2 has no power');
-  await expect(swarm.hostTab('node2')).toHaveAccessibleName('node2, no power');
-  await terminal.type('docker node ls');
-  await terminal.press('Enter');
-  await swarm.advance(5);
-  expect(await terminal.lastLine()).toBe('node2 has no power');
+  await second.expectText(/node1 .* Unreachable/);
 
-  await swarm.page.evaluate(() => window.swarmscope.fault('power-on', 'node2'));
-  await terminal.waitForPrompt();
-  await swarm.advance(10);
-  await terminal.press('Control+l');
-  await terminal.press('ArrowUp');
-  await terminal.press('ArrowUp');
-  await terminal.expectLastLine(`${terminal.prompt} echo before`);
-  await terminal.press('Enter');
-  await terminal.expectText(/^before$/m);
+  await swarm.hostButton.click();
+  await expect(page.getByRole('menuitemradio', { name: 'node1' })).toBeDisabled();
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'docker-machine start node1' }).click();
+  await swarm.advanceUntil('node1 is on', ({ machines }) => machines[0].power, 10);
+  await expect(swarm.hostButton).toHaveText('node2');
+  await swarm.openTerminal('node1');
+});
+
+test('with every node off, typing is answered and kept for the next prompt', async ({ swarm }) => {
+  await swarm.open('./?start=1+0');
+  const terminal = await swarm.openTerminal('node1');
+  await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
+  await terminal.expectLastLine('node1 is powered off. Start it to get a prompt.');
+  await terminal.type('docker ps');
+  await swarm.page.evaluate(() => window.swarmscope.fault('power-on', 'node1'));
+  await terminal.expectLastLine(`${terminal.prompt} docker ps`);
+});
+
+test('the first prompt mentions help, whose examples work', async ({ swarm }) => {
+  await swarm.open();
+  const terminal = await swarm.openTerminal('node1');
+  await terminal.expectText('Type a docker command, or help for examples.');
+  await runTyped(swarm, terminal, 'help');
+  const examples = (await terminal.lines())
+    .map((line) => /^((?:docker|curl)\S* .*?) {2,}/.exec(line)?.[1])
+    .filter((line) => line && !line.includes('FILE'));
+  expect(examples).toHaveLength(6);
+  for (const example of examples) expect((await swarm.run('node1', example)).exit, example).toBe(0);
 });
 
 test('names are links to the stage and back; an address of a page opens the browser window', async ({ swarm }) => {
@@ -297,7 +321,7 @@ test('names are links to the stage and back; an address of a page opens the brow
   await page.mouse.move(link.x, link.y);
   await page.mouse.click(link.x, link.y);
   await swarm.advance(2);
-  await expect(page.getByRole('tab', { name: 'Browser' })).toHaveAttribute('aria-selected', 'true');
+  await expect(swarm.browserButton).toHaveAttribute('aria-pressed', 'true');
   await expect(page.getByRole('textbox', { name: 'Address' })).toHaveValue('http://node2:80/');
 });
 

@@ -1,12 +1,13 @@
-/** The timeline: its lanes, folds, bookmarks; one playhead under every lens. */
+/** The scrubber with its milestones, and the timeline with its lanes, collapsed idle time and bookmarks. */
 import { expect } from '@playwright/test';
-import { type SwarmPage, test } from './swarm-page.ts';
+import { type SwarmPage, test, viewNames } from './swarm-page.ts';
 
 const timeline = ({ page }: SwarmPage) => page.getByRole('img', { name: /^Timeline of events/ });
 const time = ({ page }: SwarmPage) => page.getByRole('region', { name: 'Time' });
 
 test('each kind of event has its lane, heartbeats and requests too', async ({ swarm }) => {
   await swarm.open();
+  await swarm.openTimeline();
   for (const lane of [
     'commands',
     'faults',
@@ -18,7 +19,7 @@ test('each kind of event has its lane, heartbeats and requests too', async ({ sw
     'traffic',
     'heartbeats',
   ]) {
-    const name = time(swarm).getByText(lane, { exact: true });
+    const name = time(swarm).getByText(new RegExp(`^${lane}$`, 'i'));
     await expect(name).toBeVisible();
     const [own, all] = [(await name.boundingBox())!, (await timeline(swarm).boundingBox())!];
     expect(own.y + own.height, lane).toBeLessThanOrEqual(all.y + all.height + 1);
@@ -36,14 +37,15 @@ test('each kind of event has its lane, heartbeats and requests too', async ({ sw
   expect((await foot()).equals(before)).toBe(false);
 });
 
-test('quiet stretches are folded, and an event is still where one clicks', async ({ swarm }) => {
+test('idle time can be collapsed, and events stay clickable', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
+  await swarm.openTimeline();
   await page.evaluate(() => window.swarmscope.fault('cable-cut', 'node5'));
   await swarm.advance(400);
   await page.evaluate(() => window.swarmscope.fault('cable-mend', 'node5'));
   await swarm.advance(1);
-  const fold = page.getByRole('button', { name: 'Fold quiet stretches' });
+  const fold = page.getByRole('button', { name: 'Collapse idle time' });
   await expect(fold).toHaveAttribute('aria-pressed', 'false');
   await fold.click();
   await expect(fold).toHaveAttribute('aria-pressed', 'true');
@@ -52,16 +54,17 @@ test('quiet stretches are folded, and an event is still where one clicks', async
   const box = (await timeline(swarm).boundingBox())!;
   const y = box.y + 24 + ((box.height - 24) / 9) * 1.5;
   let found = '';
-  for (let x = box.x + 130; x < box.x + box.width - 60 && !found.includes('cable'); x += 6) {
+  for (let x = box.x + 130; x < box.x + box.width - 60 && !found; x += 6) {
     await page.mouse.click(x, y);
     if ((await swarm.selected.count()) > 0) found = (await swarm.selected.first().textContent()) ?? '';
   }
-  expect(found).toContain('You cut the cable of node5.');
+  expect(found).toMatch(/disconnect.*node5|node5.*disconnect/i);
 });
 
-test('moments are kept with names, and led back to, on their branch', async ({ swarm }) => {
+test('a named bookmark leads back to its moment on its branch', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
+  await swarm.openTimeline();
   await swarm.advance(5);
   const first = (await swarm.snapshot()).now;
   await swarm.leaveText();
@@ -78,22 +81,57 @@ test('moments are kept with names, and led back to, on their branch', async ({ s
   await swarm.advance(5);
   expect(await page.evaluate(() => window.swarmscope.branches())).toHaveLength(2);
   await page.keyboard.press('Control+k');
-  await page.getByRole('combobox', { name: 'What to find or do' }).fill('before the storm');
+  await page.getByRole('dialog', { name: 'Search' }).getByRole('combobox').fill('before the storm');
   await page.keyboard.press('Enter');
   await expect.poll(async () => (await swarm.snapshot()).now).toBe(first);
   await expect(page.getByRole('button', { name: 'Branch 1 of 2' })).toBeVisible();
   await page.getByRole('button', { name: 'Bookmarks: 1' }).click();
-  await page.getByRole('button', { name: 'Let the bookmark before the storm go' }).click();
+  await page.getByRole('button', { name: 'Delete the bookmark before the storm' }).click();
   await expect(page.getByRole('button', { name: 'Bookmarks: 0' })).toBeVisible();
 });
 
-test('the playhead is there under every lens', async ({ swarm }) => {
+test('the scrubber goes to a milestone by click, and through time by keyboard, in every view', async ({ swarm }) => {
+  const { page } = swarm;
+  const now = async () => (await swarm.snapshot()).now;
+  await swarm.open();
+  await swarm.advance(10);
+  const killedAt = await now();
+  await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
+  await swarm.advance(60);
+  const newest = await now();
+  const playhead = page.getByRole('slider', { name: 'Playhead' });
+  await playhead.getByText('node1 killed').click();
+  await expect.poll(now).toBe(killedAt);
+  await playhead.press('ArrowRight');
+  await expect.poll(now).toBe(killedAt + 1e6);
+  await expect(playhead).toHaveAttribute('aria-valuenow', String(Math.floor(killedAt / 1e6) + 1));
+  await playhead.press('PageUp');
+  await expect.poll(async () => (await swarm.snapshot()).quorum.leader).toMatch(/^node[23]$/);
+  await playhead.press('End');
+  await expect.poll(now).toBe(newest);
+  for (const view of viewNames) {
+    await swarm.view(view).click();
+    await expect(playhead).toBeInViewport({ ratio: 1 });
+  }
+});
+
+test('dragging the playhead shows the past, and dragging it to the end returns to now', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
-  await swarm.run('node1', 'curl -s localhost');
-  for (const key of ['1', '2', '3', '4']) {
-    await swarm.leaveText();
-    await page.keyboard.press(key);
-    await expect(timeline(swarm)).toBeVisible();
-  }
+  await swarm.advance(60);
+  const newest = (await swarm.snapshot()).now;
+  const playhead = page.getByRole('slider', { name: 'Playhead' });
+  const dragTo = async (share: number) => {
+    const { x, y, width, height } = (await playhead.boundingBox())!;
+    await page.mouse.move(x + width * 0.8, y + height / 2);
+    await page.mouse.down();
+    await page.mouse.move(x + width * share, y + height / 2, { steps: 4 });
+    await page.mouse.up();
+  };
+  await dragTo(0.5);
+  await expect.poll(async () => (await swarm.snapshot()).now / newest).toBeCloseTo(0.5, 2);
+  await expect(page.getByRole('button', { name: 'Back to now' })).toBeVisible();
+  await dragTo(1.02);
+  await expect.poll(async () => (await swarm.snapshot()).now).toBe(newest);
+  await expect(page.getByRole('button', { name: 'Back to now' })).toBeHidden();
 });

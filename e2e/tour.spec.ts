@@ -2,14 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './swarm-page.ts';
 
-const titles = [
-  'The swarm',
-  'A terminal on each machine',
-  'Time, and back',
-  'Why is it so?',
-  'Four ways to look',
-  'Learn',
-];
+const titles = ['The swarm', 'The terminal', 'Time', 'Five views', 'Learn', 'More'];
 
 /** The card is inside the window, and its buttons can be pressed. */
 async function expectInWindow(page: Page): Promise<void> {
@@ -20,10 +13,10 @@ async function expectInWindow(page: Page): Promise<void> {
   expect(box.y + box.height).toBeLessThanOrEqual(height);
 }
 
-test('is offered to who is new, goes by keyboard, and is not offered again', async ({ swarm }) => {
+test('is offered on the first visit only, and works by keyboard', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
-  const offer = page.getByRole('button', { name: 'See the page in six stops' });
+  const offer = page.getByRole('button', { name: 'Take the tour' });
   await offer.press('Enter');
   for (const title of titles) {
     await expect(page.getByRole('dialog', { name: title })).toBeVisible();
@@ -33,24 +26,23 @@ test('is offered to who is new, goes by keyboard, and is not offered again', asy
   }
   await expect(page.getByRole('dialog')).toBeHidden();
   await swarm.open();
-  await expect(page.getByRole('heading', { name: 'Events' })).toBeVisible();
+  await expect(swarm.scenarioButton).toBeVisible();
   await expect(offer).toBeHidden();
 
-  // From Help, at any time; Escape ends it and nothing else.
-  await page.getByRole('button', { name: 'Help and keys' }).click();
-  await page.getByRole('button', { name: 'Show me around' }).click();
+  // The More menu always has it, and Escape ends it.
+  await swarm.more('Take the tour');
   await expect(page.getByRole('dialog', { name: titles[0] })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Next' })).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
-  test('each stop is beside its thing', async ({ swarm }) => {
+  test('every card stays inside the window', async ({ swarm }) => {
     const { page } = swarm;
     await swarm.open();
-    await page.getByRole('button', { name: 'Help and settings' }).tap();
-    await page.getByRole('button', { name: 'Show me around' }).tap();
+    await swarm.more('Take the tour');
     for (const title of titles) {
       await expect(page.getByRole('dialog', { name: title })).toBeVisible();
       await expectInWindow(page);

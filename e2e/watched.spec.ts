@@ -50,25 +50,25 @@ test('what the daemon tells is shown, what it does not is said, and changes are 
 }) => {
   await shown.openRunning(page);
   await expect(shown.page.getByText(`tcp://127.0.0.1:${daemon}`)).toBeVisible();
-  const outline = shown.page.getByRole('tree');
-  await expect(outline.getByText(/node1, manager, Leader/)).toBeAttached();
+  await expect(shown.card('node1')).toContainText('Leader');
+  const running = shown.stage.locator('[data-look="running"]');
 
   const spec = { Name: 'web', TaskTemplate: { ContainerSpec: { Image: 'nginx:1.25', Env: ['API_TOKEN=hunter2'] } } };
   expect((await ask('POST', '/v1.41/services/create', { ...spec, Mode: { Replicated: { Replicas: 3 } } })).status).toBe(
     201,
   );
-  await expect(outline.getByText(/web, replicated, 3 of 3 running/)).toBeAttached({ timeout: 20_000 });
+  await expect(running).toHaveCount(3);
 
-  await test.step('a machine has no switches here', async () => {
+  await test.step('nodes cannot be killed here', async () => {
     await shown.clickOn('machine:node4');
     await expect(shown.selected).toHaveText(/^node4/);
-    await expect(shown.inspector.getByRole('button', { name: /Power off/ })).toHaveCount(0);
+    await expect(shown.page.getByRole('button', { name: /^Kill/ })).toHaveCount(0);
     await expect(shown.inspector.getByRole('button', { name: /Drain/ })).toBeVisible();
   });
 
-  await test.step('Raft and packets are not told', async () => {
-    await shown.page.keyboard.press('2');
-    await expect(shown.page.getByText('A real swarm does not tell what its managers say to each other.')).toBeVisible();
+  await test.step('the Raft view explains that it has no data', async () => {
+    await shown.page.keyboard.press('3');
+    await expect(shown.page.getByText('A real swarm does not expose its Raft messages.')).toBeVisible();
     await shown.page.keyboard.press('1');
   });
 
@@ -80,30 +80,30 @@ test('what the daemon tells is shown, what it does not is said, and changes are 
     await terminal.enter('docker service scale -d web=5');
     await expect.poll(() => terminal.text()).toContain('Go on? [y/N]');
     await terminal.type('y');
-    await expect(outline.getByText(/web, replicated, 5 of 5 running/)).toBeAttached({ timeout: 20_000 });
+    await expect(running).toHaveCount(5);
     const { Spec } = (await (await ask('GET', '/v1.41/services/web')).json()) as { Spec: typeof spec };
     expect(Spec.TaskTemplate.ContainerSpec.Env).toEqual(['API_TOKEN=hunter2']);
   });
 
   await test.step('one can look back', async () => {
     await shown.page.evaluate(() => window.swarmscope.time.look('back'));
-    await expect(shown.page.getByText('the swarm goes on meanwhile')).toBeVisible();
+    await expect(shown.timeBar.getByText('Recorded')).toBeVisible();
     await shown.page.evaluate(() => window.swarmscope.time.look('now'));
-    await expect(shown.page.getByText('live, since the connection')).toBeVisible();
+    await expect(shown.timeBar.getByText('Live')).toBeVisible();
   });
 
   await test.step('the daemon goes away and comes back as another swarm', async () => {
     swarm.kill();
-    await expect(shown.page.getByText(/not heard of since/)).toBeVisible({ timeout: 20_000 });
-    await expect(outline.getByText(/web, replicated, 5 of 5 running/)).toBeAttached();
+    await expect(shown.page.getByText(/No response since/)).toBeVisible({ timeout: 20_000 });
+    await expect(running).toHaveCount(5);
     swarm = await startSwarm();
-    await expect(shown.page.getByText(/not heard of since/)).toHaveCount(0, { timeout: 40_000 });
-    await expect(outline.getByText(/web, replicated/)).toHaveCount(0);
+    await expect(shown.page.getByText(/No response since/)).toHaveCount(0, { timeout: 40_000 });
+    await expect(running).toHaveCount(0);
   });
 
   await test.step('the swarm goes on in the simulator', async () => {
     await shown.page.getByRole('button', { name: 'Continue in the simulator' }).click();
     await shown.page.waitForURL(/simulate/);
-    await expect(shown.page.getByText('A swarm of 5, taken home')).toBeVisible();
+    await expect(shown.scenarioButton).toContainText('5');
   });
 });

@@ -1,0 +1,49 @@
+/** The search palette: it finds objects, actions, moments and breakpoints, and its first result is always harmless. */
+import { expect } from '@playwright/test';
+import { type SwarmPage, test } from './swarm-page.ts';
+
+async function search({ page }: SwarmPage, query: string, ...keys: string[]): Promise<void> {
+  await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+  await page.keyboard.press('Control+k');
+  await page.getByRole('dialog', { name: 'Search' }).getByRole('combobox').fill(query);
+  for (const key of keys) await page.keyboard.press(key);
+  await expect(page.getByRole('dialog', { name: 'Search' })).toBeHidden();
+}
+
+test('Enter on the first result never changes the cluster', async ({ swarm }) => {
+  await swarm.open();
+  const before = await swarm.snapshot();
+  await search(swarm, 'web', 'Enter');
+  await expect(swarm.selected).toHaveText(/^web(?!\.)/);
+  for (const query of ['remove web', 'kill', 'node1', 'cut', 'drain', 'scenario', 'voting', 'docker service rm web'])
+    await search(swarm, query, 'Enter');
+  const terminal = swarm.terminal('node1');
+  await terminal.expectLastLine(`${terminal.prompt} docker service rm web`);
+  await swarm.advance(10);
+  const { services, nodes, tasks, links } = await swarm.snapshot();
+  expect({ services, nodes, tasks, links }).toEqual({
+    services: before.services,
+    nodes: before.nodes,
+    tasks: before.tasks,
+    links: before.links,
+  });
+});
+
+test('runs an action, sets a breakpoint and goes to a time', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open();
+  await search(swarm, 'stop leader changes', 'Enter');
+  await expect(page.getByRole('button', { name: 'Breakpoints: 1' })).toBeVisible();
+  await search(swarm, 'kill node node1', 'ArrowDown', 'Enter');
+  await swarm.advanceUntil('node1 is off', ({ machines }) => !machines[0].power, 5);
+  await swarm.advance(60);
+  const stopped = page.getByRole('button', { name: 'Stopped: leader changes' });
+  await expect(stopped).toBeVisible();
+  expect((await swarm.snapshot()).quorum!.leader).not.toBe('node1');
+  await stopped.click();
+  await page.getByRole('menuitem', { name: 'leader changes' }).click();
+  await expect(stopped).toBeHidden();
+
+  await search(swarm, '0:15', 'Enter');
+  await expect.poll(async () => (await swarm.snapshot()).now).toBe(15e6);
+});
