@@ -19,7 +19,7 @@ import { monogramsOf } from '../../views/canvas/monograms.ts';
 import { EventList, LiveEvents } from './event-list.tsx';
 import { Facts } from './facts.tsx';
 import { JsonView } from './json-view.tsx';
-import { LedgerInspector } from './ledger-inspector.tsx';
+import { RequestInspector } from './request-inspector.tsx';
 import { Moments } from './moments.tsx';
 import { type Inspected, inspect, machineStateText, objectsOf, taskStateText } from './subject.ts';
 import { Why } from './why.tsx';
@@ -27,8 +27,7 @@ import { Why } from './why.tsx';
 export default function Inspector() {
   const selection = useWorld((state) => state.selection);
   const inspected = useInspected();
-  const isNetwork = useWorld((state) => state.lens === 'network');
-  if (selection ? selection.startsWith('flow:') : isNetwork) return <LedgerInspector otherwise={<LiveEvents />} />;
+  if (selection?.startsWith('flow:')) return <RequestInspector />;
   if (!selection || !inspected) return <LiveEvents />;
   return (
     <div

@@ -1,25 +1,22 @@
 /**
- * The gap of gossip: what a machine's load balancers hold against the containers that are really there. A machine hears of an endpoint some time
- * after it came or went; until then its wheel has a stale wedge, or lacks one. Pure comparison of two facts of the picture.
+ * Compares each node's load balancers with the containers that really exist. A node learns of an endpoint through gossip some time after it
+ * appears or disappears; until then its load balancer lacks the task, or lists one that is gone.
  */
-import { t } from '@lingui/core/macro';
 import type { BalancerView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { taskName, taskWithId } from '../../state/rows.ts';
 
-/** What one balancer has not heard yet. */
 export interface Gap {
   balancer: BalancerView;
-  /** Endpoints that still get connections, though nobody is there any more. */
+  /** Endpoints that still get connections although their container is gone. */
   stale: ReadonlySet<string>;
-  /** Tasks that take connections and get none from this machine. */
+  /** Ids of tasks that accept connections but get none from this node. */
   missing: readonly string[];
 }
 
-/** What was found last: it is asked for several times per picture, and most pictures change none of it. */
+/** Caches the last result: every load balancer on screen asks for it, and most snapshots change none of its inputs. */
 let known: { from: readonly unknown[]; gaps: Map<string, Gap> } | null = null;
 
-/** Gaps by `BalancerView.key`; balancers that know all are not listed. */
+/** Gaps by `BalancerView.key`; load balancers that are up to date are not listed. */
 export function gapsOf(snapshot: Snapshot): ReadonlyMap<string, Gap> {
   const { machines, network } = snapshot;
   const from = [machines, network?.balancers, network?.endpoints];
@@ -53,35 +50,4 @@ function findGaps(snapshot: Snapshot): Map<string, Gap> {
     gaps.set(balancer.key, { balancer, stale: new Set(stale.map(({ endpoint }) => endpoint)), missing });
   }
   return gaps;
-}
-
-/** The gaps in words, one sentence per task: `node1 and node2 still send to web.3, which is gone`. */
-export function gapSentences(snapshot: Snapshot, gaps: Iterable<Gap>): string[] {
-  const stale = new Map<string, Set<string>>();
-  const missing = new Map<string, Set<string>>();
-  const note = (book: Map<string, Set<string>>, name: string, machine: string) =>
-    book.set(name, (book.get(name) ?? new Set()).add(machine));
-  for (const gap of gaps) {
-    const { destinations, machine } = gap.balancer;
-    for (const { endpoint, name } of destinations)
-      if (gap.stale.has(endpoint)) note(stale, name.replace(/(\.[a-z0-9]{25}){1,2}$/, ''), machine);
-    for (const id of gap.missing) {
-      const task = taskWithId(snapshot, id);
-      if (task) note(missing, taskName(task), machine);
-    }
-  }
-  const sentence = (machines: ReadonlySet<string>, one: string, many: string, rest: string) =>
-    `${listed([...machines])} ${machines.size === 1 ? one : many} ${rest}`;
-  return [
-    ...[...stale].map(([name, machines]) =>
-      sentence(machines, t`still sends`, t`still send`, t`to ${name}, which is gone`),
-    ),
-    ...[...missing].map(([name, machines]) => sentence(machines, t`has`, t`have`, t`not heard of ${name} yet`)),
-  ];
-}
-
-export function listed(names: readonly string[]): string {
-  if (names.length <= 1) return names.join('');
-  if (names.length > 4) return t`${names.slice(0, 3).join(', ')} and ${names.length - 3} more`;
-  return t`${names.slice(0, -1).join(', ')} and ${String(names.at(-1))}`;
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { FlowOrigin } from '../../../protocol/network-view.ts';
 import { NetworkWorld, outside } from '../../../testing/network-world.ts';
 import { hopRule, isKnownRule } from '../../narration/hop-rule.ts';
-import { withoutIds } from './flow-words.ts';
+import { withoutIds } from './names.ts';
 
 /** The rules of every hop of requests that end well and of some that do not. */
 function rulesSeen(): string[] {

@@ -1,289 +1,235 @@
-/**
- * The Network lens: the canvas with city, building and capsule, pan and zoom of the city, what to type when there is nothing to see yet, and
- * under it gossip and the legend of loads in words.
- */
-
+/** The Network view: one real request at three depths, with the controls to send another. */
 import { t } from '@lingui/core/macro';
-import { select } from 'd3-selection';
-import { zoom as d3Zoom, type ZoomBehavior, zoomIdentity } from 'd3-zoom';
-import { type JSX, useEffect, useRef, useState } from 'react';
-import type { ObjectRef } from '../../../protocol/events.ts';
+import { Network, Play } from 'lucide-react';
+import { type JSX, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { FlowView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { ownPoint, ownSize } from '../../state/element-scale.ts';
-import { fontsThere } from '../../state/fonts.ts';
-import { useMedia } from '../../state/hooks.ts';
+import { typingHost } from '../../actions/actions.ts';
+import { setPlaying } from '../../actions/time-control.ts';
+import { Button } from '../../components/button.tsx';
+import { TabList } from '../../components/tabs.tsx';
+import { useComparison } from '../../state/comparison.ts';
+import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { isBeside } from '../../state/is-beside.ts';
+import { usePanels } from '../../state/panels.ts';
+import { typeCommand } from '../../state/terminal-sessions.ts';
 import { send } from '../../state/worker-client.ts';
 import { useWorld } from '../../state/world.ts';
-import { tellThings } from '../canvas/lens-things.ts';
-import { ExampleList, FirstCommand } from './example-list.tsx';
-import { endingText, goalText, gossipText, loadText, originText } from './flow-words.ts';
-import { gapSentences, gapsOf } from './gossip-gap.ts';
-import { networkOnPage } from './network-on-page.ts';
-import { NetworkOutline } from './network-outline.tsx';
-import { type Level, NetworkPainter } from './network-painter.ts';
-import { cityThings } from './network-things.ts';
-import { flowRef, shownFlow, useTrace } from './trace.ts';
+import { FilterControl } from '../canvas/filter-control.tsx';
+import { ExampleBar } from './example-bar.tsx';
+import { HopTable } from './hop-table.tsx';
+import { NetworksTable } from './networks-table.tsx';
+import { type PublishedPort, publishedPorts } from './published-ports.ts';
+import { ExamplesMenu, RequestPicker, SendControls } from './request-controls.tsx';
+import { type Route, routeOf } from './route.ts';
+import { routeModel } from './route-model.ts';
+import { RoutePicture } from './route-picture.tsx';
+import { RouteSteps } from './route-steps.tsx';
+import { type RouteText, routeText } from './route-text.ts';
+import { useSender } from './send-request.ts';
+import { type Depth, flowRef, shownFlow, useNetworkView } from './shown-request.ts';
 
-/** How far the city can be zoomed in. */
-const MOST_ZOOM = 10;
-/** Fingers are wider than a pointer. */
-const TOUCH_SLACK = 10;
-const LONG_PRESS_MS = 500;
+const PUBLISH_COMMAND = 'docker service create --name hello --replicas 3 -p 8080:80 nginx';
+/** From this height on, the second depth has space for both the steps and the table of networks. */
+const TALL = 480;
 
-export default function NetworkStage(): JSX.Element {
-  const place = useRef<HTMLDivElement>(null);
-  const canvas = useRef<HTMLCanvasElement>(null);
-  const painter = useRef<NetworkPainter | null>(null);
-  const reset = useRef<() => void>(() => {});
-  const [zoomed, setZoomed] = useState(false);
-  const hasFlow = useWorld((state) => shownFlow(state.snapshot?.network, state.selection) !== null);
-  const hasLoad = useWorld((state) => (state.snapshot?.network?.loads.length ?? 0) > 0);
-  const summary = useWorld((state) => (state.snapshot ? summaryOf(state.snapshot, state.selection) : ''));
+export default function NetworkView(): JSX.Element | null {
+  const snapshot = useNetworkSnapshot();
+  return snapshot && <LoadedView snapshot={snapshot} />;
+}
 
+function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
+  const depth = useNetworkView((state) => state.depth);
+  const picked = useNetworkView((state) => state.picked);
+  const selection = useWorld((state) => state.selection);
+  const filter = useFilter((state) => state.text);
+  const chosenPort = useSender((state) => state.port);
+  // A comparison applies its own actions to both sides at once.
+  const canSend = useComparison((state) => state.active === null) && !isBeside();
+  const [showsNetworks, setShowsNetworks] = useState(false);
+  const [body, size] = useSize();
+  const traced = shownFlow(snapshot.network, selection, picked);
+  const sample = useSample(snapshot, depth !== 'route');
+  const flow = traced ?? sample;
+  const route = flow && routeOf(snapshot, flow);
+  const { machines, services } = filterSnapshot(snapshot, filter);
+  const ports = publishedPorts(snapshot, services);
+  const port = ports.find((one) => one.port === chosenPort) ?? ports[0];
+
+  // At the deeper levels, time slows while a request that the user sent passes its hops.
   useEffect(() => {
-    const own = new NetworkPainter(canvas.current!);
-    painter.current = own;
-    networkOnPage.painter = own;
-    const resize = () => {
-      // It may be told of its last change after it has left the page.
-      if (!place.current) return;
-      const { width, height, scale } = ownSize(place.current);
-      own.resize(Math.floor(width), Math.floor(height), (window.devicePixelRatio || 1) * scale);
-    };
-    const observer = new ResizeObserver(resize);
-    observer.observe(place.current!);
-    resize();
-    void fontsThere.then(own.fontsChanged);
-    const stopWorld = useWorld.subscribe(own.changed);
-    const stopTrace = useTrace.subscribe(own.changed);
-    const zooming = bindZoom(canvas.current!, own, setZoomed);
-    reset.current = zooming.reset;
-    const stopPointer = bindPointer(canvas.current!, own);
-    const leave = tellThings('network', () => own.city && cityThings(own.city, useWorld.getState().theme));
-    return () => {
-      observer.disconnect();
-      stopWorld();
-      stopTrace();
-      stopPointer();
-      leave();
-      zooming.unbind();
-      if (networkOnPage.painter === own) networkOnPage.painter = null;
-      own.dispose();
-    };
-  }, []);
-
-  // While somebody looks, time slows for packets.
-  useEffect(() => {
+    if (depth === 'route') return;
     send({ type: 'time', watchPackets: true });
     return () => send({ type: 'time', watchPackets: false });
-  }, []);
+  }, [depth]);
 
+  const isTall = size.height >= TALL && size.width >= 1100;
+  const hasNetworks = depth === 'steps' && (showsNetworks || isTall || !route);
+  const hasSteps = depth === 'steps' && (!showsNetworks || isTall);
   return (
-    <section data-stage aria-label={t`Stage`} className="flex h-full w-full flex-col bg-stage">
-      <div className="relative min-h-0 flex-1 overflow-hidden" ref={place}>
-        <canvas aria-label={summary} className="absolute inset-0 h-full w-full touch-pan-y" ref={canvas} role="img" />
-        {!hasFlow && !hasLoad && <Invitation />}
-        {zoomed && (
-          <button
-            className="absolute top-2 right-2 h-8 rounded-control border border-line2 bg-stage px-3 text-small hover:bg-raise max-[720px]:h-11"
-            onClick={() => reset.current()}
-            type="button"
-          >
-            {t`Show all`}
-          </button>
-        )}
-        <NetworkOutline />
+    <section data-stage aria-label={t`Network`} className="@container flex h-full w-full flex-col bg-stage">
+      <div className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1 px-4 pt-1 max-[720px]:px-2.5">
+        <DepthTabs depth={depth} />
+        <FilterControl />
+        {canSend && <ExamplesMenu />}
+        {canSend && port && <SendControls machines={machines} ports={ports} port={port} />}
       </div>
-      {hasFlow && <LevelChoice onChange={(level) => painter.current?.setLevel(level)} />}
-      <Footer />
+      <Summary snapshot={snapshot} route={route} port={port} canSend={canSend} isTraced={traced !== null}>
+        {depth === 'steps' && route && !isTall && (
+          <Button size="small" icon={Network} onClick={() => setShowsNetworks(!showsNetworks)}>
+            {showsNetworks ? t`Show this request` : t`Show all networks`}
+          </Button>
+        )}
+        {route && <RequestPicker shown={traced} />}
+      </Summary>
+      <ExampleBar />
+      <div
+        ref={body}
+        id="network-depth"
+        role="tabpanel"
+        aria-labelledby={`network-depth-tab-${depth}`}
+        className="flex min-h-0 flex-1 flex-col overflow-x-hidden overflow-y-auto"
+      >
+        {depth === 'route' && size.width > 0 && (
+          <RoutePicture model={routeModel(snapshot, machines, route, port)} {...{ snapshot, route, size, canSend }} />
+        )}
+        {hasSteps && route && <RouteSteps snapshot={snapshot} route={route} />}
+        {hasNetworks && <NetworksTable machines={machines} services={services} />}
+        {depth === 'hops' &&
+          (route ? (
+            <HopTable snapshot={snapshot} route={route} isSample={traced === null} />
+          ) : (
+            <p className="m-auto max-w-prose px-4 text-center text-lens text-t2">
+              {t`After a request, this table lists every iptables rule, bridge and tunnel that its packet passed.`}
+            </p>
+          ))}
+      </div>
     </section>
   );
 }
 
-/** On a phone: what the stage is for, the city or the rooms; on a wide page there is room for both. */
-function LevelChoice({ onChange }: { onChange(level: Level): void }): JSX.Element | null {
-  const isNarrow = useMedia('(max-width: 720px)');
-  const [level, setLevel] = useState<Level>('city');
-  if (!isNarrow) return null;
-  const choices: readonly [Level, string][] = [
-    ['city', t`City`],
-    ['building', t`Rooms`],
-  ];
+/** Returns the snapshot, and renders again only when a part that this view shows has changed. */
+function useNetworkSnapshot(): Snapshot | null {
+  useWorld(
+    useShallow(({ snapshot }) => {
+      const { overlays, endpoints, balancers, flows, sample } = snapshot?.network ?? {};
+      return [snapshot?.machines, snapshot?.nodes, snapshot?.services, overlays, endpoints, balancers, flows, sample];
+    }),
+  );
+  return useWorld.getState().snapshot;
+}
+
+/** Returns the latest sample of the background traffic. While `isHeld` the same one stays, so that it can be studied. */
+function useSample({ network, now }: Snapshot, isHeld: boolean): FlowView | null {
+  const worldNumber = useWorld((state) => state.worldNumber);
+  const latest = network?.sample && network.sample.openedAt <= now ? network.sample : null;
+  const [held, setHeld] = useState({ sample: latest, worldNumber });
+  const isValid = isHeld && held.sample !== null && held.sample.openedAt <= now && held.worldNumber === worldNumber;
+  if (!isValid && (held.sample !== latest || held.worldNumber !== worldNumber)) setHeld({ sample: latest, worldNumber });
+  return isValid ? held.sample : latest;
+}
+
+function useSize() {
+  const element = useRef<HTMLDivElement>(null);
+  const [size, setSize] = useState({ width: 0, height: 0 });
+  useLayoutEffect(() => {
+    const target = element.current!;
+    const measure = () => setSize({ width: target.clientWidth, height: target.clientHeight });
+    const observer = new ResizeObserver(measure);
+    observer.observe(target);
+    measure();
+    return () => observer.disconnect();
+  }, []);
+  return [element, size] as const;
+}
+
+function DepthTabs({ depth }: { depth: Depth }) {
   return (
-    <fieldset aria-label={t`What the stage shows`} className="flex h-11 flex-none items-stretch gap-1 px-[10px]">
-      {choices.map(([id, name]) => (
-        <button
-          key={id}
-          type="button"
-          aria-pressed={level === id}
-          onClick={() => {
-            setLevel(id);
-            onChange(id);
-          }}
-          className="flex-1 rounded-control border border-line2 text-small aria-pressed:bg-inverse aria-pressed:font-[650] aria-pressed:text-on-inverse"
-        >
-          {name}
-        </button>
-      ))}
-    </fieldset>
+    <TabList<Depth>
+      name={t`Level of detail`}
+      controls="network-depth"
+      tabs={[
+        { id: 'route', label: t`Client, node, task` },
+        { id: 'steps', label: t`VIP, DNS, VXLAN` },
+        { id: 'hops', label: t`Hop table` },
+      ]}
+      active={depth}
+      onChange={useNetworkView.getState().setDepth}
+      className="mr-auto flex rounded-control border border-line2 max-[720px]:w-full"
+      tabClass={(isActive) =>
+        `h-[30px] px-3 text-body whitespace-nowrap first:rounded-l-[5px] last:rounded-r-[5px] not-first:border-l not-first:border-line2 max-[720px]:h-11 max-[720px]:flex-auto max-[720px]:px-1 ${isActive ? 'bg-inverse font-semibold text-on-inverse' : 'text-t2 hover:bg-raise hover:text-t1'}`
+      }
+    />
   );
 }
 
-/** Nothing to trace yet: what to type; on a phone also what else to try, which a wide page has in its inspector. */
-function Invitation(): JSX.Element {
-  const isNarrow = useMedia('(max-width: 720px)') && !isBeside();
-  return (
-    <div className="absolute inset-x-5 bottom-2 max-h-[55%] overflow-y-auto bg-stage py-1 max-[720px]:inset-x-[14px]">
-      {isNarrow ? <ExampleList brief /> : <FirstCommand />}
-    </div>
-  );
+interface SummaryProps {
+  snapshot: Snapshot;
+  route: Route | null;
+  port: PublishedPort | undefined;
+  canSend: boolean;
+  isTraced: boolean;
+  children: ReactNode;
 }
 
-/** Gossip in words, what some have not heard yet, and the legend of what is drawn of a load. */
-function Footer(): JSX.Element {
-  const gossip = useWorld((state) => (state.snapshot ? gossipLine(state.snapshot) : ''));
-  const load = useWorld((state) => {
-    const running = state.snapshot?.network?.loads.findLast((one) => one.running);
-    return running ? loadText(running) : '';
-  });
+function Summary({ snapshot, route, port, canSend, isTraced, children }: SummaryProps) {
+  const { isWaiting, error } = useSender();
+  const isPaused = useWorld((state) => !state.time.playing);
+  const isFiltered = useFilter((state) => state.text.trim() !== '');
+  const isPending = isWaiting || route?.status === 'pending';
+  const hasFailed = error !== '' || (route?.status === 'failed' && !isWaiting);
+  let text: RouteText;
+  if (error !== '') text = { lead: t`The request could not be sent.`, explanation: error };
+  else if (isWaiting && route?.status !== 'pending') text = { lead: t`The request is on its way.`, explanation: '' };
+  else text = route ? routeText(snapshot, route) : invitation(port, isFiltered);
   return (
-    <div className="flex-none px-5 pb-1 text-caption text-t2 max-[720px]:px-[14px]">
-      <p className="truncate" title={gossip}>
-        {gossip}
+    <div className="flex min-h-11 flex-none flex-wrap items-center gap-x-2 px-4 py-0.5 max-[720px]:px-2.5">
+      <p
+        role="status"
+        // Samples of the background traffic change every few seconds and would talk over everything else.
+        aria-live={isTraced ? 'polite' : 'off'}
+        aria-label={t`Outcome of the request`}
+        className="min-w-0 flex-1 basis-80 text-large leading-5 @max-[900px]:text-lens @max-[560px]:min-h-[60px]"
+      >
+        <b className={hasFailed ? 'text-danger' : ''}>{text.lead}</b> {text.explanation}
       </p>
-      {load !== '' && (
-        <p className="truncate" title={load}>
-          {t`Lines: requests per second, thicker is more. Numbers: answers in the last second. ✕: failed since the load began, where they died.`}
-          <span className="sr-only"> {load}</span>
-        </p>
+      {isPending && isPaused && (
+        <Button size="small" icon={Play} onClick={() => setPlaying(true)}>
+          {t`Resume time`}
+        </Button>
       )}
+      {route?.status === 'failed' && isTraced && !isWaiting && (
+        <Button size="small" onClick={() => useWorld.getState().select(flowRef(route.flow))}>
+          {t`Why?`}
+        </Button>
+      )}
+      {!port && !isFiltered && canSend && snapshot.quorum && (
+        <Button size="small" tooltip={PUBLISH_COMMAND} onClick={publishService}>
+          {t`Publish a service`}
+        </Button>
+      )}
+      {children}
     </div>
   );
 }
 
-function gossipLine(snapshot: Snapshot): string {
-  const gaps = gapSentences(snapshot, gapsOf(snapshot).values());
-  const heard = gossipText(snapshot.network?.gossip ?? []);
-  if (gaps.length === 0) return heard;
-  const more = gaps.length > 2 ? t`; and ${gaps.length - 2} more` : '';
-  return t`Not heard everywhere yet: ${gaps.slice(0, 2).join('; ')}${more}`;
-}
-
-function summaryOf(snapshot: Snapshot, selection: ObjectRef | null): string {
-  const names = [...new Set(snapshot.network?.overlays.map(({ name }) => name) ?? [])];
-  const flow = shownFlow(snapshot.network, selection);
-  const told = flow
-    ? t` Shown: ${goalText(flow)} from ${originText(snapshot, flow)}, ${endingText(snapshot, flow)}, ${flow.hops.length} hops; the hop ledger lists them.`
-    : t` No packet has been watched yet.`;
-  return t`${snapshot.machines.length} machines, overlay networks: ${names.join(', ') || t`none`}.${told}`;
-}
-
-/** Pan and zoom of the city by d3, across, within its part of the canvas. */
-function bindZoom(
-  canvas: HTMLCanvasElement,
-  painter: NetworkPainter,
-  onZoom: (zoomed: boolean) => void,
-): { reset(): void; unbind(): void } {
-  const isInCity = (event: Event) => {
-    const box = canvas.getBoundingClientRect();
-    const at = event instanceof TouchEvent ? event.touches[0] : (event as MouseEvent);
-    const view = painter.cityView;
-    return at !== undefined && at.clientY - box.top <= view.y + view.h && at.clientX - box.left >= view.x;
-  };
-  const behavior: ZoomBehavior<HTMLCanvasElement, unknown> = d3Zoom<HTMLCanvasElement, unknown>()
-    .scaleExtent([1, MOST_ZOOM])
-    .extent(() => {
-      const { x, y, w, h } = painter.cityView;
-      return [
-        [x, y],
-        [x + w, y + h],
-      ];
-    })
-    .constrain((transform) => {
-      // The city never leaves its place.
-      const { x, y, w, h } = painter.cityView;
-      const { k } = transform;
-      const within = (value: number, from: number, size: number) =>
-        Math.min(from * (1 - k), Math.max((from + size) * (1 - k), value));
-      return zoomIdentity.translate(within(transform.x, x, w), within(transform.y, y, h)).scale(k);
-    })
-    .clickDistance(5)
-    .filter((event: Event) => {
-      if (!isInCity(event)) return false;
-      if (event instanceof MouseEvent && event.button !== 0) return false;
-      return !(event instanceof WheelEvent) || event.cancelable;
-    })
-    .on('zoom', ({ transform }: { transform: { k: number; x: number } }) => {
-      const { k, x } = transform;
-      painter.setZoom({ k, x });
-      onZoom(k > 1.001);
-    });
-  const host = select(canvas);
-  host.call(behavior).on('dblclick.zoom', null);
+function invitation(published: PublishedPort | undefined, isFiltered: boolean): RouteText {
+  if (!published)
+    return isFiltered
+      ? { lead: t`No service that matches the filter publishes a port.`, explanation: '' }
+      : { lead: t`No port is published yet.`, explanation: t`Clients reach a service through a published port.` };
+  const { port, name, mode } = published;
   return {
-    reset: () => behavior.transform(host, zoomIdentity),
-    unbind: () => host.on('.zoom', null),
+    lead: mode === 'ingress' ? t`Every node accepts port ${port} for ${name}.` : t`Only the nodes that run ${name} accept port ${port}.`,
+    explanation: t`Send a request to see where it goes.`,
   };
 }
 
-function bindPointer(canvas: HTMLCanvasElement, painter: NetworkPainter): () => void {
-  const cancel = new AbortController();
-  const find = (event: MouseEvent) => {
-    const { x, y } = ownPoint(canvas, event);
-    const slack = event instanceof PointerEvent && event.pointerType === 'touch' ? TOUCH_SLACK : 3;
-    return painter.at(x, y, slack);
-  };
-  const { signal } = cancel;
-  canvas.addEventListener(
-    'pointermove',
-    (event) => {
-      if (event.buttons !== 0) return;
-      const found = event.pointerType === 'touch' ? null : find(event);
-      canvas.style.cursor = found ? 'pointer' : '';
-      useWorld.getState().setHover(found && 'ref' in found ? found.ref : null);
-    },
-    { signal },
-  );
-  canvas.addEventListener('pointerleave', () => useWorld.getState().setHover(null), { signal });
-  canvas.addEventListener(
-    'click',
-    (event) => {
-      if (event.defaultPrevented) return;
-      const found = find(event);
-      if (found && 'step' in found) {
-        useTrace.getState().choose(found.flow, found.step);
-        useWorld.getState().select(flowRef({ id: found.flow }));
-      } else useWorld.getState().select(found?.ref ?? null);
-    },
-    { signal },
-  );
-  let press: ReturnType<typeof setTimeout> | undefined;
-  canvas.addEventListener(
-    'touchstart',
-    (event) => {
-      clearTimeout(press);
-      const touch = event.touches[0];
-      if (event.touches.length !== 1 || !touch) return;
-      const { x, y } = ownPoint(canvas, touch);
-      const found = painter.at(x, y, TOUCH_SLACK);
-      if (!found || !('ref' in found)) return;
-      const { ref } = found;
-      press = setTimeout(() => useWorld.getState().openMenu(ref, touch.clientX, touch.clientY), LONG_PRESS_MS);
-    },
-    { signal, capture: true, passive: true },
-  );
-  for (const kind of ['touchmove', 'touchend', 'touchcancel'] as const)
-    canvas.addEventListener(kind, () => clearTimeout(press), { signal, capture: true, passive: true });
-  canvas.addEventListener(
-    'contextmenu',
-    (event) => {
-      const found = find(event);
-      if (!found || !('ref' in found)) return;
-      event.preventDefault();
-      useWorld.getState().openMenu(found.ref, event.clientX, event.clientY);
-    },
-    { signal },
-  );
-  return () => cancel.abort();
+function publishService(): void {
+  const { snapshot } = useWorld.getState();
+  const host = snapshot && typingHost(snapshot, usePanels.getState().terminalHost, PUBLISH_COMMAND);
+  if (!host) return;
+  usePanels.getState().set({ terminalHost: host });
+  typeCommand(host, PUBLISH_COMMAND);
 }

@@ -1,0 +1,47 @@
+/** The inspector for a selected request: its outcome, the causes of a failure, and a way to the Network view. */
+import { t } from '@lingui/core/macro';
+import { X } from 'lucide-react';
+import type { JSX } from 'react';
+import { Button } from '../../components/button.tsx';
+import { eventsShown, useWorld } from '../../state/world.ts';
+import { routeOf } from '../../views/network/route.ts';
+import { requestTitle, routeText } from '../../views/network/route-text.ts';
+import { flowRef } from '../../views/network/shown-request.ts';
+import { requestQuestion } from './questions.ts';
+import { Answer } from './why.tsx';
+
+const noEvents: readonly never[] = [];
+
+export function RequestInspector(): JSX.Element | null {
+  const selection = useWorld((state) => state.selection);
+  const flow = useWorld((state) => state.snapshot?.network?.flows.find((one) => flowRef(one) === state.selection));
+  const isInView = useWorld((state) => state.lens === 'network');
+  const world = useWorld.getState();
+  const { snapshot } = world;
+  if (!snapshot) return null;
+  const text = flow && routeText(snapshot, routeOf(snapshot, flow));
+  const question = flow?.state === 'failed' && requestQuestion(flow, { snapshot, events: eventsShown(world) });
+  return (
+    <div className="flex min-h-0 flex-1 flex-col gap-3 overflow-y-auto px-5 py-4 *:flex-none" data-selection={selection}>
+      <div className="flex items-start gap-3">
+        <h2 className="min-w-0 flex-1 text-heading font-[650] break-words">
+          {flow ? requestTitle(snapshot, flow) : t`Request`}
+        </h2>
+        <Button variant="quiet" icon={X} aria-label={t`Close`} shortcut="Escape" onClick={() => world.select(null)} />
+      </div>
+      {text ? (
+        <p className="text-lens">
+          <b>{text.lead}</b> {text.explanation}
+        </p>
+      ) : (
+        <p className="text-t2">{t`This request is no longer stored. Only the most recent requests are kept.`}</p>
+      )}
+      {flow && !isInView && (
+        <Button className="self-start" onClick={() => world.setLens('network')}>
+          {t`Show it in the Network view`}
+        </Button>
+      )}
+      {question && <Answer question={question} own={noEvents} />}
+    </div>
+  );
+}

@@ -1,0 +1,73 @@
+/** The details of one hop: its rule, the packet's headers, the load balancer's candidates, and how to see the same on a real host. */
+import { t } from '@lingui/core/macro';
+import { Copy } from 'lucide-react';
+import { type JSX, useState } from 'react';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { Button } from '../../components/button.tsx';
+import { copyText } from '../../components/copy-text.ts';
+import { useWorld } from '../../state/world.ts';
+import { Candidates } from './candidates.tsx';
+import { hopTitle, inspectCommands, ruleText } from './hop-text.ts';
+import { addressOf } from './names.ts';
+import { PacketHeaders } from './packet-headers.tsx';
+import type { Route } from './route.ts';
+import { dropText } from './route-text.ts';
+
+interface Props {
+  snapshot: Snapshot;
+  route: Route;
+  index: number;
+  /** A sample of the background traffic has no events, and so no chain of causes. */
+  isSample: boolean;
+}
+
+export function HopDetails({ snapshot, route, index, isSample }: Props): JSX.Element | null {
+  const { flow } = route;
+  const hop = flow.hops[index];
+  if (!hop) return null;
+  const source = addressOf(hop.after.src);
+  const node = hop.machine;
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard.
+    <div tabIndex={0} className="flex min-h-0 flex-1 flex-col gap-1.5 overflow-y-auto px-3 pb-2 text-small *:flex-none">
+      <div aria-live="polite">
+        <h3 className={`text-lens font-bold ${hop.result === 'dropped' ? 'text-danger' : ''}`}>{hopTitle(flow, hop)}</h3>
+        <p className="break-words text-t2">{ruleText(flow, hop)}</p>
+      </div>
+      {hop.result === 'dropped' && <p>{dropText(snapshot, route, hop)}</p>}
+      {hop.room !== 'resolver' && <PacketHeaders flow={flow} hop={hop} />}
+      {hop.room === 'snat' && hop.way === 'out' && (
+        <p>{t`The client's address is lost here. The task sees ${source}, so that its reply returns through ${node}.`}</p>
+      )}
+      {hop.candidates && <Candidates candidates={hop.candidates} choice={hop.choice} />}
+      <h4 className="font-semibold">{t`See it on a real host`}</h4>
+      {inspectCommands(flow, hop, snapshot.network?.overlays ?? []).map((command) => (
+        <CopyableCommand key={command} command={command} />
+      ))}
+      {!isSample && (
+        <Button size="small" className="self-start" onClick={() => useWorld.getState().select(`event:${hop.event}`)}>
+          {t`Why did this hop happen?`}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+function CopyableCommand({ command }: { command: string }) {
+  const [message, setMessage] = useState('');
+  return (
+    <div className="flex items-center gap-1 rounded-control border border-line bg-stage pl-2">
+      <code className="min-w-0 flex-1 py-1 text-caption break-all">{command}</code>
+      <span role="status" className="text-caption text-t2">
+        {message}
+      </span>
+      <Button
+        variant="quiet"
+        size="small"
+        icon={Copy}
+        aria-label={t`Copy ${command}`}
+        onClick={() => void copyText(command).then(setMessage)}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,161 @@
+/** Describes one hop: its title, its rule, what it changed, and the commands that show the same on a real host. */
+import { t } from '@lingui/core/macro';
+import type { FlowView, Hop, NetworkView } from '../../../protocol/network-view.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { hopRule } from '../../narration/hop-rule.ts';
+import { reasonText } from '../../narration/reason-text.ts';
+import { addressOf, nodeName, portOf, stageName, withoutIds } from './names.ts';
+import { routeOf } from './route.ts';
+import { outcomeText, requestTitle } from './route-text.ts';
+
+const ETHERNET_MTU = 1500;
+
+/** The time since the request was sent, in milliseconds. */
+export const elapsedText = (flow: FlowView, hop: Hop): string => ((hop.at - flow.openedAt) / 1000).toFixed(3);
+
+/** Returns true if the packet leaves its VXLAN header at this hop, which is then not followed by a trip over the network. */
+export function decapsulates({ hops }: Pick<FlowView, 'hops'>, hop: Hop): boolean {
+  return hop.room === 'vxlan' && hops[hops.indexOf(hop) - 1]?.room === 'wire';
+}
+
+/** Returns the loss that this hop makes up for, if it is a retransmission. */
+function lossBefore({ hops }: Pick<FlowView, 'hops'>, hop: Hop): Hop | undefined {
+  const before = hops[hops.indexOf(hop) - 1];
+  const isRetry = hop.room === 'wire' && hop.result === 'passed' && before?.room === 'wire' && before.way === hop.way;
+  return isRetry && before.result === 'dropped' ? before : undefined;
+}
+
+export function hopTitle(flow: Pick<FlowView, 'hops'>, hop: Hop): string {
+  const reason = reasonText(hop.reason ?? '');
+  if (hop.result === 'dropped') return t`Dropped: ${reason}`;
+  if (lossBefore(flow, hop)) return t`Retransmitted`;
+  const isReply = hop.way === 'back';
+  const node = nodeName(hop);
+  switch (hop.room) {
+    case 'client':
+      return isReply ? t`The reply reaches the client` : t`The client sends the request`;
+    case 'resolver':
+      return t`DNS lookup`;
+    case 'eth0':
+      return isReply ? t`Leaves ${node}` : t`Arrives at ${node}`;
+    case 'nat':
+      return isReply ? t`DNAT reversed` : t`Destination rewritten (DNAT)`;
+    case 'docker_gwbridge':
+      return t`Crosses the gateway bridge`;
+    case 'ingress_sbox':
+      return isReply ? t`Leaves the ingress namespace` : t`Enters the ingress namespace`;
+    case 'lb':
+      return isReply ? t`Leaves the load balancer` : t`Reaches the virtual IP`;
+    case 'mark':
+      return t`Marked for its service`;
+    case 'ipvs': {
+      if (isReply) return t`IPVS translation reversed`;
+      const task = withoutIds(hop.candidates?.find(({ endpoint }) => endpoint === hop.choice)?.name ?? '');
+      return task ? t`IPVS chooses ${task}` : t`IPVS keeps the connection's task`;
+    }
+    case 'snat':
+      return isReply ? t`SNAT reversed` : t`Source rewritten (SNAT)`;
+    case 'bridge':
+      return t`Crosses the network's bridge`;
+    case 'vxlan':
+      return decapsulates(flow, hop) ? t`VXLAN header removed` : t`VXLAN header added`;
+    case 'wire':
+      return hop.encapsulation ? t`In transit, VXLAN-encapsulated` : t`In transit`;
+    case 'task':
+      return isReply ? t`Leaves the container` : t`Enters the container`;
+    case 'app':
+      return isReply ? t`The process replies` : t`Delivered to the process`;
+  }
+}
+
+export function ruleText(flow: Pick<FlowView, 'hops'>, hop: Hop): string {
+  const loss = lossBefore(flow, hop);
+  if (loss) {
+    const seconds = Number(((hop.at - loss.at) / 1e6).toPrecision(2));
+    return t`no reply, retransmitted after ${seconds} s`;
+  }
+  const detail = hop.detail && !hop.rule.includes(hop.detail) ? `; ${reasonText(hop.detail)}` : '';
+  return `${hopRule(withoutIds(hop.rule))}${detail}`;
+}
+
+/** Says what the hop changed in the packet. Empty if it changed nothing. */
+export function changeText(flow: Pick<FlowView, 'hops'>, hop: Hop): string {
+  const { before, after, encapsulation } = hop;
+  if (hop.result === 'dropped') return '';
+  if (hop.room === 'resolver') return hop.answer?.join(', ') ?? '';
+  const changes = (['src', 'dst'] as const)
+    .filter((end) => before[end] !== after[end])
+    .map((end) => `${end} ${before[end]} → ${after[end]}`);
+  if (changes.length > 0) return changes.join('; ');
+  if (hop.room === 'mark' && hop.mark !== undefined) return `fwmark 0x${hop.mark.toString(16)}`;
+  if (hop.room !== 'vxlan' || !encapsulation || decapsulates(flow, hop)) return '';
+  const bytes = ETHERNET_MTU - encapsulation.mtu;
+  return t`+${bytes} bytes of headers`;
+}
+
+/** The commands that show this hop on a real host. */
+export function inspectCommands(flow: FlowView, hop: Hop, overlays: NetworkView['overlays']): string[] {
+  const network = hop.network ?? flow.hops.find((one) => one.network !== undefined)?.network;
+  const id = overlays.find(({ name }) => name === network)?.network ?? 'NETWORK';
+  const isMesh = flow.hops.some((one) => one.room === 'ingress_sbox' && one.machine === hop.machine);
+  const inBalancer = `nsenter --net=/run/docker/netns/${isMesh ? 'ingress_sbox' : `lb_${id.slice(0, 9)}`}`;
+  const inOverlay = `nsenter --net=/run/docker/netns/1-${id.slice(0, 10)}`;
+  const client = flow.origin.kind === 'container' ? flow.origin.container : undefined;
+  const server = flow.hops.findLast((one) => one.way === 'out' && one.room === 'task')?.container;
+  const container = (hop.container ?? (hop.room === 'resolver' ? client : server) ?? 'CONTAINER').slice(0, 12);
+  const port = flow.target.port || portOf(hop.after.dst);
+  const filter = flow.target.protocol === 'icmp' ? 'icmp' : `${flow.target.protocol} port ${port}`;
+  switch (hop.room) {
+    case 'client':
+      return [`ip route get ${addressOf(hop.after.dst)}`];
+    case 'resolver':
+      return client
+        ? [`docker exec ${container} nslookup ${flow.target.host} 127.0.0.11`]
+        : [`nslookup ${flow.target.host}`];
+    case 'eth0':
+      return [`tcpdump -ni eth0 ${filter}`];
+    case 'nat':
+      return [`iptables -t nat -nL ${isMesh ? 'DOCKER-INGRESS' : 'DOCKER'}`];
+    case 'docker_gwbridge':
+      return ['ip addr show docker_gwbridge', 'docker network inspect docker_gwbridge'];
+    case 'ingress_sbox':
+      return ['nsenter --net=/run/docker/netns/ingress_sbox ip addr'];
+    case 'lb':
+      return ['ip netns', `${inBalancer} ip addr`];
+    case 'mark':
+      return [`${inBalancer} iptables -t mangle -nL`];
+    case 'ipvs':
+      return [`${inBalancer} ipvsadm -ln`];
+    case 'snat':
+      return [`${inBalancer} iptables -t nat -nL POSTROUTING`];
+    case 'bridge':
+      return [`${inOverlay} bridge fdb show`];
+    case 'vxlan':
+      return [`${inOverlay} ip -d link show vxlan0`, 'tcpdump -ni any udp port 4789'];
+    case 'wire':
+      if (!hop.encapsulation) return [`tcpdump -ni any ${filter}`];
+      return [hop.encapsulation.encrypted ? 'tcpdump -ni any esp' : `tcpdump -ni any udp port ${hop.encapsulation.port}`];
+    case 'task':
+      return [`nsenter --net=$(docker inspect -f '{{.NetworkSettings.SandboxKey}}' ${container}) iptables -t nat -nL`];
+    case 'app':
+      return [hop.machine === '' ? `traceroute -n ${addressOf(hop.after.dst)}` : `docker logs ${container}`];
+  }
+}
+
+/** The hop table as aligned plain text. */
+export function hopTableText(snapshot: Snapshot, flow: FlowView): string {
+  const header = [t`Hop`, 'ms', t`Direction`, t`Node`, t`Stage`, t`Rule`, t`Change`];
+  const rows = flow.hops.map((hop, index) => [
+    String(index + 1),
+    elapsedText(flow, hop),
+    hop.way === 'out' ? t`request` : t`reply`,
+    nodeName(hop),
+    stageName(hop.room),
+    ruleText(flow, hop),
+    changeText(flow, hop),
+  ]);
+  const table = [header, ...rows];
+  const widths = header.map((_, column) => Math.max(...table.map((row) => row[column]!.length)));
+  const lines = table.map((row) => row.map((cell, column) => cell.padEnd(widths[column]!)).join('  ').trimEnd());
+  return [`${requestTitle(snapshot, flow)}, ${outcomeText(routeOf(snapshot, flow))}`, ...lines].join('\n');
+}

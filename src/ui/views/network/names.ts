@@ -1,0 +1,59 @@
+/** Short names for the things that a request passes. */
+import { t } from '@lingui/core/macro';
+import type { FlowView, Hop, Room } from '../../../protocol/network-view.ts';
+import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import { nodeOfMachine } from '../../state/rows.ts';
+
+/** Shortens container names in a text: `web.1.TASK_ID` becomes `web.1`, and a global task's `web.NODE_ID.TASK_ID` becomes `web`. */
+export const withoutIds = (text: string): string => text.replace(/(\w)((?:\.[a-z0-9]{25}){1,2})\b/g, '$1');
+
+export const addressOf = (endpoint: string): string => endpoint.replace(/:\d+$/, '');
+export const portOf = (endpoint: string): string => /:(\d+)$/.exec(endpoint)?.[1] ?? '';
+
+/** Falls back to the short id once the container and its task are forgotten. */
+export function containerName({ network, tasks }: Snapshot, container: string): string {
+  const endpoint = network?.endpoints.find((one) => one.container === container);
+  if (endpoint) return withoutIds(endpoint.name);
+  const task = tasks.find(({ containerId }) => containerId === container);
+  if (!task) return container.slice(0, 12);
+  return task.slot > 0 ? `${task.serviceName}.${task.slot}` : task.serviceName;
+}
+
+export function targetName({ target }: Pick<FlowView, 'target'>): string {
+  const { host, port, protocol } = target;
+  if (protocol === 'icmp') return `ping ${host}`;
+  return `${host}:${port}${protocol === 'udp' ? '/udp' : ''}`;
+}
+
+/** The node that a hop happened on. */
+export const nodeName = (hop: Pick<Hop, 'machine'>): string => hop.machine || t`outside`;
+
+const deviceNames: Partial<Record<Room, string>> = {
+  resolver: 'DNS',
+  lb: 'VIP',
+  ipvs: 'IPVS',
+  snat: 'SNAT',
+  bridge: 'br0',
+  vxlan: 'vxlan0',
+};
+
+/** The stage of a hop. Devices, tables and namespaces keep their Linux names in every language. */
+export function stageName(stage: Room): string {
+  if (stage === 'client') return t`client`;
+  if (stage === 'wire') return t`network`;
+  if (stage === 'task') return t`container`;
+  if (stage === 'app') return t`process`;
+  return deviceNames[stage] ?? stage;
+}
+
+/** Says in a word or two why a node may not pass traffic. Empty for a healthy node. */
+export function nodeProblem(snapshot: Snapshot, machine: MachineView): string {
+  if (!machine.power) return t`Powered off`;
+  if (machine.daemon !== 'running') return machine.daemon === 'starting' ? t`Starting` : t`Daemon stopped`;
+  if (!machine.cable) return t`Disconnected`;
+  if (machine.closedPorts.length > 0) {
+    const ports = machine.closedPorts.map(({ port, protocol }) => `${port}/${protocol}`).join(', ');
+    return t`${ports} blocked`;
+  }
+  return nodeOfMachine(snapshot, machine.name) ? '' : t`Not in the swarm`;
+}

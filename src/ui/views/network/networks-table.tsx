@@ -1,0 +1,252 @@
+/** Shows every overlay network node by node: the containers on it, each node's load balancers, the traffic, and the state of gossip. */
+import { plural, t } from '@lingui/core/macro';
+import { Split } from 'lucide-react';
+import { type JSX, useState } from 'react';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import type { BalancerView, EndpointView, LoadView, OverlayView } from '../../../protocol/network-view.ts';
+import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import { Popover } from '../../components/popover.tsx';
+import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
+import { reasonText } from '../../narration/reason-text.ts';
+import { useThrottled } from '../../state/hooks.ts';
+import { serviceWithId } from '../../state/rows.ts';
+import { useWorld } from '../../state/world.ts';
+import { Candidates } from './candidates.tsx';
+import { gapsOf } from './gossip-gap.ts';
+import { gapSentences, membershipSentences } from './gossip-text.ts';
+import { LoadMeter, rateText } from './load-meter.ts';
+import { nodeProblem, withoutIds } from './names.ts';
+import { useNetworkColour } from './network-colour.ts';
+import { objectProps, useHighlight } from './object-props.ts';
+import { openPorts } from './published-ports.ts';
+
+const REFRESH_MS = 400;
+const MAX_NODES = 50;
+const MAX_CONTAINERS = 24;
+const MAX_GOSSIP_SENTENCES = 3;
+
+const readSnapshot = () => useWorld.getState().snapshot;
+
+interface Props {
+  /** The nodes and services that pass the filter. */
+  machines: readonly MachineView[];
+  services: readonly ServiceView[];
+}
+
+export function NetworksTable({ machines, services }: Props): JSX.Element | null {
+  const snapshot = useThrottled(useWorld.subscribe, readSnapshot, REFRESH_MS);
+  const [meter] = useState(() => new LoadMeter());
+  const colorOf = useNetworkColour();
+  const highlight = useHighlight();
+  if (!snapshot?.network) return null;
+  const { overlays, endpoints, balancers, loads } = snapshot.network;
+  const networks = [...new Map(overlays.map((overlay) => [overlay.network, overlay])).values()].sort(
+    (a, b) => a.vni - b.vni,
+  );
+  const metered = meter.measure(loads, snapshot.now);
+  const rates = new Map<string, number>();
+  for (const [container, rate] of metered.flatMap(({ answers }) => [...answers]))
+    rates.set(container, (rates.get(container) ?? 0) + rate);
+  const ports = openPorts(snapshot.network);
+  const shownServices = new Set<string | null>([null, ...services.map(({ id }) => id)]);
+  const hidden = machines.length - MAX_NODES;
+  return (
+    <section aria-label={t`Overlay networks`} className="flex min-h-40 flex-1 flex-col border-t border-line">
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard. */}
+      <div tabIndex={0} className="relative min-h-0 flex-1 overflow-auto px-4">
+        <table className="w-full border-collapse text-left text-small">
+          <thead className="sticky top-0 z-10 bg-stage">
+            <tr>
+              <th scope="col" className="w-px py-1 pr-4 font-normal text-t2">{t`Node`}</th>
+              {networks.map((overlay) => (
+                <NetworkHeading key={overlay.network} overlay={overlay} color={colorOf(overlay.name)} />
+              ))}
+              {networks.length === 0 && <td className="text-t2">{t`There is no overlay network yet.`}</td>}
+            </tr>
+          </thead>
+          <tbody>
+            {machines.slice(0, MAX_NODES).map((machine) => (
+              <tr key={machine.name} className="border-t border-line align-top">
+                <th scope="row" className="py-1 pr-4 font-normal">
+                  <div className="flex items-center gap-x-2 whitespace-nowrap @max-[1100px]:flex-wrap">
+                    <button
+                      type="button"
+                      {...objectProps(`machine:${machine.name}`)}
+                      className={`h-6 rounded-control text-lens font-bold max-[720px]:h-11 ${highlight(`machine:${machine.name}`)}`}
+                    >
+                      {machine.name}
+                    </button>
+                    <span className="font-mono text-caption text-t2">{machine.address}</span>
+                    {machine.power &&
+                      ports.get(machine.name)?.map(({ port, protocol, mode }) => (
+                        <span
+                          key={`${port}/${protocol}`}
+                          data-shows={`port:${machine.name}/${port}/${protocol}`}
+                          className="rounded-control border border-line2 px-1 font-mono text-caption"
+                        >
+                          {`:${port}${protocol === 'tcp' ? '' : `/${protocol}`}${mode === 'host' ? ' host' : ''}`}
+                        </span>
+                      ))}
+                  </div>
+                  <NodeProblems snapshot={snapshot} machine={machine} loads={metered.map(({ load }) => load)} />
+                </th>
+                {networks.map(({ network }) => (
+                  <td key={network} className="py-1 pr-3">
+                    {machine.power && (
+                      <Members
+                        snapshot={snapshot}
+                        network={network}
+                        rates={rates}
+                        balancers={balancers.filter(
+                          (one) => one.machine === machine.name && one.network === network && shownServices.has(one.service),
+                        )}
+                        endpoints={endpoints.filter(
+                          (one) =>
+                            one.machine === machine.name &&
+                            shownServices.has(one.service) &&
+                            one.interfaces.some((device) => device.network === network),
+                        )}
+                      />
+                    )}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+        {hidden > 0 && (
+          <p className="py-1 text-small text-t2">
+            {plural(hidden, {
+              one: '# more node is not shown. Use the filter to find it.',
+              other: '# more nodes are not shown. Use the filter to find them.',
+            })}
+          </p>
+        )}
+      </div>
+      <Status snapshot={snapshot} loads={loads.filter(({ running }) => running)} />
+    </section>
+  );
+}
+
+function NetworkHeading({ overlay, color }: { overlay: OverlayView; color: string }) {
+  const details = [overlay.subnet, `VNI ${overlay.vni}`, overlay.encrypted && t`encrypted`, overlay.internal && t`internal`];
+  return (
+    <th scope="col" className="min-w-56 py-1 pr-3 font-normal">
+      <div data-shows={`overlay:${overlay.name}`} className="border-b-[3px]" style={{ borderColor: color }}>
+        <b className="pr-2 text-body" style={{ color }}>
+          {overlay.name}
+        </b>
+        <span className="text-caption text-t2">{details.filter(Boolean).join(', ')}</span>
+      </div>
+    </th>
+  );
+}
+
+/** Shows what is wrong with a node, and how many requests of the load generators were dropped on it. */
+function NodeProblems(props: { snapshot: Snapshot; machine: MachineView; loads: readonly LoadView[] }) {
+  const { snapshot, machine, loads } = props;
+  const dropped = new Map<string, number>();
+  for (const { machine: node, reason, count } of loads.flatMap(({ failures }) => failures))
+    if (node === machine.name) dropped.set(reason, (dropped.get(reason) ?? 0) + count);
+  const lines = [...dropped].map(([code, count]) => {
+    const reason = reasonText(code);
+    return plural(count, { one: `# request failed: ${reason}`, other: `# requests failed: ${reason}` });
+  });
+  return [nodeProblem(snapshot, machine), ...lines].filter(Boolean).map((text) => (
+    <p key={text} className="text-caption font-semibold text-danger">
+      {text}
+    </p>
+  ));
+}
+
+interface MembersProps {
+  snapshot: Snapshot;
+  network: string;
+  balancers: readonly BalancerView[];
+  endpoints: readonly EndpointView[];
+  rates: ReadonlyMap<string, number>;
+}
+
+function Members({ snapshot, network, balancers, endpoints, rates }: MembersProps) {
+  const theme = useWorld((state) => state.theme);
+  const highlight = useHighlight();
+  const count = endpoints.length - MAX_CONTAINERS;
+  return (
+    <div className="flex flex-wrap items-center gap-1">
+      {balancers.map((balancer) => (
+        <Balancer key={balancer.key} snapshot={snapshot} balancer={balancer} />
+      ))}
+      {endpoints.slice(0, MAX_CONTAINERS).map((endpoint) => {
+        const ref: ObjectRef = endpoint.task ? `task:${endpoint.task}` : `container:${endpoint.container}`;
+        const { fill, edge, ink } = serviceIdentity(serviceWithId(snapshot, endpoint.service)?.hueIndex ?? NO_SERVICE, theme);
+        const rate = rates.get(endpoint.container);
+        return (
+          <button
+            key={ref}
+            type="button"
+            {...objectProps(ref)}
+            style={{ background: fill, borderColor: edge, color: ink }}
+            className={`flex h-6 items-center gap-1.5 rounded-control border px-1.5 text-caption whitespace-nowrap max-[720px]:h-11 ${highlight(ref)}`}
+          >
+            <b>{withoutIds(endpoint.name)}</b>
+            <span className="font-mono">{endpoint.interfaces.find((one) => one.network === network)?.address}</span>
+            {endpoint.service !== null && endpoint.binding !== 'enabled' && <span>{t`no new connections`}</span>}
+            {rate !== undefined && <b>{rateText(rate)}</b>}
+          </button>
+        );
+      })}
+      {count > 0 && <span className="text-caption text-t2">{t`+${count} more`}</span>}
+    </div>
+  );
+}
+
+function Balancer({ snapshot, balancer }: { snapshot: Snapshot; balancer: BalancerView }) {
+  const { name: service, machine: node, virtualIp, destinations } = balancer;
+  const gap = gapsOf(snapshot).get(balancer.key);
+  const pointer = snapshot.network?.pointers.find((one) => one.balancer === balancer.key);
+  const count = pointer?.connections ?? 0;
+  const tasks = destinations.filter(({ weight }) => weight > 0).length;
+  return (
+    <Popover
+      size="small"
+      icon={Split}
+      variant={gap ? 'danger' : 'default'}
+      data-shows={`balancer:${balancer.key}`}
+      title={t`Load balancer for ${service} on ${node}`}
+      tooltip={t`Load balancer for ${service} on ${node}`}
+      content={() => (
+        <div className="flex w-72 max-w-full flex-col gap-1 text-small">
+          <b>{t`Load balancer for ${service} on ${node}`}</b>
+          <p className="text-t2">
+            {plural(count, {
+              one: `Virtual IP ${virtualIp}, # connection so far. The task chosen last is highlighted.`,
+              other: `Virtual IP ${virtualIp}, # connections so far. The task chosen last is highlighted.`,
+            })}
+          </p>
+          <Candidates candidates={destinations} choice={pointer?.last} stale={gap?.stale} />
+        </div>
+      )}
+    >
+      <span className="text-caption">
+        {plural(tasks, { one: `${service} VIP: # task`, other: `${service} VIP: # tasks` })}
+        {gap && ` (${t`out of date`})`}
+      </span>
+    </Popover>
+  );
+}
+
+function Status({ snapshot, loads }: { snapshot: Snapshot; loads: readonly LoadView[] }) {
+  const gaps = gapSentences(snapshot);
+  const gossip = gaps.length > 0 ? gaps : membershipSentences(snapshot.network?.gossip ?? []);
+  const sum = (pick: (load: LoadView) => number) => loads.reduce((total, load) => total + pick(load), 0);
+  const [rate, answered, failed] = [sum((one) => one.perSecond), sum((one) => one.answered), sum((one) => one.failed)];
+  return (
+    <div className="flex flex-none flex-wrap justify-between gap-x-6 border-t border-line px-4 py-0.5 text-caption text-t2">
+      <p className={gaps.length > 0 ? 'text-danger' : ''}>
+        <b>{t`Gossip:`}</b> {gossip.slice(0, MAX_GOSSIP_SENTENCES).join(' ')}
+        {gossip.length > MAX_GOSSIP_SENTENCES && ' …'}
+      </p>
+      {loads.length > 0 && <p>{t`Traffic: ${rate} req/s, ${answered} answered, ${failed} failed`}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,56 @@
+/** Draws the headers of a packet at one hop: the VXLAN header, while there is one, around the packet's own addresses. */
+import { t } from '@lingui/core/macro';
+import { Lock } from 'lucide-react';
+import type { JSX } from 'react';
+import type { FlowView, Hop } from '../../../protocol/network-view.ts';
+import { decapsulates } from './hop-text.ts';
+
+export function PacketHeaders({ flow, hop }: { flow: FlowView; hop: Hop }): JSX.Element {
+  const outer = decapsulates(flow, hop) ? undefined : hop.encapsulation;
+  const protocol = hop.after.protocol.toUpperCase();
+  const inner = (
+    <div className="rounded-control border border-line2 bg-stage px-2 py-0.5">
+      <p className="font-semibold">{outer ? t`Inner packet (${protocol})` : t`Packet (${protocol})`}</p>
+      <Addresses src={hop.after.src} dst={hop.after.dst} before={hop.before} />
+    </div>
+  );
+  if (!outer) return <div className="text-caption">{inner}</div>;
+  const { vni, mtu, port, encrypted } = outer;
+  const spi = `0x${encrypted?.spi}`;
+  return (
+    <div className="rounded-control border border-t1 bg-raise px-1.5 pt-0.5 pb-1.5 text-caption">
+      <p className="font-semibold">{t`UDP ${port}, VNI ${vni}, MTU ${mtu}`}</p>
+      {encrypted && (
+        <p className="flex items-center gap-1 font-semibold">
+          <Lock size={12} aria-hidden="true" className="flex-none" />
+          {t`IPsec ESP, SPI ${spi}`}
+        </p>
+      )}
+      <div className="pb-1">
+        <Addresses src={outer.outerSrc} dst={outer.outerDst} />
+      </div>
+      {inner}
+    </div>
+  );
+}
+
+/** An address that this hop rewrote is followed by its old value, struck through. */
+function Addresses(props: { src: string; dst: string; before?: { src: string; dst: string } }) {
+  return (
+    <dl className="font-mono">
+      {(['src', 'dst'] as const).map((end) => {
+        const old = props.before?.[end];
+        const isChanged = Boolean(old) && old !== props[end];
+        return (
+          <div key={end} className="flex gap-2">
+            <dt className="text-t2">{end}</dt>
+            <dd className="flex flex-wrap gap-x-2">
+              <span className={isChanged ? 'font-bold' : ''}>{props[end] || '–'}</span>
+              {isChanged && <del className="text-t2">{old}</del>}
+            </dd>
+          </div>
+        );
+      })}
+    </dl>
+  );
+}

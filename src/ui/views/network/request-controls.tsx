@@ -1,0 +1,105 @@
+/** The controls of the Network view: send a request, run an example, and pick which request is shown. */
+import { t } from '@lingui/core/macro';
+import { FlaskConical, History, Send } from 'lucide-react';
+import type { JSX } from 'react';
+import type { FlowView } from '../../../protocol/network-view.ts';
+import type { MachineView } from '../../../protocol/snapshot.ts';
+import { Button } from '../../components/button.tsx';
+import { Menu, type MenuSection } from '../../components/menu.tsx';
+import { timeText } from '../../narration/time-text.ts';
+import { useWorld } from '../../state/world.ts';
+import { examplesFor, useExample } from './examples.ts';
+import type { PublishedPort } from './published-ports.ts';
+import { routeOf } from './route.ts';
+import { outcomeText, requestTitle } from './route-text.ts';
+import { sendRequest, useSender } from './send-request.ts';
+import { newestFirst, useNetworkView } from './shown-request.ts';
+
+const MAX_LISTED_REQUESTS = 40;
+const MAX_LISTED_NODES = 50;
+
+interface SendProps {
+  machines: readonly MachineView[];
+  ports: readonly PublishedPort[];
+  port: PublishedPort;
+}
+
+export function SendControls({ machines, ports, port: { port } }: SendProps): JSX.Element | null {
+  const chosen = useSender((state) => state.node);
+  const machine = machines.find(({ name }) => name === chosen) ?? machines.find(({ power }) => power) ?? machines[0];
+  if (!machine) return null;
+  const node = machine.name;
+  const address = `${node}:${port}`;
+  const sections = (): MenuSection[] => [
+    {
+      title: t`Published port`,
+      selection: 'single',
+      items: ports.map((one) => ({
+        label: `${one.port} (${one.name})`,
+        checked: one.port === port,
+        onAction: () => void sendRequest(node, one.port),
+      })),
+    },
+    {
+      title: t`Node`,
+      selection: 'single',
+      items: machines.slice(0, MAX_LISTED_NODES).map(({ name }) => ({
+        label: name,
+        checked: name === node,
+        onAction: () => void sendRequest(name, port),
+      })),
+    },
+  ];
+  return (
+    <>
+      <Button variant="primary" icon={Send} tooltip={`curl ${address}`} onClick={() => void sendRequest(node, port)}>
+        {t`Send a request`}
+      </Button>
+      <Menu sections={sections} tooltip={t`Send a request to another node or port`}>
+        {t`to ${address}`}
+      </Menu>
+    </>
+  );
+}
+
+export function ExamplesMenu(): JSX.Element {
+  const sections = (): MenuSection[] => {
+    const { snapshot } = useWorld.getState();
+    const items = (snapshot ? examplesFor(snapshot) : []).map((example) => ({
+      label: example.title,
+      onAction: () => useExample.setState({ example, step: 0 }),
+    }));
+    return [{ items: items.length > 0 ? items : [{ label: t`The examples need a swarm with a manager`, disabled: true }] }];
+  };
+  return (
+    <Menu icon={FlaskConical} sections={sections}>
+      {t`Examples`}
+    </Menu>
+  );
+}
+
+/** `shown` is null while the view shows the background traffic. */
+export function RequestPicker({ shown }: { shown: FlowView | null }): JSX.Element {
+  const sections = (): MenuSection[] => {
+    const { snapshot } = useWorld.getState();
+    const { pick } = useNetworkView.getState();
+    if (!snapshot?.network) return [];
+    const sample = { label: t`Background traffic`, checked: shown === null, onAction: () => pick('sample') };
+    const requests = newestFirst(snapshot.network.flows)
+      .slice(0, MAX_LISTED_REQUESTS)
+      .map((flow) => ({
+        id: String(flow.id),
+        label: `${flow.within === null ? '' : '↳ '}${requestTitle(snapshot, flow)}`,
+        description: `${timeText(flow.openedAt, 1)}, ${outcomeText(routeOf(snapshot, flow))}`,
+        checked: flow.id === shown?.id,
+        onAction: () => pick(flow.id),
+      }));
+    return [{ selection: 'single', items: snapshot.network.sample ? [sample, ...requests] : requests }];
+  };
+  const time = shown ? timeText(shown.openedAt, 0) : '';
+  return (
+    <Menu variant="quiet" size="small" icon={History} tooltip={t`Choose the request to show`} sections={sections}>
+      {shown ? t`Request at ${time}` : t`Background traffic`}
+    </Menu>
+  );
+}

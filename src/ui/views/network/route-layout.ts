@@ -1,0 +1,190 @@
+/**
+ * Places the client, the nodes and their tasks, and draws the request's path through them. Nodes stand in a row, or in a column where the
+ * view is narrow. Nodes and tasks that do not fit are counted; those on the route are always shown.
+ */
+import type { Point } from '../../state/geometry.ts';
+import type { Box } from '../canvas/scene.ts';
+import type { Route } from './route.ts';
+import type { PictureNode, PictureTask, RouteModel } from './route-model.ts';
+
+export interface NodeLayout {
+  node: PictureNode;
+  box: Box;
+  port: Box;
+  label: Box;
+  /** Where the line from the port meets the overlay network. */
+  junction: Point;
+  /** `approach` leads from the overlay network to the task. */
+  tasks: { task: PictureTask; box: Box; approach: Point[] }[];
+  more: { count: number; box: Box } | null;
+  /** The line from the client to the port. */
+  access: Point[];
+}
+
+export interface RouteLayout {
+  height: number;
+  isColumn: boolean;
+  client: Box;
+  nodes: NodeLayout[];
+  overlay: [Point, Point];
+  /** The boxes for the captions of the overlay network and of the nodes that were left out. */
+  overlayLabel: Box;
+  moreNodes: { count: number; box: Box } | null;
+}
+
+const COLUMN_BELOW = 560;
+const MIN_NODE_WIDTH = 84;
+const MAX_COLUMN_NODES = 12;
+const MARGIN = 16;
+const CHARACTER_WIDTH = 8;
+
+export function layoutRoute(model: RouteModel, route: Route | null, width: number, height: number): RouteLayout {
+  return width < COLUMN_BELOW ? layoutColumn(model, route, width) : layoutRow(model, route, width, height);
+}
+
+/** Keeps the order, and drops the last items that are not required until `limit` remain. */
+function keep<Item>(items: readonly Item[], limit: number, isRequired: (item: Item) => boolean): Item[] {
+  let spare = limit - items.filter(isRequired).length;
+  return items.filter((item) => isRequired(item) || spare-- > 0);
+}
+
+const keepNodes = (model: RouteModel, route: Route | null, limit: number): PictureNode[] =>
+  keep(model.nodes, limit, ({ name }) => name === route?.entry || name === route?.task?.machine);
+
+/** One cell is left for the count if not all tasks fit. */
+const keepTasks = ({ tasks }: PictureNode, route: Route | null, cells: number): PictureTask[] =>
+  keep(tasks, tasks.length > cells ? cells - 1 : cells, ({ ref }) => ref === route?.task?.ref);
+
+function layoutRow(model: RouteModel, route: Route | null, width: number, height: number): RouteLayout {
+  const left = width < 900 ? 152 : 212;
+  const client = { x: MARGIN, y: 2, w: left - MARGIN - 24, h: 68 };
+  const gap = width / Math.max(1, model.nodes.length) < 150 ? 6 : 14;
+  const space = width - left - MARGIN + gap;
+  const shown = keepNodes(model, route, Math.max(2, Math.floor(space / (MIN_NODE_WIDTH + gap))));
+  const pitch = Math.min(300, space / Math.max(1, shown.length));
+  const [busY, top, overlayY] = [16, 48, 88];
+  const bottom = height - 8;
+  const labelHeight = pitch < 190 && shown.some(({ problem }) => problem !== '') ? 46 : 32;
+  const tasksTop = overlayY + 22;
+  const tasksHeight = bottom - labelHeight - tasksTop;
+  const longestName = Math.max(5, ...shown.flatMap(({ tasks }) => tasks.map(({ name }) => name.length)));
+  const mostTasks = Math.max(1, ...shown.map(({ tasks }) => tasks.length));
+  // The 12 px before each column of tasks are a gutter for the path.
+  const inner = pitch - gap - (pitch < 120 ? 16 : 24);
+  const columns = Math.max(1, Math.min(mostTasks, Math.floor((inner + 12) / (longestName * CHARACTER_WIDTH + 36))));
+  const rows = Math.max(2, Math.min(Math.ceil(mostTasks / columns), Math.floor((tasksHeight + 3) / 27)));
+  const usedRows = Math.min(rows, Math.ceil(mostTasks / columns));
+  const rowPitch = Math.min(68, (tasksHeight + 3) / usedRows);
+  const nodes = shown.map((node, index): NodeLayout => {
+    const box = { x: left + index * pitch, y: top, w: pitch - gap, h: bottom - top };
+    const middle = box.x + box.w / 2;
+    const tasks = keepTasks(node, route, columns * rows);
+    const used = Math.max(1, Math.min(columns, node.tasks.length));
+    const w = Math.min(Math.max(120, longestName * CHARACTER_WIDTH + 36), (inner + 12) / columns - 12);
+    const first = Math.max(box.x + 12, middle - (used * (w + 12) - 12) / 2);
+    const cell = (at: number): Box => ({
+      x: first + (at % columns) * (w + 12),
+      y: tasksTop + Math.floor(at / columns) * rowPitch,
+      w,
+      h: rowPitch - (rowPitch > 36 ? 8 : 3),
+    });
+    const portWidth = model.port === null ? Math.min(box.w - 8, 112) : 68;
+    return {
+      node,
+      box,
+      port: { x: middle - portWidth / 2, y: top - 15, w: portWidth, h: 30 },
+      label: { x: box.x + 4, y: bottom - labelHeight, w: box.w - 8, h: labelHeight },
+      junction: { x: middle, y: overlayY },
+      tasks: tasks.map((task, at) => {
+        const own = cell(at);
+        const [x, y] = at < columns ? [own.x + own.w / 2, own.y] : [own.x - 7, own.y + own.h / 2];
+        const approach = [{ x, y: overlayY }, { x, y }, ...(at < columns ? [] : [{ x: own.x, y }])];
+        return { task, box: own, approach };
+      }),
+      more: tasks.length < node.tasks.length ? { count: node.tasks.length - tasks.length, box: cell(tasks.length) } : null,
+      access: [
+        { x: client.x + client.w, y: busY },
+        { x: middle, y: busY },
+        { x: middle, y: top - 15 },
+      ],
+    };
+  });
+  const hidden = model.nodes.length - shown.length;
+  return {
+    height,
+    isColumn: false,
+    client,
+    nodes,
+    overlay: [
+      { x: left - 10, y: overlayY },
+      { x: left + shown.length * pitch - gap + 8, y: overlayY },
+    ],
+    overlayLabel: { x: MARGIN, y: overlayY - 11, w: left - MARGIN - 20, h: 60 },
+    moreNodes: hidden > 0 ? { count: hidden, box: { x: MARGIN, y: bottom - 40, w: left - MARGIN - 20, h: 36 } } : null,
+  };
+}
+
+function layoutColumn(model: RouteModel, route: Route | null, width: number): RouteLayout {
+  const [busX, left] = [22, 62];
+  const overlayX = Math.round(width * 0.55);
+  const client = { x: 10, y: 2, w: overlayX - 34, h: 68 };
+  const shown = keepNodes(model, route, MAX_COLUMN_NODES);
+  let y = 82;
+  const nodes = shown.map((node): NodeLayout => {
+    const tasks = keepTasks(node, route, 4);
+    const cells = tasks.length + (tasks.length < node.tasks.length ? 1 : 0);
+    const box = { x: left, y, w: width - left - 10, h: Math.max(64, cells * 48 + 12) };
+    const lineY = y + box.h - 14;
+    const firstY = y + (box.h - cells * 48 + 4) / 2;
+    const cell = (at: number): Box => ({ x: overlayX + 24, y: firstY + at * 48, w: width - overlayX - 42, h: 44 });
+    y += box.h + 8;
+    const port = { x: busX + 12, y: lineY - 36, w: 60, h: 44 };
+    return {
+      node,
+      box,
+      port,
+      label: { x: port.x + port.w + 4, y: lineY - 48, w: overlayX - port.x - port.w - 12, h: 44 },
+      junction: { x: overlayX, y: lineY },
+      tasks: tasks.map((task, at) => {
+        const own = cell(at);
+        return { task, box: own, approach: [overlayX, own.x].map((x) => ({ x, y: own.y + own.h / 2 })) };
+      }),
+      more: cells > tasks.length ? { count: node.tasks.length - tasks.length, box: cell(tasks.length) } : null,
+      access: [
+        { x: busX, y: client.y + client.h },
+        { x: busX, y: lineY },
+        { x: port.x, y: lineY },
+      ],
+    };
+  });
+  const hidden = model.nodes.length - shown.length;
+  return {
+    height: y + (hidden > 0 ? 28 : 0),
+    isColumn: true,
+    client,
+    nodes,
+    overlay: [
+      { x: overlayX, y: 70 },
+      { x: overlayX, y: y - 2 },
+    ],
+    overlayLabel: { x: overlayX - 8, y: 22, w: width - overlayX, h: 44 },
+    moreNodes: hidden > 0 ? { count: hidden, box: { x: left, y, w: width - left - 10, h: 24 } } : null,
+  };
+}
+
+/** The corners of the path, as far as the request has come. A dropped request ends where it was dropped. */
+export function pathOf({ client, nodes, isColumn }: RouteLayout, route: Route): Point[] {
+  const entry = nodes.find(({ node }) => node.name === route.entry);
+  const segment = route.drop?.segment;
+  if (!entry) {
+    const start = nodes[0]?.access[0] ?? { x: client.x + client.w, y: client.y + client.h / 2 };
+    return [start, isColumn ? { x: start.x, y: start.y + 20 } : { x: start.x + 24, y: start.y }];
+  }
+  const hasEntered = route.attempt.some(({ machine, room }) => machine === route.entry && room !== 'wire');
+  if (segment === 'to-entry' || !hasEntered) return entry.access.slice(0, 2);
+  const target = nodes.flatMap(({ tasks }) => tasks).find(({ task }) => task.ref === route.task?.ref);
+  if (segment === 'entry' || !target) return segment ? [...entry.access, entry.junction] : entry.access;
+  const [turn] = target.approach;
+  const hasArrived = route.attempt.some(({ room }) => room === 'task' || room === 'app');
+  return [...entry.access, entry.junction, ...(hasArrived ? target.approach : [turn!])];
+}

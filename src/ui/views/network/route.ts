@@ -1,0 +1,155 @@
+/** Reduces the hops of a request to its route: where it entered, which task was chosen, and where it stopped. */
+import type { ObjectRef } from '../../../protocol/events.ts';
+import type { FlowView, Hop } from '../../../protocol/network-view.ts';
+import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import { serviceWithId, taskWithId } from '../../state/rows.ts';
+import { addressOf, containerName, withoutIds } from './names.ts';
+
+/**
+ * How the request finds its task: the routing mesh, a port bound to one container, a port that leads to neither (so far), a service's virtual
+ * IP, or a container's own address. `none` means that it was addressed to nothing in the cluster.
+ */
+export type Via = 'mesh' | 'host-port' | 'port' | 'vip' | 'direct' | 'none';
+
+/** The part of the route in which a request was dropped. */
+export type Segment = 'client' | 'to-entry' | 'entry' | 'overlay' | 'task';
+
+export interface RouteTask {
+  ref: ObjectRef;
+  name: string;
+  /** Null until the packet has been addressed to a node. */
+  machine: string | null;
+}
+
+export interface Route {
+  flow: FlowView;
+  status: 'answered' | 'failed' | 'pending';
+  via: Via;
+  /** The node whose published port or load balancer handles the request. */
+  entry: string | null;
+  task: RouteTask | null;
+  service: ServiceView | undefined;
+  /** The outbound hops of the last connection attempt. */
+  attempt: readonly Hop[];
+  lookup: Hop | undefined;
+  balancing: Hop | undefined;
+  tunnel: Hop | undefined;
+  delivery: Hop | undefined;
+  /** The drop that the request has not recovered from. */
+  drop: { hop: Hop; segment: Segment } | null;
+}
+
+const connectionErrors = new Set(['timed out', 'connection reset', 'connection refused']);
+
+export function routeOf(snapshot: Snapshot, flow: FlowView): Route {
+  const attempt = lastAttempt(flow.hops);
+  const via = viaOf(snapshot, flow, attempt);
+  const entry = entryOf(snapshot, flow, attempt, via);
+  const balancing = attempt.find((hop) => hop.candidates !== undefined);
+  const tunnel = attempt.find((hop) => hop.encapsulation !== undefined);
+  const task = taskOf(snapshot, attempt, balancing, tunnel);
+  const dropped = unrecoveredDrop(flow);
+  const hasReturned = flow.hops.some(({ way, room }) => way === 'back' && room === 'client');
+  // A connection that was held open ends in the state `failed` when either side closes it, although it was answered.
+  const wasClosed = flow.state === 'failed' && hasReturned && !dropped && !connectionErrors.has(flow.outcome);
+  const isAnswered = flow.state === 'done' || flow.state === 'held' || wasClosed;
+  return {
+    flow,
+    status: isAnswered ? 'answered' : flow.state === 'failed' ? 'failed' : 'pending',
+    via,
+    entry,
+    task,
+    service: serviceOf(snapshot, flow, task, via),
+    attempt,
+    lookup: flow.hops.findLast(({ room }) => room === 'resolver'),
+    balancing,
+    tunnel,
+    delivery: attempt.find(({ result }) => result === 'delivered'),
+    drop: dropped && !isAnswered ? { hop: dropped, segment: segmentOf(dropped, entry) } : null,
+  };
+}
+
+/** A client that fails at one address of a name starts again with the next. */
+function lastAttempt(hops: readonly Hop[]): Hop[] {
+  const outbound = hops.filter(({ way }) => way === 'out');
+  const delivered = outbound.findIndex(({ result }) => result === 'delivered');
+  const first = delivered < 0 ? outbound : outbound.slice(0, delivered + 1);
+  const start = first.findLastIndex(({ room }) => room === 'client');
+  return start < 0 ? [] : first.slice(start);
+}
+
+function unrecoveredDrop({ hops }: FlowView): Hop | undefined {
+  const index = hops.findLastIndex(({ result }) => result === 'dropped');
+  const drop = hops[index];
+  const hasRecovered = hops.slice(index + 1).some(({ way, room }) => way === drop?.way && room !== 'wire');
+  return hasRecovered ? undefined : drop;
+}
+
+function machineAt({ machines }: Snapshot, address: string): string | null {
+  return machines.find((machine) => machine.address === address)?.name ?? null;
+}
+
+function viaOf(snapshot: Snapshot, flow: FlowView, attempt: readonly Hop[]): Via {
+  const [client] = attempt;
+  if (!client || client.result === 'dropped') return 'none';
+  const nat = attempt.find(({ room, result }) => room === 'nat' && result === 'passed');
+  if (nat) return nat.rule.startsWith('DOCKER-INGRESS') ? 'mesh' : 'host-port';
+  if (attempt.some(({ room }) => room === 'lb')) return 'vip';
+  if (client.network !== undefined) return 'direct';
+  const address = addressOf(client.after.dst);
+  if (machineAt(snapshot, address) || (flow.origin.kind === 'host' && address.startsWith('127.'))) return 'port';
+  return attempt.some(({ room, machine }) => machine !== '' && (room === 'task' || room === 'app')) ? 'direct' : 'none';
+}
+
+function entryOf(snapshot: Snapshot, { origin }: FlowView, attempt: readonly Hop[], via: Via): string | null {
+  if (via === 'none') return null;
+  const own = origin.kind === 'outside' ? null : origin.machine;
+  if (via === 'vip' || via === 'direct') return own;
+  return machineAt(snapshot, addressOf(attempt[0]?.after.dst ?? '')) ?? own;
+}
+
+function taskOf(snapshot: Snapshot, attempt: readonly Hop[], balancing?: Hop, tunnel?: Hop): RouteTask | null {
+  const chosen = balancing?.candidates?.find(({ endpoint }) => endpoint === balancing.choice);
+  const reached = attempt.find(({ room, container }) => container !== undefined && (room === 'task' || room === 'app'));
+  if (reached?.container)
+    return {
+      ref: reached.task ? `task:${reached.task}` : `container:${reached.container}`,
+      name: chosen ? withoutIds(chosen.name) : containerName(snapshot, reached.container),
+      machine: reached.machine,
+    };
+  const peer = tunnel?.encapsulation ? machineAt(snapshot, tunnel.encapsulation.outerDst) : null;
+  if (chosen) {
+    // A task's container is named SERVICE.SLOT.TASK_ID.
+    const id = chosen.name.slice(chosen.name.lastIndexOf('.') + 1);
+    return { ref: `task:${id}`, name: withoutIds(chosen.name), machine: peer ?? taskWithId(snapshot, id)?.machine ?? null };
+  }
+  const address = addressOf(tunnel?.after.dst ?? '');
+  const endpoint = snapshot.network?.endpoints.find(
+    ({ machine, interfaces }) => machine === peer && interfaces.some((one) => one.address === address),
+  );
+  if (!endpoint) return null;
+  const ref: ObjectRef = endpoint.task ? `task:${endpoint.task}` : `container:${endpoint.container}`;
+  return { ref, name: withoutIds(endpoint.name), machine: peer };
+}
+
+function serviceOf(snapshot: Snapshot, { target }: FlowView, task: RouteTask | null, via: Via): ServiceView | undefined {
+  if (task?.ref.startsWith('container:')) return undefined;
+  const owner = task && taskWithId(snapshot, task.ref.slice('task:'.length))?.serviceId;
+  if (owner) return serviceWithId(snapshot, owner);
+  if (via === 'mesh' || via === 'host-port' || via === 'port')
+    return snapshot.services.find(({ ports }) => ports.some(({ published }) => published === target.port));
+  return serviceNamed(snapshot, target.host);
+}
+
+/** Finds the service that a host name stands for, with or without the prefix of its stack. */
+export function serviceNamed({ services }: Snapshot, host: string): ServiceView | undefined {
+  const wanted = host.replace(/^tasks\./, '');
+  return services.find(({ name }) => name === wanted) ?? services.find(({ name }) => name.endsWith(`_${wanted}`));
+}
+
+function segmentOf(hop: Hop, entry: string | null): Segment {
+  if (entry === null) return 'client';
+  if (hop.room === 'wire') return hop.encapsulation ? 'overlay' : 'to-entry';
+  if (hop.room === 'task' || hop.room === 'app') return 'task';
+  return hop.machine === entry ? 'entry' : 'overlay';
+}
