@@ -1,6 +1,6 @@
 /**
- * Scenes for a lecture: each a world of its own and steps that a presenter goes through by one key. The seed is part of the scene, so it goes
- * the same way each time: it can be rehearsed. A test plays every one and looks at what it promises.
+ * Scenes for a lecture: each has its own cluster, and steps that the presenter plays with one key. The seed is part of the scene, so every run is
+ * the same and can be rehearsed. A test plays each scene and checks what its notes promise.
  */
 import { t } from '@lingui/core/macro';
 import type { Fault } from '../protocol/faults.ts';
@@ -16,7 +16,7 @@ export interface Show {
 }
 
 export interface ShowStep {
-  /** What the audience is told: the presenter's note. */
+  /** The speaker note. */
   note: string;
   moves: readonly ShowMove[];
 }
@@ -24,7 +24,7 @@ export interface ShowStep {
 export type ShowMove =
   | { kind: 'type'; host: string; command: string }
   | { kind: 'fault'; fault: Fault }
-  /** So much virtual time passes before the next move. */
+  /** Lets virtual time pass before the next move. */
   | { kind: 'wait'; seconds: number };
 
 const type = (host: string, command: string): ShowMove => ({ kind: 'type', host, command });
@@ -43,21 +43,21 @@ const usual = { managers: 3, workers: 2, services: [web(4)] };
 export const shows: readonly Show[] = [
   {
     id: 'leader-dies',
-    title: t`The leader dies`,
-    start: lessonStart(t`The leader dies`, usual),
+    title: t`The leader fails`,
+    start: lessonStart(t`The leader fails`, usual),
     lens: 'raft',
     steps: [
       {
-        note: t`Three managers, one of them leads. Its heartbeats keep the others quiet. Ask: what if it goes?`,
+        note: t`One of three managers is the leader. Its heartbeats reset the followers' election timers. Ask: what happens if it fails?`,
         moves: [wait(3)],
       },
       {
-        note: t`Its power is gone. Nobody knows yet: the others wait 10 to 19 seconds for a heartbeat.`,
+        note: t`The leader is powered off. The followers do not know yet: each waits 10 to 19 seconds for a heartbeat.`,
         moves: [plain('power-off', 'node1')],
       },
-      { note: t`The one whose timer ends first asks for votes, and leads.`, moves: [wait(20)] },
+      { note: t`The follower whose election timeout expires first requests votes and becomes the leader.`, moves: [wait(20)] },
       {
-        note: t`The old leader comes back, hears of the newer term, and follows.`,
+        note: t`The old leader restarts, sees the higher term and rejoins as a follower.`,
         moves: [plain('power-on', 'node1'), wait(8)],
       },
     ],
@@ -65,12 +65,12 @@ export const shows: readonly Show[] = [
   {
     id: 'split-vote',
     title: t`Split vote`,
-    // The paper's timers of 150 to 300 ms, and links of 20 ms: so two can ask before they hear of each other.
+    // With timeouts of 150 to 300 ms and links of 20 ms, two followers can become candidates before either request arrives.
     start: lessonStart(t`Split vote`, { ...usual, seed: 8, profile: 'paper' }),
     lens: 'raft',
     steps: [
       {
-        note: t`The timers of the Raft paper, 150 to 300 milliseconds, and slow links. Random timers are to keep managers from asking at once.`,
+        note: t`This cluster has slow links and the Raft paper's election timeouts of 150 to 300 ms. Timeouts are random so that managers rarely become candidates at once.`,
         moves: [
           wait(3),
           slowLink('node1', 'node2', 20),
@@ -79,50 +79,50 @@ export const shows: readonly Show[] = [
           wait(1),
         ],
       },
-      { note: t`The leader goes. Two are left, and both votes are needed.`, moves: [plain('power-off', 'node1')] },
+      { note: t`The leader fails. Two managers remain, and a candidate needs both votes.`, moves: [plain('power-off', 'node1')] },
       {
-        note: t`Both ask before they hear of each other, each has voted for itself, nobody has two votes. The next term decides.`,
+        note: t`Both become candidates and vote for themselves, so neither gets a majority. The election in the next term decides.`,
         moves: [wait(2)],
       },
     ],
   },
   {
     id: 'leader-isolated',
-    title: t`The leader is cut off`,
-    start: lessonStart(t`The leader is cut off`, usual),
+    title: t`The leader is isolated`,
+    start: lessonStart(t`The leader is isolated`, usual),
     lens: 'raft',
     steps: [
-      { note: t`The leader runs on, but its cable is out. Who leads?`, moves: [wait(3), plain('cable-cut', 'node1')] },
+      { note: t`The leader keeps running, but it is disconnected from the network. Ask: who is the leader now?`, moves: [wait(3), plain('cable-cut', 'node1')] },
       {
-        note: t`It hears from no majority and steps down; the other side elects its own. Never two that can write.`,
+        note: t`It cannot reach a majority and steps down, and the other two elect a new leader. At no time can two leaders commit.`,
         moves: [wait(25)],
       },
       {
-        note: t`What one types on the wrong side is not done.`,
+        note: t`A command on the isolated manager fails.`,
         moves: [type('node1', 'docker service scale -d web=9'), wait(8)],
       },
       {
-        note: t`The cable is in again: it learns the newer term, and follows.`,
+        note: t`Once reconnected, it learns the current term and rejoins as a follower.`,
         moves: [plain('cable-mend', 'node1'), wait(10)],
       },
     ],
   },
   {
     id: 'dies-mid-commit',
-    title: t`The leader dies in mid-commit`,
-    start: lessonStart(t`The leader dies in mid-commit`, usual),
+    title: t`The leader fails mid-commit`,
+    start: lessonStart(t`The leader fails mid-commit`, usual),
     lens: 'raft',
     steps: [
       {
-        note: t`The links to the others are slow now, so that an entry can be watched: 400 milliseconds each way.`,
+        note: t`The links to the followers now take 400 ms each way, so that you can watch a log entry travel.`,
         moves: [wait(3), slowLink('node1', 'node2', 400), slowLink('node1', 'node3', 400), wait(2)],
       },
       {
-        note: t`A change is proposed. The others have it, their answers are on the way - and the leader dies. Is it lost?`,
+        note: t`The leader proposes a change. The followers store it, but the leader fails before their replies arrive. Ask: is the change lost?`,
         moves: [type('node1', 'docker service scale -d web=6'), wait(0.6), plain('power-off', 'node1')],
       },
       {
-        note: t`Whoever wins has the entry, for it was on a majority. The new leader commits it: six tasks.`,
+        note: t`A majority stored the entry, so any new leader has it and commits it. The service scales to six tasks.`,
         moves: [wait(45)],
       },
     ],
@@ -133,36 +133,36 @@ export const shows: readonly Show[] = [
     start: lessonStart(t`A follower is far behind`, usual),
     lens: 'raft',
     steps: [
-      { note: t`One manager is away.`, moves: [wait(3), plain('power-off', 'node3'), wait(5)] },
+      { note: t`One manager is powered off.`, moves: [wait(3), plain('power-off', 'node3'), wait(5)] },
       {
-        note: t`The others go on without it: forty changes.`,
+        note: t`The other two commit forty changes without it.`,
         moves: [
           type('node1', 'for i in $(seq 40); do docker node update --label-add n=$i node4 > /dev/null; done'),
           wait(15),
         ],
       },
       {
-        note: t`It comes back. The leader finds where their logs agree and sends the rest.`,
+        note: t`It restarts. The leader finds the last entry on which their logs match and sends the rest.`,
         moves: [plain('power-on', 'node3'), wait(12)],
       },
     ],
   },
   {
     id: 'quorum-lost',
-    title: t`Quorum lost, and repaired`,
+    title: t`Quorum lost and restored`,
     start: lessonStart(t`Quorum lost`, usual),
     lens: 'cluster',
     steps: [
       {
-        note: t`Two of three managers go at once.`,
+        note: t`Two of the three managers fail at once.`,
         moves: [wait(3), plain('power-off', 'node2'), plain('power-off', 'node3'), wait(25)],
       },
       {
-        note: t`Containers run on, on every machine that has power. But nothing can be changed.`,
+        note: t`Containers keep running on the remaining nodes, but without a quorum the swarm refuses every change.`,
         moves: [type('node1', 'docker service scale web=8'), wait(25)],
       },
       {
-        note: t`On the one that is left a new cluster is made out of what it knows.`,
+        note: t`--force-new-cluster makes the remaining manager a cluster of its own, with the state it had.`,
         moves: [type('node1', 'docker swarm init --force-new-cluster --advertise-addr 192.168.99.101'), wait(30)],
       },
     ],

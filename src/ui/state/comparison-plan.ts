@@ -3,7 +3,7 @@ import type { Fault } from '../../protocol/faults.ts';
 import type { LoadOrder } from '../../protocol/network-call.ts';
 import type { CompareWith } from '../../protocol/worker-messages.ts';
 
-/** Something that is done to both sides at once. */
+/** An action that is applied to both sides at once. */
 export interface Move {
   label: string;
   command?: { host: string; command: string };
@@ -11,11 +11,11 @@ export interface Move {
   load?: LoadOrder;
 }
 
-/** Two worlds to look at side by side. */
+/** Two clusters to show side by side. */
 export interface Comparison {
   id: string;
   title: string;
-  /** What is to be seen, in a sentence. */
+  /** A sentence that says what to look for. */
   about: string;
   left: string;
   right: string;

@@ -1,6 +1,6 @@
 /**
- * What stands beside the world, as far as this page is concerned. The other side is a page of its own in a frame, on a line of its own to the
- * same worker; it hands its store over, so that differences can be told and lens and theme go together.
+ * The state of a side-by-side comparison. The right side is a page in an iframe with its own port to the same worker. It hands over its store, so
+ * that this page can list the differences and keep view and theme in step.
  */
 
 import { t } from '@lingui/core/macro';
@@ -12,13 +12,13 @@ import { splitRef } from './rows.ts';
 import { call, canCompare, causeFault, onCompare, openBeside } from './worker-client.ts';
 import { useWorld } from './world.ts';
 
-/** What the page in the frame finds at its parent. */
+/** The interface that the iframe finds on its parent window. */
 export interface BesideWindow {
-  /** Its line to the worker. */
+  /** The iframe's port to the worker. */
   port: MessagePort;
   /** The left side's store. */
   left: typeof useWorld;
-  /** It is there. Returns the way to leave. */
+  /** Registers the iframe's store. Returns a function that unregisters it. */
   attach(world: typeof useWorld): () => void;
 }
 
@@ -37,14 +37,14 @@ export interface Repeated {
 }
 
 export interface ComparisonState {
-  /** Null: one world, as usual. */
+  /** Null while nothing is compared. */
   active: Pick<Comparison, 'title' | 'about' | 'left' | 'right' | 'moves'> | null;
-  /** It is being prepared. */
+  /** True while the two clusters are being prepared. */
   isComing: boolean;
   failure: string;
-  /** What is done is done to both. */
+  /** Actions apply to both sides. */
   both: boolean;
-  /** The other side's last picture. */
+  /** The other side's latest snapshot. */
   right: Snapshot | null;
   /** The other side's store. */
   world: typeof useWorld | null;
@@ -66,11 +66,11 @@ export const useComparison = create<ComparisonState>()((set) => ({
   set: (change) => set(change),
 }));
 
-/** Puts two worlds side by side. */
+/** Starts a comparison. Resolves to false and sets `failure` if it cannot. */
 export async function compare(wanted: Omit<Comparison, 'id'>): Promise<boolean> {
   const { set } = useComparison.getState();
   if (!canCompare()) {
-    set({ failure: t`This page looks at one served cluster: nothing can be put beside it.` });
+    set({ failure: t`A served cluster cannot be compared with another one.` });
     return false;
   }
   set({ isComing: true, failure: '' });
@@ -95,20 +95,20 @@ export async function compare(wanted: Omit<Comparison, 'id'>): Promise<boolean> 
   }
 }
 
-/** Two courses of this world: the one that is shown, and another. */
+/** Compares the branch shown with another one. */
 export function compareBranch(id: number): Promise<boolean> {
   const { branch } = useWorld.getState();
   return compare({
-    title: t`Branch ${branch} and branch ${id}`,
-    about: t`Two courses of the same world, at the same moment.`,
-    left: t`branch ${branch}`,
-    right: t`branch ${id}`,
+    title: t`Branch ${branch} vs. branch ${id}`,
+    about: t`Two branches of the same cluster at the same time.`,
+    left: t`Branch ${branch}`,
+    right: t`Branch ${id}`,
     with: { branch: id },
     moves: [],
   });
 }
 
-/** One world again: the left one. */
+/** Ends the comparison; the left cluster stays. */
 export async function endComparison(): Promise<void> {
   forget();
   await call<'compare-end'>({ call: 'compare-end' });
@@ -119,27 +119,27 @@ function forget(): void {
   useComparison.getState().set({ active: null, right: null, world: null, repeated: null });
 }
 
-/** Commands, faults and load go to both sides, or only to the one they are given on: all that is asked for from now on. */
+/** Sets whether later commands, faults and load apply to both sides. */
 export async function setBoth(on: boolean): Promise<void> {
   useComparison.getState().set({ both: on });
   await call<'compare-both'>({ call: 'compare-both', on });
 }
 
-/** Makes a move of a ready comparison. */
+/** Applies an action of a preset. */
 export async function makeMove({ command, faults = [], load }: Move): Promise<void> {
   await Promise.all(faults.map(causeFault));
   if (load) await call<'load-start'>({ call: 'load-start', order: load });
   if (command) await call<'run'>({ call: 'run', ...command });
 }
 
-/** Selects a thing on each side. */
+/** Selects an object on each side. */
 export function selectBoth(refs: { left: ObjectRef | null; right: ObjectRef | null }): void {
   if (refs.left) useWorld.getState().select(refs.left);
   const { world } = useComparison.getState();
   if (world && refs.right) world.getState().select(refs.right);
 }
 
-/** Pictures of the other side come at display rate; the list of differences needs fewer. */
+/** Snapshots of the other side arrive at display rate; the list of differences needs fewer. */
 const READ_MS = 200;
 
 function attach(world: typeof useWorld): () => void {

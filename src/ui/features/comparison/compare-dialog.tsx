@@ -1,8 +1,9 @@
-/** What to put side by side: a ready comparison, another branch of this world, or this world's start with another seed or setting. */
+/** Chooses what to compare: a preset, another branch, or the current scenario with another seed or setting. */
 
 import { t } from '@lingui/core/macro';
 import { type FormEvent, useId, useState } from 'react';
 import type { TimingProfile } from '../../../protocol/start.ts';
+import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { compare, compareBranch, useComparison } from '../../state/comparison.ts';
@@ -20,27 +21,27 @@ export default function CompareDialog() {
   const begin = (going: Promise<boolean>) => void going.then((isThere) => isThere && close());
   const others = branches.filter(({ id }) => id !== branch);
   return (
-    <Dialog title={t`Side by side`} onClose={close} width="w-[560px]">
+    <Dialog title={t`Compare side by side`} onClose={close} width="w-[560px]">
       {failure && (
-        <p role="alert" className="mb-3 border-l-2 border-t1 pl-3 font-semibold">
+        <p role="alert" className="mb-3 border-l-2 border-danger pl-3 font-semibold">
           {failure}
         </p>
       )}
-      <p className="mb-3 text-t2">{t`Two worlds, one clock. What you do is done to both; what differs is marked.`}</p>
+      <p className="mb-3 text-t2">{t`Two clusters run on one clock. Your actions apply to both, and their differences are marked.`}</p>
       {others.length > 0 && (
         <Choices
-          title={t`Branches of this world`}
+          title={t`Branches of this cluster`}
           choices={others.map(({ id, from, end }) => ({
             key: String(id),
             name: t`Branch ${id}`,
-            about: t`${from ? t`began at ${timeText(from.at, 1)}` : t`the first one`}, is at ${timeText(end, 1)}`,
+            about: branchText(from?.at ?? null, end),
             pick: () => begin(compareBranch(id)),
           }))}
           disabled={isComing}
         />
       )}
       <Choices
-        title={t`Ready-made; both begin anew`}
+        title={t`Presets (these start two new clusters)`}
         choices={comparisons.map((one: Comparison) => ({
           key: one.id,
           name: one.title,
@@ -51,10 +52,15 @@ export default function CompareDialog() {
       />
       <SettingForm disabled={isComing} onBegin={begin} />
       <p role="status" className="mt-2 min-h-5 text-small text-t2">
-        {isComing ? t`Both worlds are being prepared.` : ''}
+        {isComing ? t`Preparing both clusters…` : ''}
       </p>
     </Dialog>
   );
+}
+
+function branchText(from: number | null, to: number): string {
+  const [start, end] = [timeText(from ?? 0, 1), timeText(to, 1)];
+  return from === null ? t`The original branch, now at ${end}` : t`Branched off at ${start}, now at ${end}`;
 }
 
 function Choices(props: {
@@ -87,7 +93,7 @@ function Choices(props: {
 
 const field = 'h-9 rounded-control border border-line2 bg-stage px-2 text-t1 max-[720px]:h-11';
 
-/** The start of the present world, against itself with something changed. */
+/** Compares the current scenario with a copy that has other settings. */
 function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: Promise<boolean>): void }) {
   const start = useWorld((state) => state.start);
   const [seed, setSeed] = useState((start?.seed ?? 41) + 1);
@@ -98,14 +104,16 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
   if (!start) return null;
   const other = withSetting(start, { seed, managers, profile, preVote });
   const left = settingWords(start, other);
+  const right = settingWords(other, start);
+  const { title, seed: ownSeed } = start;
   const submit = (event: FormEvent) => {
     event.preventDefault();
     onBegin(
       compare({
-        title: t`${start.title}: ${left} against ${settingWords(other, start)}`,
-        about: t`One start, and what comes of a change to it.`,
+        title: t`${title}: ${left} vs. ${right}`,
+        about: t`The same scenario with different settings.`,
         left,
-        right: settingWords(other, start),
+        right,
         with: { left: { start }, right: { start: other }, settleSeconds: 0 },
         moves: [],
       }),
@@ -114,9 +122,7 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
   return (
     <form onSubmit={submit} aria-label={t`Another seed or setting`}>
       <h3 className="mt-4 text-body font-[650]">
-        {start.title}
-        {t`, seed`} {start.seed}
-        {t`, against`}
+{t`Compare ${title} (seed ${ownSeed}) with other settings`}
       </h3>
       <div className="mt-2 flex flex-wrap items-end gap-3">
         <p>
@@ -152,7 +158,7 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
         )}
         <p>
           <label htmlFor={ids.profile} className="block text-caption text-t2">
-            {t`Timing`}
+            {t`Election timeout`}
           </label>
           <select
             id={ids.profile}
@@ -160,8 +166,8 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
             onChange={(event) => setProfile(event.target.value === 'paper' ? 'paper' : 'docker')}
             className={field}
           >
-            <option value="docker">{t`Swarm's (10 to 19 s)`}</option>
-            <option value="paper">{t`the Raft paper's (150 to 300 ms)`}</option>
+            <option value="docker">{t`Swarm (10 to 19 s)`}</option>
+            <option value="paper">{t`Raft paper (150 to 300 ms)`}</option>
           </select>
         </p>
         <label className="flex h-9 items-center gap-2 text-small text-t2 max-[720px]:h-11">
@@ -171,15 +177,15 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
             onChange={(event) => setPreVote(event.target.checked)}
             className="size-4 accent-(--t1)"
           />
-          {t`pre-vote`}
+          {t`Pre-vote`}
         </label>
-        <button
+        <Button variant="primary" size="large"
           type="submit"
           disabled={disabled || left === settingWords(start, start)}
-          className="h-9 rounded-control bg-inverse px-4 font-semibold text-on-inverse focus-visible:outline-offset-2 disabled:opacity-50 max-[720px]:h-11"
+
         >
           {t`Compare`}
-        </button>
+        </Button>
       </div>
     </form>
   );

@@ -1,52 +1,23 @@
-/** Broken frames around the things on a stage that are not as on the other side. Drawn over the canvas, where its painter has put them. */
+/** Draws dashed frames over the view, around the objects that differ from the other side. */
 import { useEffect, useRef } from 'react';
-import { ownSize } from '../../state/element-scale.ts';
-import { useWorld } from '../../state/world.ts';
+import { measureIn, watchObjectBoxes } from '../../views/canvas/object-boxes.ts';
 import type { Marked } from './differences.ts';
-import { type Mark, marksOnStage } from './marks-on-stage.ts';
+import { type Mark, markBoxes } from './mark-boxes.ts';
 
 const GAP = 3;
-/** Room for the letter of an island, in the upper left corner. */
-const TAG = { w: 38, h: 18 };
 
 export function DifferenceMarks({ refs }: { refs: ReadonlySet<Marked> }) {
   const layer = useRef<SVGSVGElement>(null);
-  const lens = useWorld((state) => state.lens);
-  const shown = useRef(refs);
-  shown.current = refs;
+  const current = useRef(refs);
+  const redraw = useRef(() => {});
   useEffect(() => {
-    let frame = 0;
-    let drawn = '';
-    const draw = () => {
-      frame = requestAnimationFrame(draw);
-      const place = document.getElementById('stage');
-      const within = layer.current?.parentElement;
-      if (!place || !within || !layer.current) return;
-      const [stage, outer] = [place.getBoundingClientRect(), within.getBoundingClientRect()];
-      const { scale } = ownSize(place);
-      const [left, top] = [(stage.left - outer.left) / scale, (stage.top - outer.top) / scale];
-      const marks = marksOnStage(lens, shown.current);
-      const paths = [false, true].map((isLarge) =>
-        marks
-          .filter((mark) => mark.isLarge === isLarge)
-          .map(framePath)
-          .join(''),
-      );
-      const path = paths.join('|');
-      const clip = `inset(${top}px 0 0 0)`;
-      const moved = `translate(${left} ${top})`;
-      if (drawn === path + moved) return;
-      drawn = path + moved;
-      layer.current.style.clipPath = clip;
-      [...layer.current.children].forEach((child, index) => {
-        child.setAttribute('d', paths[index >> 1] ?? '');
-        child.setAttribute('transform', moved);
-      });
-      layer.current.dataset.marks = String(marks.length);
-    };
-    draw();
-    return () => cancelAnimationFrame(frame);
-  }, [lens]);
+    redraw.current = () => layer.current && draw(layer.current, current.current);
+    return watchObjectBoxes(redraw.current);
+  }, []);
+  useEffect(() => {
+    current.current = refs;
+    redraw.current();
+  }, [refs]);
   return (
     <svg
       ref={layer}
@@ -63,12 +34,27 @@ export function DifferenceMarks({ refs }: { refs: ReadonlySet<Marked> }) {
   );
 }
 
-function framePath({ box, shape }: Mark): string {
-  const [left, top] = [Math.round(box.x - GAP), Math.round(box.y - GAP)];
+function draw(layer: SVGSVGElement, refs: ReadonlySet<Marked>): void {
+  const stage = document.getElementById('stage');
+  if (!stage) return;
+  const own = measureIn(stage)(layer);
+  const marks = markBoxes(stage, refs);
+  const paths = [false, true].map((isNode) =>
+    marks
+      .filter((mark) => mark.isNode === isNode)
+      .map(framePath)
+      .join(''),
+  );
+  layer.style.clipPath = `inset(${-own.y}px 0 0 0)`;
+  // Each kind of frame is drawn twice: a halo, then the dashes.
+  [...layer.children].forEach((child, index) => {
+    child.setAttribute('d', paths[index >> 1] ?? '');
+    child.setAttribute('transform', `translate(${-own.x} ${-own.y})`);
+  });
+  layer.dataset.marks = String(marks.length);
+}
+
+function framePath({ box }: Mark): string {
   const [w, h] = [Math.round(box.w + 2 * GAP), Math.round(box.h + 2 * GAP)];
-  if (shape === 'round')
-    return `M${left} ${top + h / 2}a${w / 2} ${h / 2} 0 1 1 ${w} 0a${w / 2} ${h / 2} 0 1 1 ${-w} 0z`;
-  if (shape === 'tagged') return `M${left + TAG.w} ${top}h${w - TAG.w}v${h}h${-w}v${TAG.h - h}`;
-  if (shape === 'foot') return `M${left} ${top}v${h}h${w}v${-h}`;
-  return `M${left} ${top}h${w}v${h}h${-w}z`;
+  return `M${Math.round(box.x - GAP)} ${Math.round(box.y - GAP)}h${w}v${h}h${-w}z`;
 }

@@ -1,35 +1,32 @@
-/**
- * What differs between two worlds at one moment, in words for a list and as things to be marked on the stages. Facts are those of the two
- * pictures; things are the same when they are called the same (`web.2`, `node3`), whatever their ids.
- */
-import { t } from '@lingui/core/macro';
+/** Lists the differences between two snapshots. Objects are matched by name (`web.2`, `node3`), since their ids differ. */
+import { plural, t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { LoadView } from '../../../protocol/network-view.ts';
 import type { MachineView, RaftView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
-import { quorumVerdict } from '../../narration/headline.ts';
+import { reasonText } from '../../narration/reason-text.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
 import { networkDifferences } from './network-differences.ts';
 import { paired } from './paired.ts';
 
 /**
- * What is marked on a stage: a thing, or a part that only one lens has. `log:42`: the entries from 42 on; `door:node2/80/tcp`: a published port of a
- * machine; `rail:web-net`: a network by its name; `wheel:node2/7`: a load balancer by its key.
+ * An object to mark, or a part that only one view has: `log:42` (the entries from 42 on), `port:node2/80/tcp`, `overlay:NAME` or
+ * `balancer:KEY`. The last three are `data-shows` attributes of the Network view.
  */
 export type Marked = ObjectRef;
 
-/** One line of the list. */
+/** One row of the table. */
 export interface Difference {
-  /** What it is about: `leader`, `web.2`, `node3`. */
+  /** The subject: `Leader`, `web.2`, `node3`. */
   what: string;
   left: string;
   right: string;
-  /** The thing on each side, where it is one. */
+  /** The object on each side, if the subject is one. */
   refs: { left: ObjectRef | null; right: ObjectRef | null };
-  /** What else is marked because of it. */
+  /** Further parts to mark. */
   parts?: { left: readonly Marked[]; right: readonly Marked[] };
 }
 
-/** All differences, the weightiest first: the swarm, requests, services, machines, tasks. */
+/** Returns all differences, the most important first. */
 export function differences(left: Snapshot, right: Snapshot): Difference[] {
   return [
     ...ofSwarm(left, right),
@@ -42,7 +39,7 @@ export function differences(left: Snapshot, right: Snapshot): Difference[] {
   ].filter((one) => one.left !== one.right);
 }
 
-/** What is marked on one stage. */
+/** Returns everything to mark on one side. */
 export function marked(found: readonly Difference[], side: 'left' | 'right'): ReadonlySet<Marked> {
   return new Set(found.flatMap(({ refs, parts }) => [...(refs[side] ? [refs[side]] : []), ...(parts?.[side] ?? [])]));
 }
@@ -57,18 +54,24 @@ function ofSwarm(left: Snapshot, right: Snapshot): Difference[] {
     refs: nothing,
   });
   return [
-    row(t`managers`, ({ quorum }) => quorumVerdict(quorum).long),
+    row(t`Quorum`, quorumText),
     {
-      ...row(t`leader`, ({ quorum }) => quorum?.leader ?? t`none`),
+      ...row(t`Leader`, ({ quorum }) => quorum?.leader ?? t`none`),
       refs: { left: machineRef(left.quorum?.leader), right: machineRef(right.quorum?.leader) },
     },
-    row(t`term`, ({ quorum }) => String(quorum?.term ?? '')),
+    row(t`Term`, ({ quorum }) => String(quorum?.term ?? '')),
   ];
+}
+
+function quorumText({ quorum }: Snapshot): string {
+  if (!quorum) return t`no swarm`;
+  const { reachable, managers, needed } = quorum;
+  return t`${reachable} of ${managers} managers, ${needed} needed`;
 }
 
 const machineRef = (name: string | null | undefined): ObjectRef | null => (name ? `machine:${name}` : null);
 
-/** Where the committed entries of both sides part. Pictures hold the newest ones only: what parted before them has parted at the first that is known. */
+/** Finds where the committed logs diverge. Snapshots hold only the newest entries, so an earlier divergence shows at the first of those. */
 function ofLogs(left: Snapshot, right: Snapshot): Difference[] {
   const [a, b] = [longestLog(left), longestLog(right)];
   if (!a || !b) return [];
@@ -80,10 +83,11 @@ function ofLogs(left: Snapshot, right: Snapshot): Difference[] {
   const from = parted?.index ?? Math.min(a.commitIndex, b.commitIndex) + 1;
   const words = (raft: RaftView) => {
     const entry = committed(raft).find(({ index }) => index === from);
-    return entry ? `${from}: ${entry.note}` : t`up to ${raft.commitIndex}`;
+    const index = raft.commitIndex;
+    return entry ? `${from}: ${entry.note}` : t`ends at entry ${index}`;
   };
   const parts: Marked[] = [`log:${from}`];
-  return [{ what: 'log', left: words(a), right: words(b), refs: nothing, parts: { left: parts, right: parts } }];
+  return [{ what: t`Raft log`, left: words(a), right: words(b), refs: nothing, parts: { left: parts, right: parts } }];
 }
 
 const committed = ({ entries, commitIndex }: RaftView) => entries.filter(({ index }) => index <= commitIndex);
@@ -100,10 +104,12 @@ function ofRequests(left: Snapshot, right: Snapshot): Difference[] {
   const sums = (side: Snapshot) => sumOf(side.network?.loads ?? []);
   const [a, b] = [sums(left), sums(right)];
   return [
-    { what: t`requests lost`, left: lostWords(a), right: lostWords(b), refs: nothing },
-    { what: t`answered by`, left: t`${a.answering} tasks`, right: t`${b.answering} tasks`, refs: nothing },
+    { what: t`Failed requests`, left: lostWords(a), right: lostWords(b), refs: nothing },
+    { what: t`Answered by`, left: taskCount(a.answering), right: taskCount(b.answering), refs: nothing },
   ];
 }
+
+const taskCount = (count: number): string => plural(count, { one: '# task', other: '# tasks' });
 
 interface Sum {
   sent: number;
@@ -119,7 +125,7 @@ function sumOf(loads: readonly LoadView[]): Sum {
   for (const load of loads) {
     sum.sent += load.sent;
     sum.failed += load.failed;
-    for (const [reason, count] of Object.entries(load.byFailure))
+    for (const { reason, count } of load.failures)
       reasons.set(reason, (reasons.get(reason) ?? 0) + count);
     for (const container of Object.keys(load.byContainer)) answering.add(container);
   }
@@ -129,27 +135,28 @@ function sumOf(loads: readonly LoadView[]): Sum {
 
 function lostWords({ sent, failed, why }: Sum): string {
   if (sent === 0) return t`none sent`;
-  return failed === 0 ? t`0 of ${sent}` : t`${failed} of ${sent}${why ? `: ${why}` : ''}`;
+  const reason = reasonText(why);
+  return why === '' ? t`${failed} of ${sent}` : t`${failed} of ${sent} (${reason})`;
 }
 
 function ofServices(left: Snapshot, right: Snapshot): Difference[] {
   return paired(left.services, right.services, ({ name }) => name).flatMap(([name, a, b]) => {
     const refs = { left: serviceRef(a), right: serviceRef(b) };
     const row = (what: string, words: (service: ServiceView) => string): Difference => ({
-      what: `${name}${what}`,
-      left: a ? words(a) : t`is not there`,
-      right: b ? words(b) : t`is not there`,
+      what,
+      left: a ? words(a) : t`absent`,
+      right: b ? words(b) : t`absent`,
       refs,
     });
     return [
-      row('', ({ running, desired }) => t`${running} of ${desired} running`),
+      row(name, ({ running, desired }) => t`${running} of ${desired} running`),
       ...(a && b
         ? [
-            row(t` update`, ({ updateStatus }) => updateStatus?.state.replaceAll('_', ' ') ?? t`none`),
+            row(t`Update of ${name}`, ({ updateStatus }) => updateStatus?.state.replaceAll('_', ' ') ?? t`none`),
             ...(a.updateStatus || b.updateStatus
-              ? [row(t` on the new image`, (service) => newTasks(service, service === a ? left : right))]
+              ? [row(t`Updated tasks of ${name}`, (service) => newTasks(service, service === a ? left : right))]
               : []),
-            row(t` image`, ({ image }) => image),
+            row(t`Image of ${name}`, ({ image }) => image),
           ]
         : []),
     ];
@@ -158,7 +165,7 @@ function ofServices(left: Snapshot, right: Snapshot): Difference[] {
 
 const serviceRef = (service: ServiceView | undefined): ObjectRef | null => (service ? `service:${service.id}` : null);
 
-/** How far an update is: of the tasks that are wanted, those that run the wanted image. */
+/** Counts the running tasks that have the service's current image. */
 function newTasks(service: ServiceView, { tasks }: Snapshot): string {
   const done = tasks.filter(
     (task) =>
@@ -167,18 +174,19 @@ function newTasks(service: ServiceView, { tasks }: Snapshot): string {
       task.state === 'running' &&
       task.desiredState === 'running',
   );
-  return t`${done.length} of ${service.desired}`;
+  const [updated, desired] = [done.length, service.desired];
+  return t`${updated} of ${desired}`;
 }
 
 function ofMachines(left: Snapshot, right: Snapshot): Difference[] {
   return paired(left.machines, right.machines, ({ name }) => name).flatMap(([name, a, b]) => {
     const refs = { left: machineRef(a?.name), right: machineRef(b?.name) };
-    const roles = a?.raft && b?.raft ? [{ what: t`${name} in Raft`, left: a.raft.role, right: b.raft.role, refs }] : [];
+    const roles = a?.raft && b?.raft ? [{ what: t`Raft role of ${name}`, left: a.raft.role, right: b.raft.role, refs }] : [];
     return [
       {
         what: name,
-        left: a ? machineWords(left, a) : t`is not there`,
-        right: b ? machineWords(right, b) : t`is not there`,
+        left: a ? machineWords(left, a) : t`absent`,
+        right: b ? machineWords(right, b) : t`absent`,
         refs,
       },
       ...roles,
@@ -188,30 +196,32 @@ function ofMachines(left: Snapshot, right: Snapshot): Difference[] {
 
 function machineWords(side: Snapshot, machine: MachineView): string {
   const node = nodeOfMachine(side, machine.name);
-  const words = [node ? node.role : t`in no swarm`];
-  if (!machine.power) words.push(t`no power`);
-  else if (machine.daemon !== 'running') words.push(t`daemon ${machine.daemon}`);
-  if (!machine.cable) words.push(t`cable cut`);
+  const words = [node ? node.role : t`not in the swarm`];
+  if (!machine.power) words.push(t`powered off`);
+  else if (machine.daemon !== 'running') words.push(machine.daemon === 'starting' ? t`daemon starting` : t`daemon stopped`);
+  if (!machine.cable) words.push(t`disconnected`);
   if (node && node.state !== 'ready') words.push(node.state);
   if (node && node.availability !== 'active') words.push(node.availability);
   return words.join(', ');
 }
 
-/** Tasks by the slots they fill: where each slot's newest task is, and in which state. */
+/** Compares the node and state of the newest task in each slot. */
 function ofTasks(left: Snapshot, right: Snapshot): Difference[] {
   const common = new Set(left.services.map(({ name }) => name));
   const here = (side: Snapshot) => slotsOf(side).filter(({ serviceName }) => common.has(serviceName));
   return paired(here(left), here(right), slotName).map(([name, a, b]) => ({
     what: name,
-    left: a ? taskWords(a) : t`is not there`,
-    right: b ? taskWords(b) : t`is not there`,
+    left: a ? taskWords(a) : t`absent`,
+    right: b ? taskWords(b) : t`absent`,
     refs: { left: a ? `task:${a.id}` : null, right: b ? `task:${b.id}` : null },
   }));
 }
 
-/** A global service's slots are the machines. */
-const slotName = ({ serviceName, slot, machine }: TaskView) =>
-  slot > 0 ? `${serviceName}.${slot}` : t`${serviceName} on ${{ machine: String(machine) }}`;
+/** A global service has one slot per node. */
+function slotName({ serviceName: service, slot, machine }: TaskView): string {
+  const node = machine ?? '?';
+  return slot > 0 ? `${service}.${slot}` : t`${service} on ${node}`;
+}
 
 function slotsOf({ tasks }: Snapshot): TaskView[] {
   const newest = new Map<string, TaskView>();
@@ -225,6 +235,6 @@ function slotsOf({ tasks }: Snapshot): TaskView[] {
   return [...newest.values()].filter(({ desiredState }) => desiredState !== 'remove');
 }
 
-function taskWords({ state, machine, slot }: TaskView): string {
-  return machine && slot > 0 ? t`${state} on ${machine}` : state;
+function taskWords({ state, machine: node, slot }: TaskView): string {
+  return node && slot > 0 ? t`${state} on ${node}` : state;
 }

@@ -1,5 +1,5 @@
-/** What differs between two worlds in their networks: ports and where they are open, overlays, and whom the load balancers choose from. */
-import { t } from '@lingui/core/macro';
+/** Compares the networks of two clusters: published ports, overlay networks and load balancers. */
+import { plural, t } from '@lingui/core/macro';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Difference, Marked } from './differences.ts';
 import { paired } from './paired.ts';
@@ -10,7 +10,7 @@ export function networkDifferences(left: Snapshot, right: Snapshot): Difference[
 
 const nothing = { left: null, right: null };
 
-/** A port of the swarm, and the machines on which it is open: by the mesh, or by a container that holds the host's own. */
+/** A published port, with its mode on each node where it is open. */
 interface Port {
   name: string;
   modes: Map<string, 'ingress' | 'host'>;
@@ -35,30 +35,32 @@ function portsOf({ network, machines }: Snapshot): Port[] {
 
 function ofPorts(left: Snapshot, right: Snapshot): Difference[] {
   return paired(portsOf(left), portsOf(right), ({ name }) => name).map(([name, a, b]) => {
-    const doors = (own: Port | undefined, other: Port | undefined): Marked[] =>
+    const differing = (own: Port | undefined, other: Port | undefined): Marked[] =>
       [...(own?.modes ?? [])]
         .filter(([machine, mode]) => other?.modes.get(machine) !== mode)
-        .map(([machine]): Marked => `door:${machine}/${name}`);
+        .map(([machine]): Marked => `port:${machine}/${name}`);
+    const port = name.replace('/tcp', '');
     return {
-      what: t`port ${name.replace('/tcp', '')}`,
+      what: t`Port ${port}`,
       left: portWords(a, left),
       right: portWords(b, right),
       refs: nothing,
-      parts: { left: doors(a, b), right: doors(b, a) },
+      parts: { left: differing(a, b), right: differing(b, a) },
     };
   });
 }
 
-/** More machines than this are counted. */
+/** More nodes than this are counted instead of named. */
 const MOST_NAMES = 4;
 
 function portWords(port: Port | undefined, { machines }: Snapshot): string {
-  if (!port) return t`is closed`;
+  if (!port) return t`closed`;
   const open = machines.filter(({ name }) => port.modes.has(name)).map(({ name }) => name);
   const isHost = [...port.modes.values()].includes('host');
-  if (open.length === machines.length && !isHost) return t`every machine answers`;
-  const words = open.length > MOST_NAMES ? `${open.length} machines` : open.join(', ');
-  return isHost ? t`${words}, host mode` : words;
+  if (open.length === machines.length && !isHost) return t`open on every node`;
+  const count = open.length;
+  const nodes = count > MOST_NAMES ? plural(count, { one: '# node', other: '# nodes' }) : open.join(', ');
+  return isHost ? t`${nodes} (host mode)` : nodes;
 }
 
 function ofNetworks(left: Snapshot, right: Snapshot): Difference[] {
@@ -68,11 +70,11 @@ function ofNetworks(left: Snapshot, right: Snapshot): Difference[] {
   return paired(overlays(left), overlays(right), ({ name }) => name).map(([name, a, b]) => {
     const words = (overlay: typeof a) =>
       overlay
-        ? [overlay.encrypted ? t`encrypted` : t`plain`, overlay.internal ? t`internal` : ''].join(' ').trim()
-        : t`is not there`;
-    const parts: Marked[] = [`rail:${name}`];
+        ? [overlay.encrypted ? t`encrypted` : t`unencrypted`, overlay.internal ? t`internal` : ''].filter(Boolean).join(', ')
+        : t`absent`;
+    const parts: Marked[] = [`overlay:${name}`];
     return {
-      what: t`network ${name}`,
+      what: t`Network ${name}`,
       left: words(a),
       right: words(b),
       refs: nothing,
@@ -81,7 +83,7 @@ function ofNetworks(left: Snapshot, right: Snapshot): Difference[] {
   });
 }
 
-/** Load balancers of one service, by machine and network: each with its key and how many tasks it chooses from. */
+/** Groups the load balancers by service, then by node and network, each with its key and its number of tasks. */
 function balancersOf({
   network,
   machines,
@@ -101,23 +103,23 @@ function balancersOf({
 function ofBalancers(left: Snapshot, right: Snapshot): Difference[] {
   return paired(balancersOf(left), balancersOf(right), ({ name }) => name).map(([name, a, b]) => {
     type Own = typeof a;
-    const wheels = (own: Own, other: Own): Marked[] =>
+    const differing = (own: Own, other: Own): Marked[] =>
       [...(own?.each ?? [])]
         .filter(([place, { tasks }]) => other?.each.get(place)?.tasks !== tasks)
-        .map(([, { key }]): Marked => `wheel:${key}`);
+        .map(([, { key }]): Marked => `balancer:${key}`);
     const words = (own: Own) => {
       if (!own) return t`none`;
       const counts = [...own.each.values()].map(({ tasks }) => tasks);
       const [least, most] = [Math.min(...counts), Math.max(...counts)];
       if (least !== most) return t`${least} to ${most} tasks`;
-      return most === 1 ? t`1 task each` : t`${most} tasks each`;
+      return plural(most, { one: '# task each', other: '# tasks each' });
     };
     return {
-      what: t`${name}'s load balancers`,
+      what: t`Load balancers of ${name}`,
       left: words(a),
       right: words(b),
       refs: nothing,
-      parts: { left: wheels(a, b), right: wheels(b, a) },
+      parts: { left: differing(a, b), right: differing(b, a) },
     };
   });
 }

@@ -1,15 +1,12 @@
-/**
- * Comparisons that are ready: two starts that differ in one thing, and the moves that bring the difference out. Data, so that a test can play
- * each of them.
- */
+/** Preset comparisons: two scenarios that differ in one respect, and the actions that reveal it. They are data, so that a test can run each. */
 
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Start, StartService } from '../../../protocol/start.ts';
 import { hostsNamed } from '../../../scenarios/starts.ts';
 import type { Comparison, Move } from '../../state/comparison-plan.ts';
 
-/** So long a world is left alone before anybody looks. */
+/** Both clusters run this long before they are shown. */
 export const SETTLE_SECONDS = 12;
 
 const web: StartService = { name: 'web', image: 'nginx:1.26', replicas: 4, mode: 'replicated' };
@@ -28,11 +25,11 @@ function swarm(title: string, managers: number, services: StartService[] = []): 
 }
 
 const power = (kind: 'power-off' | 'power-on', machine: string): Move => ({
-  label: t`Power ${kind === 'power-off' ? t`off` : t`on`} ${machine}`,
+  label: kind === 'power-off' ? t`Kill ${machine}` : t`Start ${machine}`,
   faults: [{ kind, machine }],
 });
 
-/** Both directions between two groups of machines. */
+/** Both directions between two groups of nodes. */
 function links(kind: 'link-cut' | 'link-mend', some: readonly string[], others: readonly string[]): Fault[] {
   return some.flatMap((a) =>
     others.flatMap((b): Fault[] => [
@@ -42,10 +39,10 @@ function links(kind: 'link-cut' | 'link-mend', some: readonly string[], others: 
   );
 }
 
-const everyDoor = ['node1', 'node2', 'node3', 'node4', 'node5'].map((host) => ({ host, port: 80 }));
+const everyNode = ['node1', 'node2', 'node3', 'node4', 'node5'].map((host) => ({ host, port: 80 }));
 const traffic = (perSecond: number): Move => ({
-  label: t`${perSecond} requests per second, to every machine in turn`,
-  load: { targets: everyDoor, path: '/', perSecond, timeoutMs: 2000 },
+  label: t`Send ${perSecond} requests per second`,
+  load: { targets: everyNode, path: '/', perSecond, timeoutMs: 2000 },
 });
 
 const [pair, rest] = [
@@ -55,8 +52,8 @@ const [pair, rest] = [
 
 const managers: Comparison = {
   id: 'managers',
-  title: t`3 against 4 managers`,
-  about: t`A fourth manager makes the majority larger, not the swarm safer: both bear the loss of one.`,
+  title: t`3 vs. 4 managers`,
+  about: t`A fourth manager raises the quorum without adding safety: both swarms tolerate one manager failure.`,
   left: t`3 managers`,
   right: t`4 managers`,
   with: {
@@ -69,8 +66,8 @@ const managers: Comparison = {
     power('power-off', 'node2'),
     power('power-on', 'node1'),
     power('power-on', 'node2'),
-    { label: t`Cut node1 and node2 off from the rest`, faults: links('link-cut', pair!, rest!) },
-    { label: t`Mend the cut`, faults: links('link-mend', pair!, rest!) },
+    { label: t`Partition node1 and node2 from the rest`, faults: links('link-cut', pair!, rest!) },
+    { label: t`Heal the partition`, faults: links('link-mend', pair!, rest!) },
     { label: t`Scale web to 8`, command: { host: 'node3', command: 'docker service scale -d web=8' } },
   ],
 };
@@ -87,8 +84,8 @@ const orderOf = (order: string) => ({
 
 const order: Comparison = {
   id: 'update-order',
-  title: t`stop-first against start-first`,
-  about: t`With stop-first the old tasks go before the new ones are there; with start-first the new ones come first.`,
+  title: t`stop-first vs. start-first`,
+  about: t`stop-first stops the old tasks before the new ones run. start-first starts the new tasks first.`,
   left: 'stop-first',
   right: 'start-first',
   with: { left: orderOf('stop-first'), right: orderOf('start-first'), settleSeconds: SETTLE_SECONDS },
@@ -114,8 +111,8 @@ const publishedAs = (title: string, publish: string) => ({
 
 const publish: Comparison = {
   id: 'publish',
-  title: t`ingress against host mode`,
-  about: t`With ingress every machine answers on the port; in host mode only those that have a task do, one each.`,
+  title: t`Ingress vs. host mode`,
+  about: t`With ingress, every node accepts the port. In host mode only nodes with a task do, and each node can run only one.`,
   left: 'ingress',
   right: 'mode=host',
   with: {
@@ -134,7 +131,7 @@ const publish: Comparison = {
 /** In the order in which they are offered. */
 export const comparisons: readonly Comparison[] = [managers, order, publish];
 
-/** What one may change between two worlds of one start. */
+/** The settings that can differ between two copies of a scenario. */
 export interface Setting {
   seed?: number;
   managers?: number;
@@ -142,7 +139,7 @@ export interface Setting {
   preVote?: boolean;
 }
 
-/** A start with some settings changed; its machines and services stay. */
+/** Returns the scenario with the settings changed; its nodes and services stay. */
 export function withSetting(start: Start, { seed, managers: wanted, profile, preVote }: Setting): Start {
   const members = start.managers + start.workers;
   const count = wanted === undefined ? start.managers : Math.max(1, Math.min(members, wanted));
@@ -156,14 +153,15 @@ export function withSetting(start: Start, { seed, managers: wanted, profile, pre
   };
 }
 
-/** How two starts differ, in words for either side. */
+/** Names the settings in which `start` differs from `other`. */
 export function settingWords(start: Start, other: Start): string {
   const words: string[] = [];
-  if (start.seed !== other.seed) words.push(t`seed ${start.seed}`);
+  const { seed, managers: count } = start;
+  if (seed !== other.seed) words.push(t`seed ${seed}`);
   if (start.managers !== other.managers)
-    words.push(`${start.managers} ${start.managers === 1 ? t`manager` : 'managers'}`);
+    words.push(plural(count, { one: '# manager', other: '# managers' }));
   if (start.profile !== other.profile)
-    words.push(start.profile === 'paper' ? t`the paper's timing` : t`Swarm's timing`);
+    words.push(start.profile === 'paper' ? t`Raft paper timing` : t`Swarm timing`);
   if ((start.preVote ?? false) !== (other.preVote ?? false)) words.push(start.preVote ? t`pre-vote` : t`no pre-vote`);
-  return words.join(', ') || t`the same`;
+  return words.join(', ') || t`same settings`;
 }

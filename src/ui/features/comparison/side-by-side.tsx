@@ -1,7 +1,4 @@
-/**
- * The stages of both worlds beside one another. The right one is a page in a frame: it has all that a stage has, and its own selection. On a
- * narrow screen one is shown at a time; both keep their places and their pictures.
- */
+/** Shows the views of both clusters side by side. The right one is a page of its own in an iframe. A narrow screen shows one at a time. */
 import { t } from '@lingui/core/macro';
 import { type ReactNode, useMemo } from 'react';
 import { useComparison } from '../../state/comparison.ts';
@@ -17,6 +14,7 @@ export default function SideBySide({ children }: { children: ReactNode }) {
   const isNarrow = useMedia('(max-width: 720px)');
   const leftMarks = useMarks('left');
   if (!active) return children;
+  const { left: leftName, right: rightName } = active;
   const sides = [
     { side: 'left', name: active.left },
     { side: 'right', name: active.right },
@@ -41,7 +39,7 @@ export default function SideBySide({ children }: { children: ReactNode }) {
       )}
       <div className="relative flex min-h-0 min-w-0 flex-1">
         <section
-          aria-label={t`Left: ${active.left}`}
+          aria-label={t`Left: ${leftName}`}
           className={`relative flex min-h-0 min-w-0 flex-1 flex-col ${isNarrow && shownSide === 'right' ? 'invisible' : ''}`}
         >
           {!isNarrow && <SideName name={active.left} />}
@@ -49,7 +47,7 @@ export default function SideBySide({ children }: { children: ReactNode }) {
           <DifferenceMarks refs={leftMarks} />
         </section>
         <section
-          aria-label={t`Right: ${active.right}`}
+          aria-label={t`Right: ${rightName}`}
           className={
             isNarrow
               ? `absolute inset-0 flex flex-col bg-stage ${shownSide === 'left' ? 'invisible' : ''}`
@@ -57,14 +55,14 @@ export default function SideBySide({ children }: { children: ReactNode }) {
           }
         >
           {!isNarrow && <SideName name={active.right} />}
-          {/* One frame per comparison: its page keeps the line it was given. */}
+          {/* Each comparison needs a new iframe, because its page keeps the port it was given. */}
           <iframe
             key={active.title}
-            title={t`The other side: ${active.right}`}
+            title={t`The other side: ${rightName}`}
             src={`${location.pathname}?beside`}
             className="min-h-0 w-full flex-1"
           />
-          {!right && <p className="absolute inset-x-0 top-16 text-center text-t2">{t`It is being set up.`}</p>}
+          {!right && <p className="absolute inset-x-0 top-16 text-center text-t2">{t`Loading…`}</p>}
         </section>
       </div>
     </div>

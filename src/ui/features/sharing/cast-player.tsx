@@ -1,4 +1,4 @@
-/** Plays what a terminal has shown: one of this page's, or one that came as a file. */
+/** Plays a terminal recording, from this page or from an asciicast file. */
 
 import { t } from '@lingui/core/macro';
 import { Terminal } from '@xterm/xterm';
@@ -6,7 +6,7 @@ import { Pause, Play } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { create } from 'zustand';
 import { Dialog } from '../../components/dialog.tsx';
-import { IconButton } from '../../components/icon-button.tsx';
+import { Button } from '../../components/button.tsx';
 import { fontMono } from '../../look/palette.ts';
 import { themeOf } from '../../look/terminal-theme.ts';
 import { timeText } from '../../narration/time-text.ts';
@@ -21,16 +21,17 @@ export function playCast(cast: Cast): void {
   usePanels.getState().set({ dialog: 'cast' });
 }
 
-/** Of a character's width, against its height. */
+/** The ratio of a character's width to its height. */
 const NARROW = 0.6;
-/** Left and right of the text, and a bar to scroll by. */
+/** The horizontal padding plus the scrollbar. */
 const PADDING = 34;
 
 export default function CastPlayer() {
   const cast = useCast((state) => state.cast);
+  const host = cast?.title;
   const close = () => usePanels.getState().set({ dialog: null });
   return (
-    <Dialog title={cast?.title ? t`Terminal of ${cast.title}` : t`Terminal`} onClose={close} width="w-[1000px]">
+    <Dialog title={host ? t`Terminal of ${host}` : t`Terminal`} onClose={close} width="w-[1000px]">
       {cast && <Player cast={cast} />}
     </Dialog>
   );
@@ -41,7 +42,7 @@ function Player({ cast }: { cast: Cast }) {
   const end = written.at(-1)?.at ?? 0;
   const place = useRef<HTMLDivElement>(null);
   const terminal = useRef<Terminal | null>(null);
-  /** How much of it the terminal has been given. */
+  /** The number of entries written to the terminal so far. */
   const shown = useRef(0);
   const [at, setAt] = useState(0);
   const [isPlaying, setPlaying] = useState(true);
@@ -59,7 +60,7 @@ function Player({ cast }: { cast: Cast }) {
       screenReaderMode: true,
     });
     made.open(parent);
-    // The dialog has its width when it has been opened.
+    // The dialog's width is known only once it is open.
     const fit = new ResizeObserver(() => {
       const wanted = (parent.clientWidth - PADDING) / cast.columns / NARROW;
       made.options.fontSize = Math.max(7, Math.min(15, Math.floor(wanted * 2) / 2));
@@ -86,7 +87,7 @@ function Player({ cast }: { cast: Cast }) {
   useEffect(() => {
     if (at >= end) setPlaying(false);
     const count = written.findLastIndex((one) => one.at <= at) + 1;
-    // What is taken back is written anew from the beginning.
+    // Seeking backwards replays the recording from its start.
     if (count < shown.current) {
       terminal.current?.reset();
       shown.current = 0;
@@ -102,12 +103,7 @@ function Player({ cast }: { cast: Cast }) {
     <>
       <div ref={place} className="overflow-x-auto border border-line bg-stage p-2" />
       <div className="mt-3 flex items-center gap-3">
-        <IconButton
-          icon={isPlaying ? Pause : Play}
-          name={isPlaying ? t`Pause` : t`Play`}
-          onClick={toggle}
-          className="size-10"
-        />
+        <Button variant="quiet" icon={isPlaying ? Pause : Play} aria-label={isPlaying ? t`Pause` : t`Play`} onClick={toggle} />
         <input
           type="range"
           aria-label={t`Position`}

@@ -1,7 +1,7 @@
 /** Terminals as asciicasts, and moments as a handout. */
 import { expect, test } from 'vitest';
 import { castText } from './cast.ts';
-import { handoutPage } from './storyboard.ts';
+import { handoutPage } from './handout.ts';
 
 test('a cast has a header and what was written, by the second, never backwards', () => {
   const written = [

@@ -1,6 +1,6 @@
 /**
- * What the terminals showed, as an asciicast (version 2: a header line, then `[seconds, "o", text]`), for any player. The time is the
- * world's; players shorten long waits by `idle_time_limit`.
+ * Records terminal output as an asciicast (version 2: a header line, then `[seconds, "o", text]`). Timestamps are virtual time; players shorten
+ * long waits to `idle_time_limit`.
  */
 
 import { terminalHistories } from '../../state/terminal-sessions.ts';
@@ -8,18 +8,17 @@ import { virtualNow } from '../../state/virtual-now.ts';
 import { onTerminalOutput } from '../../state/worker-client.ts';
 import { useWorld } from '../../state/world.ts';
 
-/** Something a terminal wrote. */
 interface Written {
   at: number;
   text: string;
 }
 
-/** Of one terminal no more characters are kept; the oldest go. */
+/** The limit per terminal; the oldest output is dropped. */
 const MAX_CHARACTERS = 2_000_000;
 
 const casts = new Map<string, { written: Written[]; size: number }>();
 
-/** Called once; what has been shown before is the beginning. */
+/** Starts recording. Call it once; earlier output becomes the first entry. */
 export function startCasts(): void {
   useWorld.subscribe((state, before) => {
     if (state.worldNumber !== before.worldNumber) casts.clear();
@@ -57,7 +56,7 @@ export function castText(written: readonly Written[], host: string, columns: num
   };
   let last = 0;
   const lines = written.map(({ at, text }) => {
-    // Who goes back in time writes on; a cast's time does not go back.
+    // Virtual time can be rewound, but a recording's timestamps must not decrease.
     last = Math.max(last, Math.round((at - from) * 1000) / 1000);
     return JSON.stringify([last, 'o', text]);
   });

@@ -1,15 +1,18 @@
-/** Hands the moment on that is shown: as a link, or as a file; and opens the file of somebody else. */
-import { t } from '@lingui/core/macro';
+/** Shares the moment shown as a link or a file, and opens a file that someone else shared. */
+import { plural, t } from '@lingui/core/macro';
+import { Trans } from '@lingui/react/macro';
 import { Check, Copy, Download } from 'lucide-react';
 import { type ChangeEvent, useEffect, useState } from 'react';
 import { longestLink, openSession, type Shared, shareMoment } from '../../actions/shared-session.ts';
+import { Button } from '../../components/button.tsx';
+import { downloadText } from '../../components/download.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { usePanels } from '../../state/panels.ts';
 import { qrCode } from './qr-code.ts';
 import { readCast } from './read-cast.ts';
-import { qrSvg } from './storyboard.ts';
-import { TakeAlong } from './take-along.tsx';
+import { qrSvg } from './handout.ts';
+import { Exports } from './exports.tsx';
 
 export default function ShareDialog() {
   const failure = usePanels((state) => state.sessionFailure);
@@ -18,7 +21,7 @@ export default function ShareDialog() {
     shareMoment().then(setShared, (error: Error) => setShared(error.message));
   }, []);
   const close = () => usePanels.getState().set({ dialog: null, sessionFailure: '' });
-  // The link stands above the buttons: if it came later it would push them away under the pointer.
+  // The dialog waits for the link, which would otherwise push the buttons away under the pointer.
   if (!failure && shared === null) return null;
   return (
     <Dialog
@@ -27,22 +30,22 @@ export default function ShareDialog() {
       width="w-[620px]"
     >
       {failure && (
-        <p role="alert" className="mb-4 border-l-2 border-t1 pl-3 font-semibold">
+        <p role="alert" className="mb-4 border-l-2 border-danger pl-3 font-semibold">
           {failure}
         </p>
       )}
       {failure && (
         <p className="text-t2">
-          {t`The world behind this is another one: close this and play in it, or open the session from a file.`}
+          {t`A different cluster is running instead. Close this dialog to use it, or open the session from a file.`}
         </p>
       )}
       {!failure && typeof shared === 'string' && (
         <p role="alert">
-          {t`This world cannot be handed on:`} {shared}.
+          {t`This cluster cannot be shared: ${shared}.`}
         </p>
       )}
       {!failure && shared !== null && typeof shared !== 'string' && <Moment shared={shared} />}
-      {!failure && <TakeAlong />}
+      {!failure && <Exports />}
       <OpenFile onOpened={close} />
     </Dialog>
   );
@@ -51,40 +54,39 @@ export default function ShareDialog() {
 function Moment({ shared }: { shared: Shared }) {
   const { address, file, at } = shared;
   const isLong = address.length > longestLink;
+  const time = timeText(at, 1);
+  const thousands = Math.round(address.length / 1000);
   return (
     <>
       <p className="mb-3 text-t2">
-        {t`Whoever opens it sees the world as it is at`} <b className="font-mono text-t1">{timeText(at, 1)}</b>
-        {t`, can look back, and can go on from there. The session itself is in the link: nothing is stored anywhere.`}
+        <Trans>
+          Anyone who opens this sees the cluster at <b className="font-mono text-t1">{time}</b>, and can rewind or
+          continue from there. The link contains the whole session; nothing is uploaded.
+        </Trans>
       </p>
       {isLong ? (
         <p className="mb-3">
-          {t`So much has been done here that the link would have`} {Math.round(address.length / 1000)}{' '}
-          {t`thousand characters, more than chats and mail let through. Hand on the file.`}
+          {t`The link would have about ${thousands},000 characters, which is too long for chat or email. Share the file instead.`}
         </p>
       ) : (
         <LinkLine address={address} />
       )}
-      <a
-        href={`data:application/json;charset=utf-8,${encodeURIComponent(file)}`}
-        download={`swarmscope-${Math.round(at / 1e6)}s.json`}
-        className={`inline-flex h-9 items-center gap-2 rounded-control px-4 max-[720px]:h-11 ${
-          isLong
-            ? 'bg-inverse font-semibold text-on-inverse focus-visible:outline-offset-2'
-            : 'border border-line2 hover:bg-raise'
-        }`}
+      <Button
+        variant={isLong ? 'primary' : 'default'}
+        icon={Download}
+        onClick={() => downloadText(`swarmscope-${Math.round(at / 1e6)}s.json`, file, 'application/json')}
       >
-        <Download size={18} strokeWidth={1.75} aria-hidden="true" />
         {t`Download as a file`}
-      </a>
+      </Button>
     </>
   );
 }
 
 function LinkLine({ address }: { address: string }) {
   const [copied, setCopied] = useState<'no' | 'yes' | 'failed'>('no');
+  const length = address.length;
   const copy = () => {
-    // Without permission, or on a page without https, it is left to the reader's own keys.
+    // The clipboard needs permission and HTTPS; without them the user copies by hand.
     const done = navigator.clipboard?.writeText(address) ?? Promise.reject(new Error('no clipboard'));
     done.then(
       () => setCopied('yes'),
@@ -102,23 +104,14 @@ function LinkLine({ address }: { address: string }) {
           onFocus={(event) => event.target.select()}
           className="h-9 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 font-mono text-small text-t1 max-[720px]:h-11"
         />
-        <button
-          type="button"
-          onClick={copy}
-          className="inline-flex h-9 items-center gap-2 rounded-control bg-inverse px-4 font-semibold text-on-inverse focus-visible:outline-offset-2 max-[720px]:h-11"
-        >
-          {copied === 'yes' ? (
-            <Check size={18} strokeWidth={1.75} aria-hidden="true" />
-          ) : (
-            <Copy size={18} strokeWidth={1.75} aria-hidden="true" />
-          )}
-          {t`Copy`}
-        </button>
+        <Button variant="primary" size="large" icon={copied === 'yes' ? Check : Copy} onClick={copy}>
+{t`Copy`}
+</Button>
       </div>
       <p role="status" className="mt-1 min-h-[18px] text-small text-t2">
-        {copied === 'yes' && t`The link is in the clipboard.`}
-        {copied === 'failed' && t`The browser does not let pages copy here: the link is selected, press Ctrl-C.`}
-        {copied === 'no' && t`${address.length.toLocaleString(t`en`)} characters`}
+        {copied === 'yes' && t`Link copied.`}
+        {copied === 'failed' && t`The browser blocked copying. Select the link and press Ctrl-C.`}
+        {copied === 'no' && plural(length, { one: '# character', other: '# characters' })}
       </p>
       <QrCode address={address} />
       <Frame address={address} />
@@ -126,16 +119,16 @@ function LinkLine({ address }: { address: string }) {
   );
 }
 
-/** More letters than this make dots that no camera in the last row can tell apart. */
+/** A longer link makes modules too small to scan from the back of a classroom. */
 const longestScan = 1200;
 
-/** To be held before a camera: large, black on white in either theme. */
+/** The code is large and black on white in both themes, so that it can be scanned. */
 function QrCode({ address }: { address: string }) {
   const [shown, setShown] = useState(false);
   const code = shown ? qrCode(address) : null;
   return (
     <details className="mt-2" onToggle={(event) => setShown(event.currentTarget.open)}>
-      <summary className="cursor-pointer text-t2">{t`QR code`}</summary>
+      <summary className="cursor-pointer py-0.5 text-t2">{t`QR code`}</summary>
       {code && (
         <img
           alt={t`QR code of the link`}
@@ -143,31 +136,33 @@ function QrCode({ address }: { address: string }) {
           className="mx-auto mt-2 w-[min(100%,440px)] bg-white"
         />
       )}
-      {shown && !code && <p className="mt-1">{t`The link is too long for a QR code: hand on the link or the file.`}</p>}
+      {shown && !code && <p className="mt-1">{t`The link is too long for a QR code. Share the link or the file instead.`}</p>}
       {code && address.length > longestScan && (
-        <p className="mt-1 text-small text-t2">{t`So much is in it that a camera must come close.`}</p>
+        <p className="mt-1 text-small text-t2">{t`This code is dense, so scan it from close up.`}</p>
       )}
     </details>
   );
 }
 
-/** For slides and articles: the page within theirs. */
+/** Offers the HTML that embeds this moment in a slide or an article. */
 function Frame({ address }: { address: string }) {
   const source = address.replace('#', '?embed=time#').replaceAll('&', '&amp;');
-  const code = t`<iframe src="${source}" title="A Docker Swarm" width="960" height="600" style="border:0"></iframe>`;
+  const code = `<iframe src="${source}" title="A Docker Swarm" width="960" height="600" style="border:0"></iframe>`;
   return (
     <details className="mt-2">
-      <summary className="cursor-pointer text-t2">{t`For a slide or a page`}</summary>
+      <summary className="cursor-pointer py-0.5 text-t2">{t`Embed in a slide or web page`}</summary>
       <textarea
         readOnly
-        aria-label={t`Code of a frame with this moment`}
+        aria-label={t`Embed code`}
         value={code}
         rows={3}
         onFocus={(event) => event.target.select()}
         className="mt-2 w-full rounded-control border border-line2 bg-stage p-2 font-mono text-small break-all text-t1"
       />
       <p className="text-small text-t2">
-        <code>embed=</code> {t`takes lenses, time, terminal, inspector, as many as you like, or stage alone.`}
+        <Trans>
+<code>embed=</code> accepts any of <code>lenses</code> (the view tabs), <code>time</code>, <code>terminal</code> and <code>inspector</code>, separated by commas, or <code>stage</code> for the picture alone.
+</Trans>
       </p>
     </details>
   );
@@ -188,7 +183,7 @@ function OpenFile({ onOpened }: { onOpened: () => void }) {
   return (
     <div className="mt-5 border-t border-line pt-4">
       <label className="block">
-        <span className="mb-1 block text-t2">{t`Open a session or an asciicast that came as a file`}</span>
+        <span className="mb-1 block text-t2">{t`Open a session or an asciicast file`}</span>
         <input
           type="file"
           accept="application/json,.json,.cast"

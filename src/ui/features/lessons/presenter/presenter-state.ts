@@ -1,4 +1,4 @@
-/** A lecture: the scene that is shown and how far it is, the blank screen, the spotlight. The clicker's keys and the second window use the same. */
+/** The presenter's state: the current scene and step, the blank screen and the spotlight. The clicker keys and the notes window share it. */
 import { create } from 'zustand';
 import { type Show, type ShowMove, shows } from '../../../../scenarios/shows.ts';
 import { lookAt } from '../../../actions/time-control.ts';
@@ -10,7 +10,7 @@ import { useWorld, wantedTime } from '../../../state/world.ts';
 export interface PresenterState {
   on: boolean;
   show: Show | null;
-  /** The next step; at its end, so many as there are. */
+  /** The index of the next step; the number of steps once the scene is over. */
   next: number;
   busy: boolean;
   blank: boolean;
@@ -31,9 +31,9 @@ export const usePresenter = create<PresenterState>()(() => begun);
 const get = usePresenter.getState;
 const set = usePresenter.setState;
 
-/** The event after which each step began: where the key back goes. */
+/** The event and time at which each step began, for stepping back. */
 let began: { event: number; clock: number }[] = [];
-/** The scene's own virtual time: steps are so far apart, however long somebody talks. */
+/** The scene's virtual time, which does not depend on how long the presenter talks. */
 let clock = 0;
 let stopListening: (() => void) | null = null;
 
@@ -53,7 +53,7 @@ export function stopPresenting(): void {
   usePanels.getState().set({ projector: false, presenting: false });
 }
 
-/** Begins a scene; the first step follows by the key. */
+/** Loads a scene, paused before its first step. */
 export async function beginShow(show: Show): Promise<void> {
   if (get().busy) return;
   set({ show, next: 0, busy: true });
@@ -64,7 +64,7 @@ export async function beginShow(show: Show): Promise<void> {
   set({ busy: false });
 }
 
-/** Plays the next step: what is typed and broken comes at the same virtual moments each time. */
+/** Plays the next step. Its commands and faults happen at the same virtual times in every run. */
 export async function nextStep(): Promise<void> {
   const { show, next, busy } = get();
   const step = show?.steps[next];
@@ -78,7 +78,7 @@ export async function nextStep(): Promise<void> {
   set({ busy: false });
 }
 
-/** To before the last step; what is done from there on is another branch. */
+/** Rewinds to before the last step; continuing from there starts a branch. */
 export async function stepBack(): Promise<void> {
   const { show, next, busy } = get();
   if (busy) return;
@@ -100,12 +100,12 @@ async function perform(move: ShowMove): Promise<void> {
   } else await waitFor(move.seconds);
 }
 
-/** So often time is let go on a little. */
+/** Time advances in slices at this interval. */
 const SLICE_MS = 30;
 
 /**
- * Lets time pass at the page's speed, to exactly that moment: time stands still between steps, so that the next one begins at the same
- * virtual moment whenever the key is pressed.
+ * Advances time by exactly `seconds`, at the page's speed. Time is paused between steps, so the next one starts at the same virtual time
+ * whenever its key is pressed.
  */
 async function waitFor(seconds: number): Promise<void> {
   const { show } = get();
@@ -124,7 +124,7 @@ async function waitFor(seconds: number): Promise<void> {
   }
 }
 
-/** Keys of a clicker, and those for scenes: Shift and a digit. */
+/** Handles a clicker's keys, and Shift with a digit for the scenes. */
 function onKey(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector('dialog[open]')) return;
   const isTyping =

@@ -1,12 +1,14 @@
-/** What presenting lays over the page: the scene and its step, blank screen, spotlight; and the window for the presenter's eyes. */
+/** The presenter's overlays (the bar with the current scene, the blank screen, the spotlight) and the window with the speaker notes. */
 import { t } from '@lingui/core/macro';
+import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { ObjectRef } from '../../../../protocol/events.ts';
 import { shows } from '../../../../scenarios/shows.ts';
+import { Button } from '../../../components/button.tsx';
+import { Menu } from '../../../components/menu.tsx';
 import { ownSize } from '../../../state/element-scale.ts';
-import { type Lens, useWorld } from '../../../state/world.ts';
-import { thingsOf } from '../../../views/canvas/lens-things.ts';
+import { useWorld } from '../../../state/world.ts';
+import { type ObjectBoxes, watchObjectBoxes } from '../../../views/canvas/object-boxes.ts';
 import type { Box } from '../../../views/canvas/scene.ts';
 import { beginShow, nextStep, stepBack, stopPresenting, usePresenter } from './presenter-state.ts';
 
@@ -18,68 +20,70 @@ export default function Presenter() {
   const openNotes = () => {
     const opened = window.open('', 'swarmscope-notes', 'width=560,height=640');
     setBlocked(opened === null);
-    if (opened) setNotes(dressed(opened, () => setNotes(null)));
+    if (opened) setNotes(prepareWindow(opened, () => setNotes(null)));
   };
-  const key = 'rounded-[3px] border border-line2 px-1 font-mono text-caption';
+  const scenes = shows.map((one, index) => ({
+    label: one.title,
+    shortcut: `Shift+${index + 1}`,
+    checked: one === show,
+    disabled: busy,
+    onAction: () => void beginShow(one),
+  }));
   return (
     <>
       <aside
-        aria-label={t`Presenting`}
-        className="fixed top-2 left-1/2 z-20 flex max-w-[calc(100vw-24px)] -translate-x-1/2 items-center gap-3 border border-line2 bg-chrome px-3 py-1 shadow-[0_4px_16px_#0004]"
+        aria-label={t`Presenter`}
+        className="fixed right-3 bottom-3 z-20 flex max-w-[calc(100vw-24px)] flex-wrap items-center gap-1.5 rounded-card border border-line2 bg-chrome p-1.5 shadow-overlay"
       >
-        {!notes && (
-          <button
-            type="button"
-            onClick={openNotes}
-            className="h-8 flex-none rounded-control border border-line2 px-3 hover:bg-raise"
-          >
-            {isBlocked ? t`The browser has blocked the window: try again` : t`Notes in a second window`}
-          </button>
+        <Menu variant={show ? 'quiet' : 'primary'} sections={[{ selection: 'single', items: scenes }]}>
+          {show ? `${show.title} ${next}/${show.steps.length}${busy ? ' …' : ''}` : t`Choose a scene`}
+        </Menu>
+        {show && (
+          <>
+            <Button icon={ChevronLeft} aria-label={t`Previous step`} shortcut="PageUp" onClick={() => void stepBack()} />
+            <Button
+              icon={ChevronRight}
+              aria-label={t`Next step`}
+              shortcut="PageDown"
+              disabled={next >= show.steps.length}
+              onClick={() => void nextStep()}
+            />
+          </>
         )}
-        <span className="flex-none text-small text-t2">
-          {show ? (
-            `${show.title} ${next}/${show.steps.length}${busy ? ' …' : ''}`
-          ) : (
-            <span>
-              <kbd className={key}>Shift</kbd> <kbd className={key}>1</kbd>–<kbd className={key}>{shows.length}</kbd>{' '}
-              {t`scenes`}
-            </span>
-          )}
-        </span>
-        <button
-          type="button"
-          onClick={stopPresenting}
-          className="h-8 flex-none rounded-control px-2 text-t2 hover:bg-raise"
-        >
+        {!notes && <Button onClick={openNotes}>{isBlocked ? t`Pop-up blocked. Try again` : t`Speaker notes`}</Button>}
+        <Button variant="quiet" onClick={stopPresenting}>
           {t`End`}
-        </button>
+        </Button>
       </aside>
       {spotlight && <Spotlight />}
       {blank && (
-        <div role="img" aria-label={t`Blank screen; B shows the page again`} className="fixed inset-0 z-50 bg-black" />
+        <div role="img" aria-label={t`Blank screen. Press B to show the page.`} className="fixed inset-0 z-50 bg-[#000]" />
       )}
       {notes && createPortal(<Notes />, notes.document.body)}
     </>
   );
 }
 
-/** Around the pointer, in pixels. */
+/** The radius of the spotlight around the pointer, in pixels. */
 const SPOT = 150;
-/** Left free around a thing. */
+/** The margin of the spotlight around an object. */
 const MARGIN = 14;
 
-/** The selected thing stays bright, else the one under the pointer, else a circle around the pointer. */
+/** Dims everything but the selected object, else the hovered one, else a circle around the pointer. */
 function Spotlight() {
   const spot = useRef<HTMLDivElement>(null);
-  // Ends with the element, before the next frame.
+  // A layout effect stops the loop before a frame can run without the element.
   useLayoutEffect(() => {
     let pointer = { x: innerWidth / 2, y: innerHeight / 3 };
     let frame = 0;
-    // Things move, too.
+    let boxes: ObjectBoxes = new Map();
+    const stopWatching = watchObjectBoxes((next) => {
+      boxes = next;
+    });
     const follow = () => {
-      const { selection, hover, lens } = useWorld.getState();
+      const { selection, hover } = useWorld.getState();
       const ref = selection ?? hover;
-      const place = (ref && placeOf(ref, lens)) || {
+      const place = (ref && spotAround(boxes.get(ref))) || {
         x: pointer.x - SPOT,
         y: pointer.y - SPOT,
         w: 2 * SPOT,
@@ -100,6 +104,7 @@ function Spotlight() {
     document.addEventListener('pointermove', move);
     follow();
     return () => {
+      stopWatching();
       cancelAnimationFrame(frame);
       document.removeEventListener('pointermove', move);
     };
@@ -111,9 +116,8 @@ function Spotlight() {
   );
 }
 
-/** Where a thing stands on the page; null: it is not on the stage. */
-function placeOf(ref: ObjectRef, lens: Lens): (Box & { round: number }) | null {
-  const box = thingsOf(lens)?.get(ref)?.box;
+/** Converts an object's box in the view to the spotlight's place on the page. */
+function spotAround(box: Box | undefined): (Box & { round: number }) | null {
   const stage = document.getElementById('stage');
   if (!box || !stage) return null;
   const { left, top } = stage.getBoundingClientRect();
@@ -127,29 +131,29 @@ function placeOf(ref: ObjectRef, lens: Lens): (Box & { round: number }) | null {
   };
 }
 
-/** What only the presenter sees: what this step is about, what comes next, and every scene. */
+/** The speaker notes: the current step, the next one, and the list of scenes. */
 function Notes() {
   const { show, next, busy } = usePresenter();
   const done = show?.steps[next - 1];
   const coming = show?.steps[next];
-  const button = 'rounded-control border border-line2 px-4 py-2 hover:bg-raise disabled:text-t3';
+  const note = coming?.note ?? '';
   return (
     <main className="min-h-dvh bg-chrome p-5 text-[20px] leading-[28px] text-t1">
       <h1 className="mb-3 text-heading font-[650]">{show?.title ?? t`Choose a scene`}</h1>
       {done && <p className="mb-4">{done.note}</p>}
       {show && (
         <p className="mb-4 text-t2">
-          {coming ? t`Next: ${coming.note}` : t`This was the last step. The world is yours to play in.`}
+          {coming ? t`Next: ${note}` : t`That was the last step. You can keep working with this cluster.`}
         </p>
       )}
       {show && (
         <p className="mb-5 flex gap-3">
-          <button type="button" className={button} disabled={next === 0 || busy} onClick={() => void stepBack()}>
+          <Button size="large" disabled={next === 0 || busy} onClick={() => void stepBack()}>
             {t`Back`}
-          </button>
-          <button type="button" className={button} disabled={!coming || busy} onClick={() => void nextStep()}>
-            {busy ? t`It is under way` : t`Next step`}
-          </button>
+          </Button>
+          <Button size="large" disabled={!coming || busy} onClick={() => void nextStep()}>
+            {busy ? t`Running…` : t`Next step`}
+          </Button>
         </p>
       )}
       <ol className="border-t border-line text-body">
@@ -168,16 +172,16 @@ function Notes() {
         ))}
       </ol>
       <p className="mt-4 text-small text-t2">
-        {t`PageDown: next step. PageUp: back. B or a full stop: blank. S: spotlight, on what is selected or under the pointer.`}
+        {t`PageDown: next step. PageUp: previous step. B or period: blank screen. S: spotlight on the selection or the pointer.`}
       </p>
     </main>
   );
 }
 
-/** The second window has the page's looks. */
-function dressed(other: Window, onClosed: () => void): Window {
+/** Gives the notes window the page's styles and theme. */
+function prepareWindow(other: Window, onClosed: () => void): Window {
   const { document: its } = other;
-  its.title = t`Swarmscope: notes`;
+  its.title = t`Swarmscope: speaker notes`;
   its.head.replaceChildren(
     ...[...document.querySelectorAll('link[rel="stylesheet"], style')].map((style) => {
       const copy = its.importNode(style, true);

@@ -1,31 +1,32 @@
-/** Worlds that were left earlier, to go on with one; those that can no longer be shown can be downloaded. */
+/** Lists the autosaved clusters. One that can no longer be opened can still be downloaded. */
 import { t } from '@lingui/core/macro';
 import { Download, Trash2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
+import { i18n } from '#i18n';
 import type { KeptSummary } from '../../../../protocol/kept.ts';
 import { openSession } from '../../../actions/shared-session.ts';
-import { IconButton } from '../../../components/icon-button.tsx';
+import { Button } from '../../../components/button.tsx';
 import { timeText } from '../../../narration/time-text.ts';
 import { downloadKept, dropKept, keptWorlds } from './kept-worlds.ts';
 
 export default function KeptList({ onOpened }: { onOpened: () => void }) {
   const [worlds, setWorlds] = useState<KeptSummary[]>([]);
   useEffect(() => {
-    // A served cluster has none.
-    keptWorlds().then(setWorlds, () => {});
+    // A served cluster has no autosave and rejects the call, which leaves the list empty.
+    keptWorlds().then(setWorlds, () => setWorlds([]));
   }, []);
   const shown = worlds.filter(({ inputs, aside }) => inputs > 0 || aside !== null);
   if (shown.length === 0) return null;
-  const open = async ({ id, elsewhere }: KeptSummary) => {
+  const open = async ({ id, elsewhere }: Pick<KeptSummary, 'id' | 'elsewhere'>) => {
     if (await openSession(elsewhere ? { copy: id } : { kept: [id] })) onOpened();
   };
   return (
     <section aria-labelledby="kept-worlds" className="mt-4">
       <h3 id="kept-worlds" className="mb-1 font-[650]">
-        {t`Left earlier`}
+        {t`Autosaved clusters`}
       </h3>
       <ul className="border-t border-line">
-        {shown.map((world) => (
+        {shown.map(({ title, ...world }) => (
           <li key={world.id} className="flex items-center border-b border-line">
             <button
               type="button"
@@ -33,24 +34,24 @@ export default function KeptList({ onOpened }: { onOpened: () => void }) {
               onClick={() => void open(world)}
               className="flex min-w-0 flex-1 flex-col px-3 py-[7px] text-left enabled:hover:bg-raise"
             >
-              <span className="font-semibold">{world.title}</span>
+              <span className="font-semibold">{title}</span>
               <span className="text-small text-t2">
                 {world.aside ?? `${timeText(world.at, 0)}, ${agoText(world.savedAt)}`}
-                {world.elsewhere && t` (open in another tab: opens a copy)`}
               </span>
+{world.elsewhere && <span className="text-small text-t2">{t`It is open in another tab, so this opens a copy.`}</span>}
             </button>
-            <IconButton
+            <Button variant="quiet"
               icon={Download}
-              name={t`Download ${world.title}`}
+              aria-label={t`Download ${title}`}
               onClick={() => void downloadKept(world.id)}
-              className="size-9"
+              
             />
             {!world.elsewhere && (
-              <IconButton
+              <Button variant="quiet"
                 icon={Trash2}
-                name={t`Let ${world.title} go`}
+                aria-label={t`Delete ${title}`}
                 onClick={() => void dropKept(world.id).then(setWorlds)}
-                className="size-9"
+                
               />
             )}
           </li>
@@ -63,7 +64,7 @@ export default function KeptList({ onOpened }: { onOpened: () => void }) {
 function agoText(at: number): string {
   const minutes = Math.round((Date.now() - at) / 60_000);
   if (minutes < 1) return t`just now`;
-  const words = new Intl.RelativeTimeFormat(t`en`);
+  const words = new Intl.RelativeTimeFormat(i18n.locale);
   if (minutes < 60) return words.format(-minutes, 'minute');
   return minutes < 48 * 60
     ? words.format(-Math.round(minutes / 60), 'hour')

@@ -1,4 +1,4 @@
-/** The worlds that the browser keeps: which there are, going on with one, letting one go, and saving one as a file. */
+/** Lists, deletes and downloads the autosaved clusters. */
 import type { KeptSummary } from '../../../../protocol/kept.ts';
 import { downloadText } from '../../../components/download.ts';
 import { call } from '../../../state/worker-client.ts';

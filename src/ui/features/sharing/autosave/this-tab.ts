@@ -1,12 +1,12 @@
 /**
- * Which world of the browser's store this tab goes on with. A tab that is opened again has its own; a new one goes on with the last of
- * all. An address that asks for something wins, but not when the same tab is merely loaded again.
+ * Decides which autosaved cluster this tab restores. A reloaded tab restores its own; a new tab restores the one saved last. A URL that names a
+ * scenario, lesson or session wins, except on a reload.
  */
 
-/** In `sessionStorage`: this tab's world; in `localStorage`: the last one of any tab. */
+/** Holds this tab's cluster in `sessionStorage`, and the one saved last by any tab in `localStorage`. */
 export const keptSetting = 'swarmscope.kept';
 
-/** Worlds to ask for, the best first; none: the page begins as its address says. */
+/** Returns the ids to try, best first. With none, the page starts as its URL says. */
 export function worldsToGoOnWith(): string[] {
   try {
     const { search, hash } = location;
@@ -14,13 +14,13 @@ export function worldsToGoOnWith(): string[] {
     const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
     const isAgain = navigation !== undefined && navigation.type !== 'navigate';
     const asks = hash.startsWith('#s=') || /[?&](start|lesson)=/.test(search);
-    // Loaded again before its new world is kept, the tab would come back to the one that it has left.
+    // Otherwise a reload before the first autosave would restore the previous cluster.
     if (asks && !isAgain) sessionStorage.removeItem(keptSetting);
     const ids = isAgain ? [sessionStorage[keptSetting]] : [];
     if (!asks) ids.push(localStorage[keptSetting]);
     return ids.filter((id, index): id is string => typeof id === 'string' && ids.indexOf(id) === index);
   } catch {
-    // Storage may be forbidden: then nothing was kept.
+    // If storage is blocked, nothing was saved.
     return [];
   }
 }

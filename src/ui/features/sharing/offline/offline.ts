@@ -1,22 +1,22 @@
-/** Registers what serves the page without a network, and says when a newer version of the page has come. */
+/** Registers the service worker that serves the page offline, and announces a new version of the page. */
 import { usePanels } from '../../../state/panels.ts';
 
-/** Called once, when everything else is there. */
+/** Call it once, after the page has loaded. */
 export async function startOffline(): Promise<void> {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator) || !location.protocol.startsWith('http')) return;
   const registration = await navigator.serviceWorker.register('./sw.js');
-  const tell = (): void => {
-    // The first version of all is no news.
+  const announce = (): void => {
+    // The first installation is not an update.
     if (registration.waiting && navigator.serviceWorker.controller)
       usePanels.getState().set({ kept: { is: 'new version' } });
   };
-  tell();
+  announce();
   registration.addEventListener('updatefound', () => {
-    registration.installing?.addEventListener('statechange', tell);
+    registration.installing?.addEventListener('statechange', announce);
   });
 }
 
-/** The newer version takes over; the world that is kept goes on in it. */
+/** Activates the new version and reloads; the autosaved cluster continues in it. */
 export async function takeNewVersion(): Promise<void> {
   const registration = await navigator.serviceWorker.getRegistration();
   if (!registration?.waiting) return location.reload();

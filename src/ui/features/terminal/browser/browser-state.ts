@@ -1,7 +1,4 @@
-/**
- * The browser window as a state: address, history, cookies, the page that shows and the connection it holds. It knows no simulated
- * fact: a page is what a container answered, over a request like any other.
- */
+/** The state of the Browser tab: address, history, cookies, the current page and its open connection. Every page comes from a real request. */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { CallResult, ConnectCall } from '../../../../protocol/network-call.ts';
@@ -9,17 +6,17 @@ import { type OpenRequest, openRequest } from '../../../state/page-network.ts';
 import { useWorld } from '../../../state/world.ts';
 import { addressOf, cookieFrom, follow, headerOf, type Place, placeOf } from './address.ts';
 
-/** What a form sends; null: a plain GET. */
+/** The submission of a form, or null for a plain GET. */
 type Sent = { method: 'POST'; body: string } | null;
 
-/** What shows: how a request ended. `number` tells one load of a page from the next. */
+/** The result of the last request. `number` distinguishes one load of a page from the next. */
 export interface ShownPage {
   number: number;
   place: Place;
   result: CallResult;
 }
 
-/** Values that a held connection has brought, by field; `state`: how it stands. */
+/** The values pushed over the page's open connection, by field. */
 export interface Live {
   fields: Readonly<Record<string, string>>;
   state: 'connecting' | 'connected' | 'lost';
@@ -30,9 +27,9 @@ interface BrowserState {
   address: string;
   page: ShownPage | null;
   loading: Place | null;
-  /** What cannot even be asked for. */
+  /** An error that prevented the request from being sent. */
   problem: string;
-  /** Places before and after the one that shows. */
+  /** The history before and after the current page. */
   back: readonly Place[];
   forward: readonly Place[];
   live: Live | null;
@@ -40,25 +37,25 @@ interface BrowserState {
   /** Goes where the address bar says. */
   go(): void;
   visit(place: Place, sent?: Sent): void;
-  /** A link or form of the page that shows. */
+  /** Follows a link or submits a form of the current page. */
   followLink(link: string, sent?: Sent): void;
   goBack(): void;
   goForward(): void;
   reload(): void;
   stop(): void;
-  /** Holds a connection for the page that shows; returns the way to end it. */
+  /** Keeps a connection open for the current page. Returns a function that closes it. */
   holdLive(place: Place): () => void;
 }
 
-/** As long as real browsers wait, more or less; in virtual time. */
+/** Roughly a real browser's timeout, in virtual time. */
 const TIMEOUT_MS = 60_000;
 const MAX_REDIRECTS = 10;
-/** After a held connection is lost, the page tries again after so much real time. */
+/** After a held connection is lost, the page tries again after this much real time. */
 const RECONNECT_MS = 1000;
 
 let pages = 0;
 let open: OpenRequest | null = null;
-/** By host, as browsers keep them: ports share them. */
+/** Cookies are stored by host and shared between its ports, as in real browsers. */
 const cookies = new Map<string, Map<string, string>>();
 
 const nothing = { page: null, loading: null, problem: '', back: [], forward: [], live: null };
@@ -71,11 +68,11 @@ export const useBrowser = create<BrowserState>()((set, get) => ({
   go() {
     const place = placeOf(get().address);
     if (place) get().visit(place);
-    else set({ problem: t`This is no address. Write http://, the name or address of a machine, and a port.` });
+    else set({ problem: t`That is not a valid address. Enter a node and a port, such as http://node1:80/.` });
   },
   visit(place, sent = null) {
     const { page, back, forward } = get();
-    // Another place begins anew what can be gone forward to; the same one again does not.
+    // Visiting another address clears the forward history; reloading does not.
     const moves = page !== null && addressOf(page.place) !== addressOf(place);
     void load(place, sent, moves ? { back: [...back, page.place], forward: [] } : { back, forward });
   },
@@ -83,7 +80,7 @@ export const useBrowser = create<BrowserState>()((set, get) => ({
     const { page, visit } = get();
     const place = page && follow(page.place, link);
     if (place) visit(place, sent);
-    else set({ problem: t`${link} leads out of the simulated network.` });
+    else set({ problem: t`${link} is outside the simulated network.` });
   },
   goBack() {
     const { back, forward, page } = get();
@@ -112,7 +109,7 @@ export const useBrowser = create<BrowserState>()((set, get) => ({
 
 const noLive: Live = { fields: {}, state: 'connecting' };
 
-// Another world: none of what was seen is there any more.
+// A new cluster resets the browser.
 useWorld.subscribe((state, before) => {
   if (state.worldNumber === before.worldNumber) return;
   useBrowser.getState().stop();
@@ -205,10 +202,10 @@ function holdLive(place: Place, change: (live: Partial<Live>) => void): () => vo
     request = openRequest(callTo(place, null), { pushed: take, closed: lost });
     request.result.then(
       (result) => {
-        // A failed one is told as closed as well.
+        // A failed connection is also reported as closed, which reconnects.
         if (!ended && result?.ok) take(result.response.body);
       },
-      // The world it was in is gone.
+      // The call rejects only when its cluster has been replaced.
       () => {},
     );
   };
@@ -220,14 +217,14 @@ function holdLive(place: Place, change: (live: Partial<Live>) => void): () => vo
   };
 }
 
-/** Fields of a JSON object, as words; what is none has no fields. */
+/** Returns the fields of a JSON object as strings, or none if the body is not an object. */
 function fieldsOf(body: string): Record<string, string> {
   try {
     const given: unknown = JSON.parse(body);
     if (typeof given !== 'object' || given === null) return {};
     return Object.fromEntries(Object.entries(given).map(([name, value]) => [name, String(value)]));
   } catch {
-    // Not JSON: the page goes on showing what it has.
+    // Not JSON: the page keeps its own values.
     return {};
   }
 }

@@ -1,13 +1,16 @@
-/** The browser window: an address bar, the page that a container answered with, who it was, and a load generator beside it. */
+/** The Browser tab: an address bar, the page that a container returned, which container that was, and the load generator. */
 import { t } from '@lingui/core/macro';
+import { Trans } from '@lingui/react/macro';
 import { ArrowLeft, ArrowRight, RotateCw, X } from 'lucide-react';
 import type { CallFailure, CallResult } from '../../../../protocol/network-call.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { IconButton } from '../../../components/icon-button.tsx';
-import { hopRule } from '../../../narration/hop-rule.ts';
+import { Button } from '../../../components/button.tsx';
 import { reasonText } from '../../../narration/reason-text.ts';
 import { taskName } from '../../../state/rows.ts';
 import { useWorld } from '../../../state/world.ts';
+import { routeOf } from '../../../views/network/route.ts';
+import { dropText } from '../../../views/network/route-text.ts';
+import { useNetworkView } from '../../../views/network/shown-request.ts';
 import { type ShownPage, useBrowser } from './browser-state.ts';
 import { LoadGenerator } from './load-generator.tsx';
 import { PageView } from './page-view.tsx';
@@ -31,9 +34,6 @@ export default function BrowserWindow() {
   );
 }
 
-/** On a phone: a thumb's size. */
-const iconSize = 'size-8 max-[720px]:size-11';
-
 function AddressBar() {
   const address = useBrowser((state) => state.address);
   const canGoBack = useBrowser((state) => state.back.length > 0);
@@ -48,12 +48,12 @@ function AddressBar() {
         go();
       }}
     >
-      {canGoBack && <IconButton icon={ArrowLeft} name={t`Back`} onClick={goBack} className={iconSize} />}
-      {canGoForward && <IconButton icon={ArrowRight} name={t`Forward`} onClick={goForward} className={iconSize} />}
+      {canGoBack && <Button variant="quiet" icon={ArrowLeft} aria-label={t`Back`} onClick={goBack} />}
+      {canGoForward && <Button variant="quiet" icon={ArrowRight} aria-label={t`Forward`} onClick={goForward} />}
       {loading ? (
-        <IconButton icon={X} name={t`Stop loading`} onClick={stop} className={iconSize} />
+        <Button variant="quiet" icon={X} aria-label={t`Stop loading`} onClick={stop} />
       ) : (
-        <IconButton icon={RotateCw} name={t`Load again`} onClick={reload} className={iconSize} />
+        <Button variant="quiet" icon={RotateCw} aria-label={t`Reload`} onClick={reload} />
       )}
       <input
         aria-label={t`Address`}
@@ -66,12 +66,7 @@ function AddressBar() {
         onFocus={(event) => event.target.select()}
         className="h-8 max-[720px]:h-11 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-3 font-mono text-small"
       />
-      <button
-        type="submit"
-        className="h-8 max-[720px]:h-11 rounded-control border border-line2 px-3 text-small font-[650] hover:bg-raise"
-      >
-        {t`Go`}
-      </button>
+<Button type="submit">{t`Go`}</Button>
     </form>
   );
 }
@@ -79,7 +74,7 @@ function AddressBar() {
 function Content() {
   const page = useBrowser((state) => state.page);
   const problem = useBrowser((state) => state.problem);
-  // Another page begins at its top.
+  // The key resets the scroll position for each page.
   return (
     <div key={page?.number} className="min-h-0 flex-1 overflow-y-auto px-5 py-3 max-[720px]:px-[14px]">
       {problem !== '' ? (
@@ -95,7 +90,7 @@ function Content() {
   );
 }
 
-/** Nothing has been asked for: what is published here. */
+/** The start page lists the published ports. */
 function Offers() {
   const offers = useWorld((state) =>
     state.snapshot
@@ -108,28 +103,25 @@ function Offers() {
   if (offers === '')
     return (
       <p className="text-t2">
-        {t`No service has a published port. Publish one:`} <code>docker service update --publish-add 8080:80 NAME</code>
-      </p>
-    );
+<Trans>No service has a published port. Publish one with <code>docker service update --publish-add 8080:80 NAME</code>.</Trans>
+</p>
+);
   return (
     <>
-      <p className="mb-1 text-t2">{t`Published here; any machine answers for any of them:`}</p>
-      <ul>
+      <p className="mb-1 text-t2">{t`Open a published port:`}</p>
+      <ul className="flex flex-wrap gap-2">
         {offers.split('\n').map((offer) => {
           const [service = '', address = ''] = offer.split(' ');
           return (
-            <li key={offer} className="my-1">
-              <button
-                type="button"
-                className="font-mono text-small underline underline-offset-2"
+<li key={offer}>
+<Button
                 onClick={() => {
                   setAddress(address);
                   go();
                 }}
               >
-                {address}
-              </button>{' '}
-              <span className="text-t2">{service}</span>
+<b>{service}</b> <span className="font-mono text-small">{address}</span>
+</Button>
             </li>
           );
         })}
@@ -140,7 +132,7 @@ function Offers() {
 
 type Failed = Extract<CallResult, { ok: false }>;
 
-/** A browser's words first, then what really happened, and where. */
+/** Shows a browser's error page, followed by where the packet was really dropped. */
 function Failure({ page, result }: { page: ShownPage; result: Failed }) {
   const reason = useWorld((state) => realReason(state.snapshot, result.flow));
   const { host, port } = page.place;
@@ -153,13 +145,7 @@ function Failure({ page, result }: { page: ShownPage; result: Failed }) {
       </p>
       {reason && <p className="max-w-prose text-t2">{reason}</p>}
       <p className="mt-3">
-        <button
-          type="button"
-          className="h-8 rounded-control border border-line2 px-3 text-small font-[650] hover:bg-raise max-[720px]:h-11"
-          onClick={() => useBrowser.getState().reload()}
-        >
-          {t`Try again`}
-        </button>
+<Button onClick={() => useBrowser.getState().reload()}>{t`Try again`}</Button>
       </p>
     </div>
   );
@@ -172,7 +158,7 @@ function failureWords({ reason, connected }: Failed, host: string): string {
     case 'connection refused':
       return t`${host} refused to connect`;
     case 'timed out':
-      return connected ? t`${host} did not send an answer` : t`${host} took too long to respond`;
+      return connected ? t`${host} did not send a response` : t`${host} took too long to respond`;
     case 'connection reset':
       return t`${host} closed the connection`;
     case 'host unreachable':
@@ -181,7 +167,7 @@ function failureWords({ reason, connected }: Failed, host: string): string {
   }
 }
 
-/** The code that people search for, as Chromium has it. */
+/** Returns Chromium's error code, which is what people search for. */
 function failureCode({ reason, connected }: Failed): string {
   switch (reason) {
     case 'name not found':
@@ -198,64 +184,55 @@ function failureCode({ reason, connected }: Failed): string {
   }
 }
 
-function failureDetail(reason: CallFailure, address: string, port: number): string {
-  return reason === 'name not found' ? `${address}: no such host` : t`${address} port ${port}: ${reason}`;
+function failureDetail(failure: CallFailure, address: string, port: number): string {
+  const reason = reasonText(failure);
+  return failure === 'name not found' ? t`${address}: no such host` : t`${address} port ${port}: ${reason}`;
 }
 
-/** Where the packet went no further, as its hops have it. */
-function realReason(snapshot: Snapshot | null, flow: number): string {
-  const hops = snapshot?.network?.flows.find(({ id }) => id === flow)?.hops ?? [];
-  const hop = hops.findLast(({ result }) => result === 'dropped');
-  return hop
-    ? [hop.machine && t`On ${hop.machine}:`, hop.detail ? reasonText(hop.detail) : hopRule(hop.rule)]
-        .filter(Boolean)
-        .join(' ')
-    : '';
+/** Explains where the request's packet was dropped. Empty if none was. */
+function realReason(snapshot: Snapshot | null, id: number): string {
+  const flow = snapshot?.network?.flows.find((one) => one.id === id);
+  if (!snapshot || !flow) return '';
+  const route = routeOf(snapshot, flow);
+  return route.drop ? dropText(snapshot, route, route.drop.hop) : '';
 }
 
-/** Status, who answered, how long it took, and the way to its hops. */
+/** Shows the response status, which container answered and how long it took, with a button to the Network view. */
 function StatusLine() {
   const loading = useBrowser((state) => state.loading);
   const page = useBrowser((state) => state.page);
-  const stands = useWorld((state) => !state.time.playing);
-  const words = useWorld((state) => (page ? statusWords(state.snapshot, page.result) : ''));
+  const isPaused = useWorld((state) => !state.time.playing);
+  const status = useWorld((state) => (page ? statusText(state.snapshot, page.result) : ''));
   const flow = page?.result.flow ?? 0;
+  const address = loading ? `${loading.host}:${loading.port}` : '';
+  const follow = () => {
+    useNetworkView.getState().pick(flow);
+    useWorld.getState().setLens('network');
+  };
   return (
     <p
       role="status"
-      aria-label={t`Answer`}
+      aria-label={t`Response`}
       className="flex min-h-7 flex-none flex-wrap items-center gap-x-3 border-t border-line px-5 py-0.5 text-small text-t2 max-[720px]:px-[14px]"
     >
-      {loading ? (
-        <span>
-          {t`Waiting for`} {loading.host}:{loading.port}
-          {stands && t`; time stands still`}
-        </span>
-      ) : (
-        <>
-          <span>{words}</span>
-          {flow > 0 && (
-            <button
-              type="button"
-              className="text-t1 underline underline-offset-2"
-              onClick={() => useWorld.getState().select(`flow:${flow}`)}
-            >
-              {t`Follow the request`}
-            </button>
-          )}
-        </>
+      {loading ? (isPaused ? t`Waiting for ${address}. Time is paused.` : t`Waiting for ${address}…`) : <span>{status}</span>}
+      {!loading && flow > 0 && (
+        <Button size="small" onClick={follow}>
+          {t`Follow the request`}
+        </Button>
       )}
     </p>
   );
 }
 
-function statusWords(snapshot: Snapshot | null, result: CallResult): string {
+function statusText(snapshot: Snapshot | null, result: CallResult): string {
   const took = `${result.tookMs.toFixed(result.tookMs < 10 ? 2 : 0)} ms`;
-  if (!result.ok) return `${result.reason} · ${took}`;
+  if (!result.ok) return `${reasonText(result.reason)} · ${took}`;
   const { servedBy, response } = result;
-  const task = servedBy && snapshot?.tasks.find((row) => row.containerId === servedBy.container);
-  const who = servedBy
-    ? t`${task ? `${taskName(task)}, ` : ''}container ${servedBy.container.slice(0, 12)} on ${servedBy.machine}`
-    : '';
-  return [response.status > 0 ? String(response.status) : 'text', who, took].filter(Boolean).join(' · ');
+  const status = response.status > 0 ? String(response.status) : t`not HTTP`;
+  if (!servedBy) return `${status} · ${took}`;
+  const task = snapshot?.tasks.find(({ containerId }) => containerId === servedBy.container);
+  const [container, node] = [servedBy.container.slice(0, 12), servedBy.machine];
+  const server = t`container ${container} on ${node}`;
+  return `${status} · ${task ? `${taskName(task)}, ` : ''}${server} · ${took}`;
 }

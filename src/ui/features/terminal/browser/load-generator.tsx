@@ -1,11 +1,13 @@
-/** The load generator beside the browser window: so many requests per second to one place, and what became of them. */
+/** The load generator of the Browser tab: it sends requests at a fixed rate and counts their outcomes. */
 import { t } from '@lingui/core/macro';
 import { Play, Square } from 'lucide-react';
 import { type FormEvent, useMemo, useState } from 'react';
 import type { LoadView } from '../../../../protocol/network-view.ts';
 import type { Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
+import { Button } from '../../../components/button.tsx';
 import { type Identity, serviceIdentity } from '../../../look/identity.ts';
 import type { Theme } from '../../../look/palette.ts';
+import { reasonText } from '../../../narration/reason-text.ts';
 import { useThrottled } from '../../../state/hooks.ts';
 import { startLoad, stopLoad } from '../../../state/page-network.ts';
 import { serviceWithId, taskName } from '../../../state/rows.ts';
@@ -18,7 +20,7 @@ const MAX_PER_SECOND = 1000;
 const TIMEOUT_MS = 5000;
 /** More containers than this are counted, not listed. */
 const MOST_ROWS = 60;
-/** Counts are read, not watched: so often they are new. */
+/** The counts refresh at this interval, so that they can be read. */
 const COUNTS_MS = 200;
 
 export function LoadGenerator() {
@@ -31,9 +33,9 @@ export function LoadGenerator() {
   );
 }
 
-/** The load that runs, else the last one. */
+/** Returns the running load, else the last one. The cluster's background clients have their own controls. */
 function shownLoad(): LoadView | undefined {
-  const loads = useWorld.getState().snapshot?.network?.loads ?? [];
+  const loads = (useWorld.getState().snapshot?.network?.loads ?? []).filter(({ ambient }) => !ambient);
   return loads.findLast(({ running }) => running) ?? loads.at(-1);
 }
 
@@ -42,11 +44,11 @@ function Controls({ running }: { running: LoadView | null }) {
   const first = useWorld((state) => (state.snapshot ? placesPublished(state.snapshot)[0]?.address : undefined));
   const [typed, setTyped] = useState<string | null>(null);
   const [perSecond, setPerSecond] = useState('50');
-  const [everyMachine, setEveryMachine] = useState(false);
+  const [isEveryNode, setEveryNode] = useState(false);
   const [problem, setProblem] = useState('');
   const usual = current ? `http://${current.host}:${current.port}/` : first?.replace(/\/\/[^:]+/, '//node1');
   const goal = running?.targets[0];
-  // While it runs, what it was started with; the page beside it may be another by now.
+  // A running load shows its own target, whatever page the browser has moved on to.
   const target = goal ? `http://${goal.host}:${goal.port}/` : (typed ?? usual ?? 'http://node1:80/');
   const press = (event: FormEvent) => {
     event.preventDefault();
@@ -58,12 +60,12 @@ function Controls({ running }: { running: LoadView | null }) {
     }
     const place = placeOf(target);
     const rate = Number(perSecond);
-    if (!place) setProblem(t`The target is no address.`);
+    if (!place) setProblem(t`The target is not a valid address.`);
     else if (!(rate >= 1 && rate <= MAX_PER_SECOND))
-      setProblem(t`Between 1 and ${MAX_PER_SECOND} requests per second.`);
+      setProblem(t`Enter a rate between 1 and ${MAX_PER_SECOND} requests per second.`);
     else {
       const names = useWorld.getState().snapshot?.machines.map(({ name }) => name) ?? [];
-      const targets = (everyMachine ? names : [place.host]).map((host) => ({ host, port: place.port }));
+      const targets = (isEveryNode ? names : [place.host]).map((host) => ({ host, port: place.port }));
       startLoad({ targets, path: place.path, perSecond: rate, timeoutMs: TIMEOUT_MS }).catch(failed);
     }
   };
@@ -72,7 +74,7 @@ function Controls({ running }: { running: LoadView | null }) {
   return (
     <form onSubmit={press} className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1">
       <input
-        aria-label={t`Target of the load`}
+        aria-label={t`Load target`}
         value={target}
         disabled={running !== null}
         spellCheck={false}
@@ -95,21 +97,17 @@ function Controls({ running }: { running: LoadView | null }) {
       <label className="flex items-center gap-1.5 whitespace-nowrap text-t2">
         <input
           type="checkbox"
-          checked={running ? running.targets.length > 1 : everyMachine}
+          checked={running ? running.targets.length > 1 : isEveryNode}
           disabled={running !== null}
-          onChange={(event) => setEveryMachine(event.target.checked)}
+          onChange={(event) => setEveryNode(event.target.checked)}
         />
-        {t`every machine in turn`}
+        {t`All nodes`}
       </label>
-      <button
-        type="submit"
-        className="ml-auto inline-flex h-8 flex-none items-center gap-1.5 rounded-control border border-line2 px-3 max-[720px]:h-11 font-[650] hover:bg-raise"
-      >
-        {running ? <Square size={14} aria-hidden="true" /> : <Play size={14} aria-hidden="true" />}
-        {running ? t`Stop` : t`Load`}
-      </button>
+<Button type="submit" icon={running ? Square : Play} className="ml-auto">
+{running ? t`Stop` : t`Start load`}
+</Button>
       {problem !== '' && (
-        <p role="alert" className="w-full">
+        <p role="alert" className="w-full text-danger">
           {problem}
         </p>
       )}
@@ -129,34 +127,23 @@ function Counts({ load }: { load: LoadView }) {
     .map(([id, count]) => ({ id, count, ...whose(snapshot, byContainer.get(id), id, theme) }));
   const failures = gatheredFailures(load);
   const most = Math.max(1, ...rows.map(({ count }) => count), ...failures.map(({ count }) => count));
-  const { sent, answered, failed } = load.lastSecond;
+  const { inFlight } = load;
+  const [total, recent] = [countsText(load), countsText(load.lastSecond)];
+  const [median, p95, max] = [ms(load.latency.median), ms(load.latency.p95), ms(load.latency.most)];
+  const hidden = all.length - MOST_ROWS;
   return (
-    <div className="min-h-0 flex-1 overflow-y-auto pr-1">
-      <p className="text-t2">
-        {load.sent} {t`sent,`} {load.answered} {t`answered,`} {load.failed} {t`failed`}
-        {load.inFlight > 0 && t`, ${load.inFlight} on the way`}
-      </p>
-      {load.running && (
-        <p className="text-t2">
-          {t`in the last second:`} {sent} {t`sent,`} {answered} {t`answered,`} {failed} {t`failed`}
-        </p>
-      )}
-      <p className="mb-1 text-t2">
-        {t`latency: median`} {ms(load.latency.median)}
-        {t`, p95`} {ms(load.latency.p95)}
-        {t`, most`} {ms(load.latency.most)}
-      </p>
-      <ul aria-label={t`Answers by container`}>
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard.
+    <div tabIndex={0} className="min-h-0 flex-1 overflow-y-auto pr-1">
+      <p className="text-t2">{inFlight > 0 ? t`Total: ${total}, ${inFlight} in flight` : t`Total: ${total}`}</p>
+      {load.running && <p className="text-t2">{t`Last second: ${recent}`}</p>}
+      <p className="mb-1 text-t2">{t`Latency: median ${median}, p95 ${p95}, max ${max}`}</p>
+      <ul aria-label={t`Responses by container`}>
         {rows
           .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
           .map(({ id, name, title, identity, count }) => (
             <CountBar key={id} name={name} title={title} count={count} share={count / most} identity={identity} />
           ))}
-        {all.length > MOST_ROWS && (
-          <li className="text-t2">
-            {t`and`} {all.length - MOST_ROWS} {t`more`}
-          </li>
-        )}
+{hidden > 0 && <li className="text-t2">{t`+${hidden} more`}</li>}
         {failures.map(({ words, count }) => (
           <li key={words} className="pt-0.5">
             <CountLine name={t`✕ failed`} count={count} share={count / most} identity={null} />
@@ -168,11 +155,15 @@ function Counts({ load }: { load: LoadView }) {
   );
 }
 
-/** Failures by what happened to them, wherever that was, the most first. */
+function countsText({ sent, answered, failed }: LoadView['lastSecond']): string {
+  return t`${sent} sent, ${answered} answered, ${failed} failed`;
+}
+
+/** Groups the failures by cause, the most frequent first. */
 function gatheredFailures({ failures }: LoadView): { words: string; count: number }[] {
   const found = new Map<string, number>();
   for (const { reason, detail, count } of failures) {
-    const words = detail ? `${reason}: ${detail}` : reason;
+    const words = detail ? `${reasonText(reason)}: ${reasonText(detail)}` : reasonText(reason);
     found.set(words, (found.get(words) ?? 0) + count);
   }
   return [...found].map(([words, count]) => ({ words, count })).sort((a, b) => b.count - a.count);
@@ -193,7 +184,7 @@ interface LineProps {
   identity: Identity | null;
 }
 
-/** A failure has no hue: its bar is an outline. */
+/** A row without a service, such as a failure, has an outline instead of a filled bar. */
 function CountLine({ name, count, share, identity }: LineProps) {
   const paint = identity
     ? { background: identity.fill, borderColor: identity.edge }
@@ -209,7 +200,7 @@ function CountLine({ name, count, share, identity }: LineProps) {
   );
 }
 
-/** The task that a container was made for, as long as it is known. */
+/** Names a container by its task, as long as the task is known. */
 function whose(
   snapshot: Snapshot,
   task: TaskView | undefined,
@@ -217,10 +208,12 @@ function whose(
   theme: Theme,
 ): { name: string; title: string; identity: Identity | null } {
   const service = task && serviceWithId(snapshot, task.serviceId);
-  if (!task) return { name: id.slice(0, 12) || t`a machine`, title: t`container ${id.slice(0, 12)}`, identity: null };
+  const container = id.slice(0, 12);
+  if (!task) return { name: container || t`a node`, title: container, identity: null };
+  const node = task.machine ?? '?';
   return {
     name: taskName(task),
-    title: t`container ${id.slice(0, 12)} on ${task.machine ?? t`no node`}`,
+    title: t`container ${container} on ${node}`,
     identity: service ? serviceIdentity(service.hueIndex, theme) : null,
   };
 }

@@ -58,7 +58,7 @@ export function PageView({ page }: { page: ShownPage }) {
   if (isHtml) return <HtmlPage key={page.number} page={page} html={body} />;
   return (
     <pre className="font-mono text-small break-words whitespace-pre-wrap">
-      {body === '' ? t`An empty answer (${status}).` : body}
+      {body === '' ? t`Empty response (status ${status}).` : body}
     </pre>
   );
 }
@@ -76,7 +76,7 @@ function HtmlPage({ page, html }: { page: ShownPage; html: string }) {
     <article aria-label={parsed.title || t`Page`} className="text-body">
       {childrenOf(parsed.body, live?.fields ?? {})}
       {live?.state === 'lost' && (
-        <p className="mt-2 text-small text-t2">{t`The connection for news has ended; trying again.`}</p>
+        <p className="mt-2 text-small text-t2">{t`The connection for live updates was lost. Reconnecting…`}</p>
       )}
     </article>
   );

@@ -1,15 +1,15 @@
-/** The handout of the bookmarked moments: a page of its own with pictures and captions, to be printed or saved. */
-
+/** Builds the handout: a standalone page with a picture and a caption for each bookmark. */
+import { t } from '@lingui/core/macro';
+import { i18n } from '#i18n';
 import { bookmarksOf, goToBookmark, useBookmarks, usualName } from '../../actions/bookmarks.ts';
 import { shareMoment } from '../../actions/shared-session.ts';
 import { lookAt, setPlaying, showBranch } from '../../actions/time-control.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { isPast, useWorld } from '../../state/world.ts';
 import { painted } from '../../views/canvas/painted.ts';
-import { stageCanvas } from './pictures.ts';
+import { viewPicture } from './pictures.ts';
 import { qrCode } from './qr-code.ts';
 
-/** A moment on the page. */
 export interface Figure {
   at: number;
   caption: string;
@@ -17,7 +17,7 @@ export interface Figure {
   picture: string;
 }
 
-/** Goes to each bookmarked moment and takes its picture, then comes back. The page has no scripts. */
+/** Visits each bookmark to take its picture, then returns to the moment shown. The resulting page has no scripts. */
 export async function handout(): Promise<string> {
   const before = useWorld.getState();
   const { address } = await shareMoment();
@@ -26,10 +26,10 @@ export async function handout(): Promise<string> {
     await goToBookmark(bookmark);
     before.setLens(bookmark.lens ?? before.lens);
     await painted();
-    // Who has given it no name of its own hears what the narrator says.
-    const said = document.querySelector('main [role="status"]')?.textContent?.trim() ?? '';
-    const caption = bookmark.name === usualName(bookmark.at) ? said : bookmark.name;
-    figures.push({ at: bookmark.at, caption, picture: (await stageCanvas(1.5)).toDataURL('image/png') });
+    // A bookmark without a name of its own gets the page's caption.
+    const pageCaption = document.querySelector('main [role="status"]')?.textContent?.trim() ?? '';
+    const caption = bookmark.name === usualName(bookmark.at) ? pageCaption : bookmark.name;
+    figures.push({ at: bookmark.at, caption, picture: (await viewPicture(1.5)).toDataURL('image/png') });
   }
   if (useWorld.getState().branch !== before.branch) await showBranch(before.branch);
   await lookAt(isPast(before) ? { at: before.snapshot?.now ?? 0 } : 'now');
@@ -45,7 +45,7 @@ export function handoutPage(title: string, marks: readonly Figure[], code: strin
       `<figure><img src="${escaped(picture)}" alt=""><figcaption><b>${index + 1}. ${timeText(at, 1)}</b> ${escaped(caption)}</figcaption></figure>`,
   );
   return `<!doctype html>
-<html lang="en">
+<html lang="${i18n.locale}">
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src data:; style-src 'unsafe-inline'">
 <title>${escaped(title)}</title>
@@ -64,19 +64,19 @@ export function handoutPage(title: string, marks: readonly Figure[], code: strin
 <main>
 ${figures.join('\n')}
 </main>
-${code ? `<footer>${code}<p>This opens this swarm in a browser, to look around and go on from there.</p></footer>` : ''}
+${code ? `<footer>${code}<p>${escaped(t`Scan the code to open this cluster in a browser and continue from here.`)}</p></footer>` : ''}
 </html>
 `;
 }
 
-/** One path, with the four modules of quiet around it that readers need. */
+/** Draws the code as one path, with the quiet zone of four modules that scanners need. */
 export function qrSvg(rows: readonly (readonly boolean[])[]): string {
   const size = rows.length + 8;
   const path = rows
     .flatMap((row, y) => row.flatMap((dark, x) => (dark ? [`M${x + 4} ${y + 4}h1v1h-1z`] : [])))
     .join('');
   return (
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${size} ${size}" shape-rendering="crispEdges" role="img" aria-label="QR code of the link">` +
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${size} ${size}" shape-rendering="crispEdges" role="img" aria-label="${escaped(t`QR code of the link`)}">` +
     `<rect width="${size}" height="${size}" fill="#fff"/><path fill="#000" d="${path}"/></svg>`
   );
 }

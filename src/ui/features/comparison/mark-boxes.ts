@@ -1,0 +1,39 @@
+/** Finds the boxes of the objects that differ between the two sides, in the current view and in the pixels of `#stage`. */
+import { measureIn, objectBoxes } from '../../views/canvas/object-boxes.ts';
+import type { Box } from '../../views/canvas/scene.ts';
+import type { Marked } from './differences.ts';
+
+export interface Mark {
+  box: Box;
+  /** Nodes get a lighter frame than the things inside them. */
+  isNode: boolean;
+}
+
+/** More frames than this would hide the picture. */
+const MAX_MARKS = 80;
+
+export function markBoxes(stage: HTMLElement, marked: ReadonlySet<Marked>): Mark[] {
+  if (marked.size === 0) return [];
+  const measure = measureIn(stage);
+  const parts = [...stage.querySelectorAll('[data-shows]')].map(
+    (element) => [element.getAttribute('data-shows') as Marked, measure(element)] as const,
+  );
+  const marks = [...objectBoxes(), ...parts]
+    .filter(([ref]) => marked.has(ref))
+    .map(([ref, box]) => ({ box, isNode: ref.startsWith('machine:') }));
+  const log = logBox(stage, marked);
+  return [...(log ? [{ box: log, isNode: false }] : []), ...marks].slice(0, MAX_MARKS);
+}
+
+/** Returns one box around the Raft log entries from the first one that differs. */
+function logBox(stage: HTMLElement, marked: ReadonlySet<Marked>): Box | null {
+  const first = [...marked].find((ref) => ref.startsWith('log:'))?.slice('log:'.length);
+  if (first === undefined) return null;
+  const cells = [...stage.querySelectorAll('[data-log-index]')]
+    .filter((cell) => Number(cell.getAttribute('data-log-index')) >= Number(first))
+    .map(measureIn(stage));
+  if (cells.length === 0) return null;
+  const [x, y] = [Math.min(...cells.map((cell) => cell.x)), Math.min(...cells.map((cell) => cell.y))];
+  const [right, bottom] = [Math.max(...cells.map((cell) => cell.x + cell.w)), Math.max(...cells.map((cell) => cell.y + cell.h))];
+  return { x, y, w: right - x, h: bottom - y };
+}
