@@ -188,7 +188,7 @@ export interface LoadView {
 export interface LoadFailure {
   readonly machine: string;
   readonly room: Room | '';
-  readonly reason: string;
+  readonly reason: DropReason | FlowFailureReason;
   readonly detail: string;
   readonly detailCode?: DropDetail;
   readonly count: number;

@@ -55,7 +55,10 @@ export const shows: readonly Show[] = [
         note: t`The leader is powered off. The followers do not know yet: each waits 10 to 19 seconds for a heartbeat.`,
         moves: [plain('power-off', 'node1')],
       },
-      { note: t`The follower whose election timeout expires first requests votes and becomes the leader.`, moves: [wait(20)] },
+      {
+        note: t`The follower whose election timeout expires first requests votes and becomes the leader.`,
+        moves: [wait(20)],
+      },
       {
         note: t`The old leader restarts, sees the higher term and rejoins as a follower.`,
         moves: [plain('power-on', 'node1'), wait(8)],
@@ -79,7 +82,10 @@ export const shows: readonly Show[] = [
           wait(1),
         ],
       },
-      { note: t`The leader fails. Two managers remain, and a candidate needs both votes.`, moves: [plain('power-off', 'node1')] },
+      {
+        note: t`The leader fails. Two managers remain, and a candidate needs both votes.`,
+        moves: [plain('power-off', 'node1')],
+      },
       {
         note: t`Both become candidates and vote for themselves, so neither gets a majority. The election in the next term decides.`,
         moves: [wait(2)],
@@ -92,7 +98,10 @@ export const shows: readonly Show[] = [
     start: lessonStart(t`The leader is isolated`, usual),
     lens: 'raft',
     steps: [
-      { note: t`The leader keeps running, but it is disconnected from the network. Ask: who is the leader now?`, moves: [wait(3), plain('cable-cut', 'node1')] },
+      {
+        note: t`The leader keeps running, but it is disconnected from the network. Ask: who is the leader now?`,
+        moves: [wait(3), plain('cable-cut', 'node1')],
+      },
       {
         note: t`It cannot reach a majority and steps down, and the other two elect a new leader. At no time can two leaders commit.`,
         moves: [wait(25)],

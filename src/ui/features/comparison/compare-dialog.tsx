@@ -121,9 +121,7 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
   };
   return (
     <form onSubmit={submit} aria-label={t`Another seed or setting`}>
-      <h3 className="mt-4 text-body font-[650]">
-{t`Compare ${title} (seed ${ownSeed}) with other settings`}
-      </h3>
+      <h3 className="mt-4 text-body font-[650]">{t`Compare ${title} (seed ${ownSeed}) with other settings`}</h3>
       <div className="mt-2 flex flex-wrap items-end gap-3">
         <p>
           <label htmlFor={ids.seed} className="block text-caption text-t2">
@@ -179,11 +177,7 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
           />
           {t`Pre-vote`}
         </label>
-        <Button variant="primary" size="large"
-          type="submit"
-          disabled={disabled || left === settingWords(start, start)}
-
-        >
+        <Button variant="primary" size="large" type="submit" disabled={disabled || left === settingWords(start, start)}>
           {t`Compare`}
         </Button>
       </div>

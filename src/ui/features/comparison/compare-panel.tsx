@@ -16,18 +16,24 @@ export default function ComparePanel() {
   const both = useComparison((state) => state.both);
   if (!active) return null;
   return (
-    <section
-      aria-label={t`Comparison`}
-      className="flex min-h-0 flex-1 flex-col"
-    >
+    <section aria-label={t`Comparison`} className="flex min-h-0 flex-1 flex-col">
       <header className="flex items-start gap-3 px-5 pt-3 max-[720px]:px-[14px] max-[720px]:pt-0">
         <div className="min-w-0 flex-1">
           <h2 className="text-heading font-[650]">{active.title}</h2>
           <p className="text-small text-t2">{active.about}</p>
         </div>
-<Button variant="quiet" icon={X} aria-label={t`End the comparison`} onClick={() => void endComparison()} className="-mr-2" />
+        <Button
+          variant="quiet"
+          icon={X}
+          aria-label={t`End the comparison`}
+          onClick={() => void endComparison()}
+          className="-mr-2"
+        />
       </header>
-      <ScrollRegion name={t`Actions and differences`} className="min-h-0 flex-1 overflow-y-auto px-5 pb-3 max-[720px]:px-[14px]">
+      <ScrollRegion
+        name={t`Actions and differences`}
+        className="min-h-0 flex-1 overflow-y-auto px-5 pb-3 max-[720px]:px-[14px]"
+      >
         <label className="mt-2 flex min-h-6 items-center gap-2 text-small text-t2 max-[720px]:min-h-11">
           <input
             type="checkbox"
@@ -60,7 +66,6 @@ function Moves() {
             setBusy(move.label);
             void makeMove(move).finally(() => setBusy(''));
           }}
-
         >
           {move.label}
         </Button>
@@ -76,9 +81,7 @@ function Repeated() {
   if (!repeated || repeated.exit === 0) return null;
   return (
     <p role="status" className="mt-2 border-l-2 border-danger pl-3 text-small">
-      <b className="font-[650]">
-        {t`The command failed on the side “${right}”:`}
-      </b>{' '}
+      <b className="font-[650]">{t`The command failed on the side “${right}”:`}</b>{' '}
       <code className="font-mono break-words">{repeated.screen.trim() || `exit ${repeated.exit}`}</code>
     </p>
   );
@@ -95,7 +98,7 @@ function DifferenceList({ left, right }: { left: string; right: string }) {
   return (
     <>
       <h3 className="mt-3 text-body font-[650]" aria-live="polite">
-{count === 0 ? t`No differences` : plural(count, { one: '# difference', other: '# differences' })}
+        {count === 0 ? t`No differences` : plural(count, { one: '# difference', other: '# differences' })}
       </h3>
       {found.length > 0 && (
         <table className="mt-1 w-full table-fixed border-collapse text-small">
@@ -119,11 +122,7 @@ function DifferenceList({ left, right }: { left: string; right: string }) {
           </tbody>
         </table>
       )}
-      {found.length > SHOWN && (
-        <p className="text-caption text-t3">
-          {t`+${hidden} more`}
-        </p>
-      )}
+      {found.length > SHOWN && <p className="text-caption text-t3">{t`+${hidden} more`}</p>}
     </>
   );
 }

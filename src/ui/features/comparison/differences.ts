@@ -1,9 +1,9 @@
 /** Lists the differences between two snapshots. Objects are matched by name (`web.2`, `node3`), since their ids differ. */
 import { plural, t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import type { LoadView } from '../../../protocol/network-view.ts';
+import type { LoadFailure, LoadView } from '../../../protocol/network-view.ts';
 import type { MachineView, RaftView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
-import { reasonText } from '../../narration/reason-text.ts';
+import { dropReasonText } from '../../narration/reasons.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
 import { networkDifferences } from './network-differences.ts';
 import { paired } from './paired.ts';
@@ -65,7 +65,8 @@ function ofSwarm(left: Snapshot, right: Snapshot): Difference[] {
 
 function quorumText({ quorum }: Snapshot): string {
   if (!quorum) return t`no swarm`;
-  const { reachable, managers, needed } = quorum;
+  const { members, needed } = quorum;
+  const [reachable, managers] = [members.filter((member) => member.reachable).length, members.length];
   return t`${reachable} of ${managers} managers, ${needed} needed`;
 }
 
@@ -119,24 +120,22 @@ interface Sum {
 }
 
 function sumOf(loads: readonly LoadView[]): Sum {
-  const reasons = new Map<string, number>();
+  const reasons = new Map<LoadFailure['reason'], number>();
   const answering = new Set<string>();
   const sum = { sent: 0, failed: 0 };
   for (const load of loads) {
     sum.sent += load.sent;
     sum.failed += load.failed;
-    for (const { reason, count } of load.failures)
-      reasons.set(reason, (reasons.get(reason) ?? 0) + count);
+    for (const { reason, count } of load.failures) reasons.set(reason, (reasons.get(reason) ?? 0) + count);
     for (const container of Object.keys(load.byContainer)) answering.add(container);
   }
   const [most] = [...reasons].sort((a, b) => b[1] - a[1]);
-  return { ...sum, why: most?.[0] ?? '', answering: answering.size };
+  return { ...sum, why: most ? dropReasonText(most[0]) : '', answering: answering.size };
 }
 
-function lostWords({ sent, failed, why }: Sum): string {
+function lostWords({ sent, failed, why: reason }: Sum): string {
   if (sent === 0) return t`none sent`;
-  const reason = reasonText(why);
-  return why === '' ? t`${failed} of ${sent}` : t`${failed} of ${sent} (${reason})`;
+  return reason === '' ? t`${failed} of ${sent}` : t`${failed} of ${sent} (${reason})`;
 }
 
 function ofServices(left: Snapshot, right: Snapshot): Difference[] {
@@ -181,7 +180,8 @@ function newTasks(service: ServiceView, { tasks }: Snapshot): string {
 function ofMachines(left: Snapshot, right: Snapshot): Difference[] {
   return paired(left.machines, right.machines, ({ name }) => name).flatMap(([name, a, b]) => {
     const refs = { left: machineRef(a?.name), right: machineRef(b?.name) };
-    const roles = a?.raft && b?.raft ? [{ what: t`Raft role of ${name}`, left: a.raft.role, right: b.raft.role, refs }] : [];
+    const roles =
+      a?.raft && b?.raft ? [{ what: t`Raft role of ${name}`, left: a.raft.role, right: b.raft.role, refs }] : [];
     return [
       {
         what: name,
@@ -198,7 +198,8 @@ function machineWords(side: Snapshot, machine: MachineView): string {
   const node = nodeOfMachine(side, machine.name);
   const words = [node ? node.role : t`not in the swarm`];
   if (!machine.power) words.push(t`powered off`);
-  else if (machine.daemon !== 'running') words.push(machine.daemon === 'starting' ? t`daemon starting` : t`daemon stopped`);
+  else if (machine.daemon !== 'running')
+    words.push(machine.daemon === 'starting' ? t`daemon starting` : t`daemon stopped`);
   if (!machine.cable) words.push(t`disconnected`);
   if (node && node.state !== 'ready') words.push(node.state);
   if (node && node.availability !== 'active') words.push(node.availability);

@@ -34,6 +34,9 @@ function logBox(stage: HTMLElement, marked: ReadonlySet<Marked>): Box | null {
     .map(measureIn(stage));
   if (cells.length === 0) return null;
   const [x, y] = [Math.min(...cells.map((cell) => cell.x)), Math.min(...cells.map((cell) => cell.y))];
-  const [right, bottom] = [Math.max(...cells.map((cell) => cell.x + cell.w)), Math.max(...cells.map((cell) => cell.y + cell.h))];
+  const [right, bottom] = [
+    Math.max(...cells.map((cell) => cell.x + cell.w)),
+    Math.max(...cells.map((cell) => cell.y + cell.h)),
+  ];
   return { x, y, w: right - x, h: bottom - y };
 }

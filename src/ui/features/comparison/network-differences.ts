@@ -70,7 +70,9 @@ function ofNetworks(left: Snapshot, right: Snapshot): Difference[] {
   return paired(overlays(left), overlays(right), ({ name }) => name).map(([name, a, b]) => {
     const words = (overlay: typeof a) =>
       overlay
-        ? [overlay.encrypted ? t`encrypted` : t`unencrypted`, overlay.internal ? t`internal` : ''].filter(Boolean).join(', ')
+        ? [overlay.encrypted ? t`encrypted` : t`unencrypted`, overlay.internal ? t`internal` : '']
+            .filter(Boolean)
+            .join(', ')
         : t`absent`;
     const parts: Marked[] = [`overlay:${name}`];
     return {

@@ -158,10 +158,8 @@ export function settingWords(start: Start, other: Start): string {
   const words: string[] = [];
   const { seed, managers: count } = start;
   if (seed !== other.seed) words.push(t`seed ${seed}`);
-  if (start.managers !== other.managers)
-    words.push(plural(count, { one: '# manager', other: '# managers' }));
-  if (start.profile !== other.profile)
-    words.push(start.profile === 'paper' ? t`Raft paper timing` : t`Swarm timing`);
+  if (start.managers !== other.managers) words.push(plural(count, { one: '# manager', other: '# managers' }));
+  if (start.profile !== other.profile) words.push(start.profile === 'paper' ? t`Raft paper timing` : t`Swarm timing`);
   if ((start.preVote ?? false) !== (other.preVote ?? false)) words.push(start.preVote ? t`pre-vote` : t`no pre-vote`);
   return words.join(', ') || t`same settings`;
 }

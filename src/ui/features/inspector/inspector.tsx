@@ -19,8 +19,8 @@ import { monogramsOf } from '../../views/canvas/monograms.ts';
 import { EventList, LiveEvents } from './event-list.tsx';
 import { Facts } from './facts.tsx';
 import { JsonView } from './json-view.tsx';
-import { RequestInspector } from './request-inspector.tsx';
 import { Moments } from './moments.tsx';
+import { RequestInspector } from './request-inspector.tsx';
 import { type Inspected, inspect, machineStateText, objectsOf, taskStateText } from './subject.ts';
 import { Why } from './why.tsx';
 

@@ -22,7 +22,10 @@ export function RequestInspector(): JSX.Element | null {
   const text = flow && routeText(snapshot, routeOf(snapshot, flow));
   const question = flow?.state === 'failed' && requestQuestion(flow, { snapshot, events: eventsShown(world) });
   return (
-    <div className="flex min-h-0 flex-1 flex-col gap-3 overflow-y-auto px-5 py-4 *:flex-none" data-selection={selection}>
+    <div
+      className="flex min-h-0 flex-1 flex-col gap-3 overflow-y-auto px-5 py-4 *:flex-none"
+      data-selection={selection}
+    >
       <div className="flex items-start gap-3">
         <h2 className="min-w-0 flex-1 text-heading font-[650] break-words">
           {flow ? requestTitle(snapshot, flow) : t`Request`}

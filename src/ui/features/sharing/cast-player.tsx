@@ -5,8 +5,8 @@ import { Terminal } from '@xterm/xterm';
 import { Pause, Play } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { create } from 'zustand';
-import { Dialog } from '../../components/dialog.tsx';
 import { Button } from '../../components/button.tsx';
+import { Dialog } from '../../components/dialog.tsx';
 import { fontMono } from '../../look/palette.ts';
 import { themeOf } from '../../look/terminal-theme.ts';
 import { timeText } from '../../narration/time-text.ts';
@@ -103,7 +103,12 @@ function Player({ cast }: { cast: Cast }) {
     <>
       <div ref={place} className="overflow-x-auto border border-line bg-stage p-2" />
       <div className="mt-3 flex items-center gap-3">
-        <Button variant="quiet" icon={isPlaying ? Pause : Play} aria-label={isPlaying ? t`Pause` : t`Play`} onClick={toggle} />
+        <Button
+          variant="quiet"
+          icon={isPlaying ? Pause : Play}
+          aria-label={isPlaying ? t`Pause` : t`Play`}
+          onClick={toggle}
+        />
         <input
           type="range"
           aria-label={t`Position`}

@@ -71,11 +71,16 @@ export function Exports() {
         )}
         <Button
           icon={FileJson}
-          onClick={run(t`Events saved.`, async () => downloadText(`${name}-events.json`, await eventLog(), 'application/json'))}
+          onClick={run(t`Events saved.`, async () =>
+            downloadText(`${name}-events.json`, await eventLog(), 'application/json'),
+          )}
         >
           {t`Events as JSON`}
         </Button>
-        <Button icon={FileCode} onClick={run(t`Script saved.`, async () => downloadText(`${name}.sh`, await realSwarmScript()))}>
+        <Button
+          icon={FileCode}
+          onClick={run(t`Script saved.`, async () => downloadText(`${name}.sh`, await realSwarmScript()))}
+        >
           {t`Script for real Docker hosts`}
         </Button>
       </div>
@@ -141,7 +146,12 @@ function Handout({ run }: { run: Run }) {
                 onChange={(event) => renameBookmark(id, event.target.value || usualName(at))}
                 className="h-8 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
               />
-              <Button variant="quiet" icon={Trash2} aria-label={t`Delete bookmark ${number}`} onClick={() => removeBookmark(id)} />
+              <Button
+                variant="quiet"
+                icon={Trash2}
+                aria-label={t`Delete bookmark ${number}`}
+                onClick={() => removeBookmark(id)}
+              />
             </li>
           );
         })}

@@ -33,8 +33,8 @@ export function Opening() {
       </div>
       {opening.from === 'kept' && (
         <Button className="mt-3" onClick={() => send({ type: 'open-stop' })}>
-{t`Start a new cluster instead`}
-</Button>
+          {t`Start a new cluster instead`}
+        </Button>
       )}
     </div>
   );

@@ -16,8 +16,5 @@ export async function realSwarmScript(): Promise<string> {
     if (response.status !== 200 || !Array.isArray(response.body)) throw new Error(t`${leader} does not answer.`);
     for (const value of response.body as unknown[]) addInspected(facts, value);
   }
-  return wholeScript(
-    facts,
-    `${start?.title ?? 'A swarm'}, at ${((snapshot?.now ?? 0) / 1e6).toFixed(1)} s`,
-  );
+  return wholeScript(facts, `${start?.title ?? 'A swarm'}, at ${((snapshot?.now ?? 0) / 1e6).toFixed(1)} s`);
 }

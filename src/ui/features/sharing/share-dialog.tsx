@@ -5,14 +5,14 @@ import { Check, Copy, Download } from 'lucide-react';
 import { type ChangeEvent, useEffect, useState } from 'react';
 import { longestLink, openSession, type Shared, shareMoment } from '../../actions/shared-session.ts';
 import { Button } from '../../components/button.tsx';
-import { downloadText } from '../../components/download.ts';
 import { Dialog } from '../../components/dialog.tsx';
+import { downloadText } from '../../components/download.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { usePanels } from '../../state/panels.ts';
+import { Exports } from './exports.tsx';
+import { qrSvg } from './handout.ts';
 import { qrCode } from './qr-code.ts';
 import { readCast } from './read-cast.ts';
-import { qrSvg } from './handout.ts';
-import { Exports } from './exports.tsx';
 
 export default function ShareDialog() {
   const failure = usePanels((state) => state.sessionFailure);
@@ -39,11 +39,7 @@ export default function ShareDialog() {
           {t`A different cluster is running instead. Close this dialog to use it, or open the session from a file.`}
         </p>
       )}
-      {!failure && typeof shared === 'string' && (
-        <p role="alert">
-          {t`This cluster cannot be shared: ${shared}.`}
-        </p>
-      )}
+      {!failure && typeof shared === 'string' && <p role="alert">{t`This cluster cannot be shared: ${shared}.`}</p>}
       {!failure && shared !== null && typeof shared !== 'string' && <Moment shared={shared} />}
       {!failure && <Exports />}
       <OpenFile onOpened={close} />
@@ -105,8 +101,8 @@ function LinkLine({ address }: { address: string }) {
           className="h-9 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 font-mono text-small text-t1 max-[720px]:h-11"
         />
         <Button variant="primary" size="large" icon={copied === 'yes' ? Check : Copy} onClick={copy}>
-{t`Copy`}
-</Button>
+          {t`Copy`}
+        </Button>
       </div>
       <p role="status" className="mt-1 min-h-[18px] text-small text-t2">
         {copied === 'yes' && t`Link copied.`}
@@ -136,7 +132,9 @@ function QrCode({ address }: { address: string }) {
           className="mx-auto mt-2 w-[min(100%,440px)] bg-white"
         />
       )}
-      {shown && !code && <p className="mt-1">{t`The link is too long for a QR code. Share the link or the file instead.`}</p>}
+      {shown && !code && (
+        <p className="mt-1">{t`The link is too long for a QR code. Share the link or the file instead.`}</p>
+      )}
       {code && address.length > longestScan && (
         <p className="mt-1 text-small text-t2">{t`This code is dense, so scan it from close up.`}</p>
       )}
@@ -161,8 +159,10 @@ function Frame({ address }: { address: string }) {
       />
       <p className="text-small text-t2">
         <Trans>
-<code>embed=</code> accepts any of <code>lenses</code> (the view tabs), <code>time</code>, <code>terminal</code> and <code>inspector</code>, separated by commas, or <code>stage</code> for the picture alone.
-</Trans>
+          <code>embed=</code> accepts any of <code>lenses</code> (the view tabs), <code>time</code>,{' '}
+          <code>terminal</code> and <code>inspector</code>, separated by commas, or <code>stage</code> for the picture
+          alone.
+        </Trans>
       </p>
     </details>
   );

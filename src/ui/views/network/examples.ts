@@ -80,7 +80,10 @@ export function examplesFor(snapshot: Snapshot): Example[] {
       conclusion: t`On one node the packet stays on the bridge. Between nodes it is VXLAN-encapsulated in UDP port 4789.`,
       steps: [
         run(t`Run a task on ${manager}.`, create(`--name near ${pinned} -p 8090:80 traefik/whoami`)),
-        run(t`Run a task on ${last}.`, create(`--name far --constraint node.hostname==${last} -p 8091:80 traefik/whoami`)),
+        run(
+          t`Run a task on ${last}.`,
+          create(`--name far --constraint node.hostname==${last} -p 8091:80 traefik/whoami`),
+        ),
         run(t`Call the local task.`, 'curl -s localhost:8090'),
         run(t`Call the remote task.`, 'curl -s localhost:8091'),
       ],

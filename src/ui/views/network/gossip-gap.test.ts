@@ -42,38 +42,34 @@ const both = [endpoint('1', 'node1'), endpoint('2', 'node2')];
 
 describe("a load balancer's knowledge", () => {
   it.each<[string, Snapshot, string[]]>([
-    ["has no gap when it lists exactly the running tasks", snapshotOf([balancer('node1', { 1: 1, 2: 1 })], both), []],
+    ['has no gap when it lists exactly the running tasks', snapshotOf([balancer('node1', { 1: 1, 2: 1 })], both), []],
     [
-      "is stale for a task that is gone",
+      'is stale for a task that is gone',
       snapshotOf([balancer('node1', { 1: 1, 2: 1, 3: 1 }), balancer('node2', { 1: 1, 2: 1 })], both),
-      ["node1 still sends requests to web.3, which is gone."],
+      ['node1 still sends requests to web.3, which is gone.'],
     ],
     [
-      "is stale on all other nodes when one is powered off",
+      'is stale on all other nodes when one is powered off',
       snapshotOf([balancer('node1', { 1: 1, 2: 1 }), balancer('node3', { 1: 1, 2: 1 })], both, ['node2']),
-      ["2 nodes still send requests to web.2, which is gone."],
+      ['2 nodes still send requests to web.2, which is gone.'],
     ],
     [
-      "lacks a task that gossip has not announced",
+      'lacks a task that gossip has not announced',
       snapshotOf([balancer('node1', { 1: 1 })], both),
-      ["node1 has not learned about web.2 yet."],
+      ['node1 has not learned about web.2 yet.'],
     ],
+    ['ignores destinations with weight 0', snapshotOf([balancer('node1', { 1: 1, 2: 1, 3: 0 })], both), []],
     [
-      "ignores destinations with weight 0",
-      snapshotOf([balancer('node1', { 1: 1, 2: 1, 3: 0 })], both),
-      [],
-    ],
-    [
-      "does not miss a task that accepts no connections yet",
+      'does not miss a task that accepts no connections yet',
       snapshotOf([balancer('node1', { 1: 1 })], [endpoint('1', 'node1'), endpoint('2', 'node2', 'none')]),
       [],
     ],
-    ["is ignored on a node without power", snapshotOf([balancer('node2', { 3: 1 })], both, ['node2']), []],
+    ['is ignored on a node without power', snapshotOf([balancer('node2', { 3: 1 })], both, ['node2']), []],
   ])('%s', (_name, snapshot, sentences) => {
     expect(gapSentences(snapshot)).toEqual(sentences);
   });
 
-  it("identifies the stale endpoints and missing tasks", () => {
+  it('identifies the stale endpoints and missing tasks', () => {
     const gap = gapsOf(snapshotOf([balancer('node1', { 1: 1, 3: 1 })], both)).get('node1/256')!;
     expect([...gap.stale]).toEqual(['e-3']);
     expect(gap.missing).toEqual(['2']);

@@ -31,11 +31,11 @@ export function HopDetails({ snapshot, route, index, isSample }: Props): JSX.Ele
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard.
     <div tabIndex={0} className="flex min-h-0 flex-1 flex-col gap-1.5 overflow-y-auto px-3 pb-2 text-small *:flex-none">
       <div aria-live="polite">
-        <h3 className={`text-lens font-bold ${hop.result === 'dropped' ? 'text-danger' : ''}`}>{hopTitle(flow, hop)}</h3>
-        <p className="break-words text-t2">{ruleText(flow, hop)}</p>
+        <h3 className={`text-lens font-bold ${hop.result === 'dropped' ? 'text-danger' : ''}`}>{hopTitle(hop)}</h3>
+        <p className="break-words text-t2">{ruleText(hop)}</p>
       </div>
       {hop.result === 'dropped' && <p>{dropText(snapshot, route, hop)}</p>}
-      {hop.room !== 'resolver' && <PacketHeaders flow={flow} hop={hop} />}
+      {hop.room !== 'resolver' && <PacketHeaders hop={hop} />}
       {hop.room === 'snat' && hop.way === 'out' && (
         <p>{t`The client's address is lost here. The task sees ${source}, so that its reply returns through ${node}.`}</p>
       )}

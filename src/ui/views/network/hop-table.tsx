@@ -56,13 +56,22 @@ function Stepper({ snapshot, flow, index }: { snapshot: Snapshot; flow: FlowView
     void copyText(hopTableText(snapshot, flow)).then((message) => setCopied({ flow: flow.id, index, message }));
   return (
     <div className="flex flex-none flex-wrap items-center gap-1 px-2 pt-1">
-      <Button variant="quiet" icon={ChevronLeft} aria-label={t`Previous hop`} onClick={() => void step(flow, index - 1)} />
+      <Button
+        variant="quiet"
+        icon={ChevronLeft}
+        aria-label={t`Previous hop`}
+        onClick={() => void step(flow, index - 1)}
+      />
       <span className="text-small whitespace-nowrap">{t`Hop ${number} of ${total}`}</span>
       <Button variant="quiet" icon={ChevronRight} aria-label={t`Next hop`} onClick={() => void step(flow, index + 1)} />
       <span role="status" className="ml-auto text-caption text-t2">
         {copied.flow === flow.id && copied.index === index && copied.message}
       </span>
-      <Button size="small" icon={isReplaying ? Square : Play} onClick={() => (isReplaying ? stopReplay() : replay(flow))}>
+      <Button
+        size="small"
+        icon={isReplaying ? Square : Play}
+        onClick={() => (isReplaying ? stopReplay() : replay(flow))}
+      >
         {isReplaying ? t`Stop` : t`Play hops`}
       </Button>
       <Button variant="quiet" icon={Copy} aria-label={t`Copy the hop table as text`} onClick={copy} />
@@ -114,7 +123,9 @@ const Rows = memo(function Rows({ flow, current }: { flow: FlowView; current: nu
         <thead className="sticky top-0 bg-stage text-caption text-t2">
           <tr>
             <th scope="col" className={`${heading} pl-4`}>{t`Hop`}</th>
-            <th scope="col" className={`${heading} @max-[1200px]:hidden`}>ms</th>
+            <th scope="col" className={`${heading} @max-[1200px]:hidden`}>
+              ms
+            </th>
             <th scope="col" className={heading}>{t`Node`}</th>
             <th scope="col" className={heading}>{t`Stage`}</th>
             <th scope="col" className={heading}>{t`What happens`}</th>
@@ -154,9 +165,9 @@ function Row({ flow, hop, index, isCurrent }: { flow: FlowView; hop: Hop; index:
       <td className={`${cell} font-mono text-caption @max-[1200px]:hidden`}>{elapsedText(flow, hop)}</td>
       <td className={`${cell} ${startsGroup ? 'font-bold' : ''}`}>{nodeName(hop)}</td>
       <td className={cell}>{stageName(hop.room)}</td>
-      <td className={cell}>{hopTitle(flow, hop)}</td>
-      <td className={`${cell} font-mono text-caption @max-[1100px]:hidden`}>{changeText(flow, hop)}</td>
-      <td className={`${cell} @max-[1700px]:hidden`}>{ruleText(flow, hop)}</td>
+      <td className={cell}>{hopTitle(hop)}</td>
+      <td className={`${cell} font-mono text-caption @max-[1100px]:hidden`}>{changeText(hop)}</td>
+      <td className={`${cell} @max-[1700px]:hidden`}>{ruleText(hop)}</td>
     </tr>
   );
 }

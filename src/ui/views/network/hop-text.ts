@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import type { FlowView, Hop, NetworkView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { hopRule } from '../../narration/hop-rule.ts';
-import { reasonText } from '../../narration/reason-text.ts';
+import { hopRuleText } from '../../narration/hop-rule.ts';
+import { dropDetailText, dropReasonText } from '../../narration/reasons.ts';
 import { addressOf, nodeName, portOf, stageName, withoutIds } from './names.ts';
 import { routeOf } from './route.ts';
 import { outcomeText, requestTitle } from './route-text.ts';
@@ -13,22 +13,15 @@ const ETHERNET_MTU = 1500;
 /** The time since the request was sent, in milliseconds. */
 export const elapsedText = (flow: FlowView, hop: Hop): string => ((hop.at - flow.openedAt) / 1000).toFixed(3);
 
-/** Returns true if the packet leaves its VXLAN header at this hop, which is then not followed by a trip over the network. */
-export function decapsulates({ hops }: Pick<FlowView, 'hops'>, hop: Hop): boolean {
-  return hop.room === 'vxlan' && hops[hops.indexOf(hop) - 1]?.room === 'wire';
-}
+export const decapsulates = ({ ruleCode: { code } }: Hop): boolean =>
+  code === 'decapsulate' || code === 'decapsulate-reply';
 
-/** Returns the loss that this hop makes up for, if it is a retransmission. */
-function lossBefore({ hops }: Pick<FlowView, 'hops'>, hop: Hop): Hop | undefined {
-  const before = hops[hops.indexOf(hop) - 1];
-  const isRetry = hop.room === 'wire' && hop.result === 'passed' && before?.room === 'wire' && before.way === hop.way;
-  return isRetry && before.result === 'dropped' ? before : undefined;
-}
-
-export function hopTitle(flow: Pick<FlowView, 'hops'>, hop: Hop): string {
-  const reason = reasonText(hop.reason ?? '');
-  if (hop.result === 'dropped') return t`Dropped: ${reason}`;
-  if (lossBefore(flow, hop)) return t`Retransmitted`;
+export function hopTitle(hop: Hop): string {
+  if (hop.result === 'dropped') {
+    const reason = dropReasonText(hop.reason ?? 'timed out');
+    return t`Dropped: ${reason}`;
+  }
+  if (hop.ruleCode.code === 'retransmit') return t`Retransmitted`;
   const isReply = hop.way === 'back';
   const node = nodeName(hop);
   switch (hop.room) {
@@ -58,7 +51,7 @@ export function hopTitle(flow: Pick<FlowView, 'hops'>, hop: Hop): string {
     case 'bridge':
       return t`Crosses the network's bridge`;
     case 'vxlan':
-      return decapsulates(flow, hop) ? t`VXLAN header removed` : t`VXLAN header added`;
+      return decapsulates(hop) ? t`VXLAN header removed` : t`VXLAN header added`;
     case 'wire':
       return hop.encapsulation ? t`In transit, VXLAN-encapsulated` : t`In transit`;
     case 'task':
@@ -68,18 +61,15 @@ export function hopTitle(flow: Pick<FlowView, 'hops'>, hop: Hop): string {
   }
 }
 
-export function ruleText(flow: Pick<FlowView, 'hops'>, hop: Hop): string {
-  const loss = lossBefore(flow, hop);
-  if (loss) {
-    const seconds = Number(((hop.at - loss.at) / 1e6).toPrecision(2));
-    return t`no reply, retransmitted after ${seconds} s`;
-  }
-  const detail = hop.detail && !hop.rule.includes(hop.detail) ? `; ${reasonText(hop.detail)}` : '';
-  return `${hopRule(withoutIds(hop.rule))}${detail}`;
+export function ruleText({ ruleCode, detailCode }: Hop): string {
+  // The rule of a lost packet already names the cause.
+  return detailCode && ruleCode.code !== 'lost'
+    ? `${hopRuleText(ruleCode)} ${dropDetailText(detailCode)}`
+    : hopRuleText(ruleCode);
 }
 
 /** Says what the hop changed in the packet. Empty if it changed nothing. */
-export function changeText(flow: Pick<FlowView, 'hops'>, hop: Hop): string {
+export function changeText(hop: Hop): string {
   const { before, after, encapsulation } = hop;
   if (hop.result === 'dropped') return '';
   if (hop.room === 'resolver') return hop.answer?.join(', ') ?? '';
@@ -88,7 +78,7 @@ export function changeText(flow: Pick<FlowView, 'hops'>, hop: Hop): string {
     .map((end) => `${end} ${before[end]} → ${after[end]}`);
   if (changes.length > 0) return changes.join('; ');
   if (hop.room === 'mark' && hop.mark !== undefined) return `fwmark 0x${hop.mark.toString(16)}`;
-  if (hop.room !== 'vxlan' || !encapsulation || decapsulates(flow, hop)) return '';
+  if (hop.room !== 'vxlan' || !encapsulation || decapsulates(hop)) return '';
   const bytes = ETHERNET_MTU - encapsulation.mtu;
   return t`+${bytes} bytes of headers`;
 }
@@ -134,7 +124,9 @@ export function inspectCommands(flow: FlowView, hop: Hop, overlays: NetworkView[
       return [`${inOverlay} ip -d link show vxlan0`, 'tcpdump -ni any udp port 4789'];
     case 'wire':
       if (!hop.encapsulation) return [`tcpdump -ni any ${filter}`];
-      return [hop.encapsulation.encrypted ? 'tcpdump -ni any esp' : `tcpdump -ni any udp port ${hop.encapsulation.port}`];
+      return [
+        hop.encapsulation.encrypted ? 'tcpdump -ni any esp' : `tcpdump -ni any udp port ${hop.encapsulation.port}`,
+      ];
     case 'task':
       return [`nsenter --net=$(docker inspect -f '{{.NetworkSettings.SandboxKey}}' ${container}) iptables -t nat -nL`];
     case 'app':
@@ -151,11 +143,16 @@ export function hopTableText(snapshot: Snapshot, flow: FlowView): string {
     hop.way === 'out' ? t`request` : t`reply`,
     nodeName(hop),
     stageName(hop.room),
-    ruleText(flow, hop),
-    changeText(flow, hop),
+    ruleText(hop),
+    changeText(hop),
   ]);
   const table = [header, ...rows];
   const widths = header.map((_, column) => Math.max(...table.map((row) => row[column]!.length)));
-  const lines = table.map((row) => row.map((cell, column) => cell.padEnd(widths[column]!)).join('  ').trimEnd());
+  const lines = table.map((row) =>
+    row
+      .map((cell, column) => cell.padEnd(widths[column]!))
+      .join('  ')
+      .trimEnd(),
+  );
   return [`${requestTitle(snapshot, flow)}, ${outcomeText(routeOf(snapshot, flow))}`, ...lines].join('\n');
 }

@@ -126,7 +126,8 @@ function useSample({ network, now }: Snapshot, isHeld: boolean): FlowView | null
   const latest = network?.sample && network.sample.openedAt <= now ? network.sample : null;
   const [held, setHeld] = useState({ sample: latest, worldNumber });
   const isValid = isHeld && held.sample !== null && held.sample.openedAt <= now && held.worldNumber === worldNumber;
-  if (!isValid && (held.sample !== latest || held.worldNumber !== worldNumber)) setHeld({ sample: latest, worldNumber });
+  if (!isValid && (held.sample !== latest || held.worldNumber !== worldNumber))
+    setHeld({ sample: latest, worldNumber });
   return isValid ? held.sample : latest;
 }
 
@@ -221,7 +222,10 @@ function invitation(published: PublishedPort | undefined, isFiltered: boolean): 
       : { lead: t`No port is published yet.`, explanation: t`Clients reach a service through a published port.` };
   const { port, name, mode } = published;
   return {
-    lead: mode === 'ingress' ? t`Every node accepts port ${port} for ${name}.` : t`Only the nodes that run ${name} accept port ${port}.`,
+    lead:
+      mode === 'ingress'
+        ? t`Every node accepts port ${port} for ${name}.`
+        : t`Only the nodes that run ${name} accept port ${port}.`,
     explanation: t`Send a request to see where it goes.`,
   };
 }

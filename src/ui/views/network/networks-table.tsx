@@ -3,11 +3,11 @@ import { plural, t } from '@lingui/core/macro';
 import { Split } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import type { BalancerView, EndpointView, LoadView, OverlayView } from '../../../protocol/network-view.ts';
+import type { BalancerView, EndpointView, LoadFailure, LoadView, OverlayView } from '../../../protocol/network-view.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { Popover } from '../../components/popover.tsx';
 import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
-import { reasonText } from '../../narration/reason-text.ts';
+import { dropReasonText } from '../../narration/reasons.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { serviceWithId } from '../../state/rows.ts';
 import { useWorld } from '../../state/world.ts';
@@ -98,7 +98,8 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
                         network={network}
                         rates={rates}
                         balancers={balancers.filter(
-                          (one) => one.machine === machine.name && one.network === network && shownServices.has(one.service),
+                          (one) =>
+                            one.machine === machine.name && one.network === network && shownServices.has(one.service),
                         )}
                         endpoints={endpoints.filter(
                           (one) =>
@@ -129,7 +130,12 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
 }
 
 function NetworkHeading({ overlay, color }: { overlay: OverlayView; color: string }) {
-  const details = [overlay.subnet, `VNI ${overlay.vni}`, overlay.encrypted && t`encrypted`, overlay.internal && t`internal`];
+  const details = [
+    overlay.subnet,
+    `VNI ${overlay.vni}`,
+    overlay.encrypted && t`encrypted`,
+    overlay.internal && t`internal`,
+  ];
   return (
     <th scope="col" className="min-w-56 py-1 pr-3 font-normal">
       <div data-shows={`overlay:${overlay.name}`} className="border-b-[3px]" style={{ borderColor: color }}>
@@ -145,12 +151,12 @@ function NetworkHeading({ overlay, color }: { overlay: OverlayView; color: strin
 /** Shows what is wrong with a node, and how many requests of the load generators were dropped on it. */
 function NodeProblems(props: { snapshot: Snapshot; machine: MachineView; loads: readonly LoadView[] }) {
   const { snapshot, machine, loads } = props;
-  const dropped = new Map<string, number>();
+  const dropped = new Map<LoadFailure['reason'], number>();
   for (const { machine: node, reason, count } of loads.flatMap(({ failures }) => failures))
     if (node === machine.name) dropped.set(reason, (dropped.get(reason) ?? 0) + count);
   const lines = [...dropped].map(([code, count]) => {
-    const reason = reasonText(code);
-    return plural(count, { one: `# request failed: ${reason}`, other: `# requests failed: ${reason}` });
+    const reason = dropReasonText(code);
+    return plural(count, { one: `# request failed (${reason})`, other: `# requests failed (${reason})` });
   });
   return [nodeProblem(snapshot, machine), ...lines].filter(Boolean).map((text) => (
     <p key={text} className="text-caption font-semibold text-danger">
@@ -178,7 +184,10 @@ function Members({ snapshot, network, balancers, endpoints, rates }: MembersProp
       ))}
       {endpoints.slice(0, MAX_CONTAINERS).map((endpoint) => {
         const ref: ObjectRef = endpoint.task ? `task:${endpoint.task}` : `container:${endpoint.container}`;
-        const { fill, edge, ink } = serviceIdentity(serviceWithId(snapshot, endpoint.service)?.hueIndex ?? NO_SERVICE, theme);
+        const { fill, edge, ink } = serviceIdentity(
+          serviceWithId(snapshot, endpoint.service)?.hueIndex ?? NO_SERVICE,
+          theme,
+        );
         const rate = rates.get(endpoint.container);
         return (
           <button

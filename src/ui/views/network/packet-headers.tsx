@@ -2,11 +2,11 @@
 import { t } from '@lingui/core/macro';
 import { Lock } from 'lucide-react';
 import type { JSX } from 'react';
-import type { FlowView, Hop } from '../../../protocol/network-view.ts';
+import type { Hop } from '../../../protocol/network-view.ts';
 import { decapsulates } from './hop-text.ts';
 
-export function PacketHeaders({ flow, hop }: { flow: FlowView; hop: Hop }): JSX.Element {
-  const outer = decapsulates(flow, hop) ? undefined : hop.encapsulation;
+export function PacketHeaders({ hop }: { hop: Hop }): JSX.Element {
+  const outer = decapsulates(hop) ? undefined : hop.encapsulation;
   const protocol = hop.after.protocol.toUpperCase();
   const inner = (
     <div className="rounded-control border border-line2 bg-stage px-2 py-0.5">

@@ -69,7 +69,9 @@ export function ExamplesMenu(): JSX.Element {
       label: example.title,
       onAction: () => useExample.setState({ example, step: 0 }),
     }));
-    return [{ items: items.length > 0 ? items : [{ label: t`The examples need a swarm with a manager`, disabled: true }] }];
+    return [
+      { items: items.length > 0 ? items : [{ label: t`The examples need a swarm with a manager`, disabled: true }] },
+    ];
   };
   return (
     <Menu icon={FlaskConical} sections={sections}>

@@ -101,7 +101,8 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, height
         const approach = [{ x, y: overlayY }, { x, y }, ...(at < columns ? [] : [{ x: own.x, y }])];
         return { task, box: own, approach };
       }),
-      more: tasks.length < node.tasks.length ? { count: node.tasks.length - tasks.length, box: cell(tasks.length) } : null,
+      more:
+        tasks.length < node.tasks.length ? { count: node.tasks.length - tasks.length, box: cell(tasks.length) } : null,
       access: [
         { x: client.x + client.w, y: busY },
         { x: middle, y: busY },

@@ -46,7 +46,9 @@ export function routeModel(
   const powered = new Set(snapshot.machines.filter(({ power }) => power).map(({ name }) => name));
   for (const endpoint of snapshot.network?.endpoints ?? []) {
     const ref: ObjectRef = endpoint.task ? `task:${endpoint.task}` : `container:${endpoint.container}`;
-    const isCandidate = service ? endpoint.service === service.id : endpoint.ports.some((one) => one.published === port);
+    const isCandidate = service
+      ? endpoint.service === service.id
+      : endpoint.ports.some((one) => one.published === port);
     if (powered.has(endpoint.machine) && (isCandidate || ref === route?.task?.ref))
       add(endpoint.machine, { ref, name: withoutIds(endpoint.name), isGone: false });
   }
@@ -76,7 +78,8 @@ function networkOf(
   port: number | null,
 ): RouteModel['network'] {
   const overlays = snapshot.network?.overlays ?? [];
-  const isMesh = route?.via === 'mesh' || service?.ports.some((one) => one.published === port && one.mode === 'ingress');
+  const isMesh =
+    route?.via === 'mesh' || service?.ports.some((one) => one.published === port && one.mode === 'ingress');
   if (isMesh) return { name: overlays.find(({ ingress }) => ingress)?.name ?? 'ingress', isMesh: true };
   const name = route?.attempt.find(({ network }) => network !== undefined)?.network;
   return name !== undefined && overlays.some((overlay) => overlay.name === name) ? { name, isMesh: false } : null;

@@ -5,9 +5,9 @@ import { type CSSProperties, type JSX, useEffect, useRef } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
 import type { Point } from '../../state/geometry.ts';
-import type { Box } from '../canvas/scene.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { useWorld } from '../../state/world.ts';
+import type { Box } from '../canvas/scene.ts';
 import { containerName, targetName } from './names.ts';
 import { useNetworkColour } from './network-colour.ts';
 import { objectProps, useHighlight } from './object-props.ts';
@@ -208,7 +208,12 @@ interface NodeProps extends Pick<Props, 'model' | 'route' | 'canSend'> {
 }
 
 function NodeContents({ node: layout, model, route, canSend, isColumn }: NodeProps) {
-  const { node: { name: node, problem, port: state }, tasks, more, label } = layout;
+  const {
+    node: { name: node, problem, port: state },
+    tasks,
+    more,
+    label,
+  } = layout;
   const theme = useWorld((world) => world.theme);
   const highlight = useHighlight();
   const identity = serviceIdentity(model.service?.hueIndex ?? NO_SERVICE, theme);
@@ -267,7 +272,9 @@ function NodeContents({ node: layout, model, route, canSend, isColumn }: NodePro
             style={{ ...place(box), ...paint }}
             className={`flex flex-col items-center justify-center rounded-control border px-1 ${task.isGone ? 'border-dashed border-danger bg-stage text-danger' : ''} ${isChosen && !task.isGone ? 'outline-3 outline-t1' : highlight(task.ref)}`}
           >
-            <b className={`max-w-full truncate ${box.h >= 40 && box.w >= task.name.length * 9.5 ? 'text-large' : 'text-small'}`}>
+            <b
+              className={`max-w-full truncate ${box.h >= 40 && box.w >= task.name.length * 9.5 ? 'text-large' : 'text-small'}`}
+            >
               {task.name}
             </b>
             {note && (

@@ -55,10 +55,10 @@ export function RouteSteps({ snapshot, route }: { snapshot: Snapshot; route: Rou
 function StepCard(props: { step: Step; number: number; route: Route; hasFailed: boolean }) {
   const { step, number, route, hasFailed } = props;
   const { flow } = route;
-  const [first, last] = [step.hops[0], step.hops.at(-1)].map((hop) => (hop ? flow.hops.indexOf(hop) + 1 : 0));
+  const [first = 0, last = 0] = [step.hops[0], step.hops.at(-1)].map((hop) => (hop ? flow.hops.indexOf(hop) + 1 : 0));
   const openHops = () => {
     const { showHop, setDepth } = useNetworkView.getState();
-    showHop(flow, first! - 1);
+    showHop(flow, first - 1);
     setDepth('hops');
   };
   return (
@@ -66,7 +66,11 @@ function StepCard(props: { step: Step; number: number; route: Route; hasFailed: 
       className={`relative flex min-w-0 flex-col gap-1 rounded-card border px-2.5 py-1.5 ${hasFailed ? 'border-danger bg-danger-soft' : 'border-node-edge bg-node'}`}
     >
       {number > 1 && (
-        <ChevronRight size={18} aria-hidden="true" className="absolute top-1/2 -left-[18px] hidden @min-[1100px]:block" />
+        <ChevronRight
+          size={18}
+          aria-hidden="true"
+          className="absolute top-1/2 -left-[18px] hidden @min-[1100px]:block"
+        />
       )}
       <div>
         <h3 className="flex items-center gap-1.5 text-lens font-bold">
@@ -134,8 +138,10 @@ function lookupStep(snapshot: Snapshot, { flow, lookup, attempt, via }: Route): 
     };
   const addresses = lookup?.answer ?? [addressOf(attempt[0]?.after.dst ?? '')];
   const figure = <Translation from={host} to={addresses} />;
-  if (addresses[0] === host) return { ...step, figure, text: t`The client gave an IP address, so no lookup was needed.` };
-  if (!lookup) return { ...step, figure, text: t`An ordinary host name. Service names resolve only inside containers.` };
+  if (addresses[0] === host)
+    return { ...step, figure, text: t`The client gave an IP address, so no lookup was needed.` };
+  if (!lookup)
+    return { ...step, figure, text: t`An ordinary host name. Service names resolve only inside containers.` };
   if (lookup.network === undefined)
     return { ...step, figure, text: t`Docker's DNS server (127.0.0.11) passed this name on to an external server.` };
   return via === 'vip' || isVirtualIp(snapshot, addresses[0])
@@ -198,14 +204,19 @@ function entryStep(snapshot: Snapshot, route: Route): Step | null {
 function balancingStep(snapshot: Snapshot, route: Route): Step | null {
   const { balancing, entry: node } = route;
   const hops = hopsIn(route, 'mark', 'ipvs', 'snat');
-  if (!hops.some(({ room }) => room === 'ipvs')) return null;
+  if (node === null || !hops.some(({ room }) => room === 'ipvs')) return null;
   const gap = gapsOf(snapshot).get(`${node}/${balancing?.mark}`);
   return {
     title: t`Load balancer (IPVS)`,
     where: t`on ${node}`,
     hops,
     figure: balancing?.candidates ? (
-      <Candidates candidates={balancing.candidates} choice={balancing.choice} stale={gap?.stale} limit={MAX_CANDIDATES} />
+      <Candidates
+        candidates={balancing.candidates}
+        choice={balancing.choice}
+        stale={gap?.stale}
+        limit={MAX_CANDIDATES}
+      />
     ) : (
       <p className="text-center font-bold text-danger">{t`No healthy task`}</p>
     ),
@@ -216,16 +227,16 @@ function balancingStep(snapshot: Snapshot, route: Route): Step | null {
 }
 
 function overlayStep(route: Route): Step | null {
-  const { flow, tunnel, attempt, entry: node, task } = route;
+  const { tunnel, attempt, entry: node, task } = route;
   const start = attempt.findIndex(({ room }) => room === 'vxlan' || room === 'bridge');
-  if (start < 0) return null;
+  if (node === null || start < 0) return null;
   const hops = attempt.slice(start).filter(({ room }) => room !== 'task' && room !== 'app');
   if (!tunnel?.encapsulation)
     return {
       title: t`Local bridge`,
       where: t`on ${node}`,
       hops,
-      figure: <PacketHeaders flow={flow} hop={hops[0]!} />,
+      figure: <PacketHeaders hop={hops[0]!} />,
       text:
         hops[0]!.result === 'dropped'
           ? t`No container on this network has that address.`
@@ -237,7 +248,7 @@ function overlayStep(route: Route): Step | null {
     title: t`VXLAN tunnel`,
     where: `${node} → ${peer}`,
     hops,
-    figure: <PacketHeaders flow={flow} hop={tunnel} />,
+    figure: <PacketHeaders hop={tunnel} />,
     text: t`The ${network} network carries the packet between nodes inside a UDP packet.`,
   };
 }

@@ -2,9 +2,9 @@
 import { t } from '@lingui/core/macro';
 import type { FlowView, Hop } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { reasonText } from '../../narration/reason-text.ts';
+import { dropDetailText, dropReasonText } from '../../narration/reasons.ts';
 import { addressOf, containerName, nodeName, portOf, targetName } from './names.ts';
-import { type Route, serviceNamed } from './route.ts';
+import { connectionError, type Route, serviceNamed } from './route.ts';
 
 export interface RouteText {
   /** The outcome in a few words. */
@@ -40,7 +40,8 @@ function pathText(snapshot: Snapshot, { flow, via, entry, task }: Route): string
     return node === entry
       ? t`${entry} received the request on port ${port} and passed it to one of its own tasks.`
       : t`${entry} received the request on port ${port}, and the routing mesh forwarded it to ${node}.`;
-  if (via === 'host-port') return t`Port ${port} of ${entry} leads straight to that container, without the routing mesh.`;
+  if (via === 'host-port')
+    return t`Port ${port} of ${entry} leads straight to that container, without the routing mesh.`;
   if (via === 'port') return t`The node handled the request itself; no container was involved.`;
   if (via === 'direct') return t`${client} connected to it directly, without a load balancer.`;
   return task
@@ -62,7 +63,7 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
   const port = portOf(hop.before.dst) || String(flow.target.port);
   const address = addressOf(hop.before.dst);
   const node = nodeName(hop);
-  const cause = reasonText(hop.detail ?? hop.reason ?? '');
+  const cause = hop.detailCode ? dropDetailText(hop.detailCode) : '';
   const server = task?.name ?? address;
   const { host } = flow.target;
   switch (hop.reason) {
@@ -74,25 +75,20 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
       return t`The load balancer on ${node} knows no healthy task of this service.`;
     case 'connection refused':
       if (hop.room === 'app') return t`It reached the container, but no process there listens on port ${port}.`;
-      return hop.detail ? t`${node} refused the connection: ${cause}.` : t`${node} refused the connection.`;
+      return cause || t`${node} refused the connection.`;
     case 'not on this network':
       return t`The client shares no network with ${host}.`;
     case 'no such address':
       return t`No container has the address ${address}. If its task just stopped, gossip has not reached every node yet.`;
     case 'network not here':
-      return hop.detail
-        ? t`The packet could not be delivered: ${cause}.`
-        : t`${node} is no longer attached to this overlay network.`;
+      return cause || t`${node} is no longer attached to this overlay network.`;
     case 'not decrypted':
-      return t`The receiving node could not decrypt the packet: ${cause}.`;
+      return cause;
     case 'node unreachable':
-      return hop.encapsulation && entry && hop.way === 'out'
-        ? t`${entry} forwarded it to ${server}, which it cannot reach: ${cause}.`
-        : t`The node cannot be reached: ${cause}.`;
     case 'port closed':
-      return hop.detail
-        ? t`A firewall silently dropped the packet: ${cause}.`
-        : t`A firewall silently dropped the packet for port ${port}.`;
+      if (hop.encapsulation && entry && hop.way === 'out')
+        return `${t`${entry} forwarded it to ${server}, but it never arrived.`} ${cause}`;
+      return cause || t`A firewall silently dropped the packet for port ${port}.`;
     case 'lost on the way':
       return t`The packet was lost on an unreliable link.`;
     case 'does not answer':
@@ -100,7 +96,7 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
     case 'timed out':
     case 'connection reset':
     case undefined:
-      return t`The connection ended on ${node}: ${cause}.`;
+      return cause || t`The connection ended on ${node}.`;
   }
 }
 
@@ -145,8 +141,10 @@ export function requestTitle(snapshot: Snapshot, flow: FlowView): string {
 export function outcomeText({ status, task, drop, flow }: Route): string {
   if (status === 'pending') return t`in progress`;
   if (status === 'failed') {
-    const reason = reasonText(drop?.hop.reason ?? flow.outcome);
-    return t`failed: ${reason}`;
+    const code = drop?.hop.reason ?? connectionError(flow);
+    if (!code) return t`failed`;
+    const reason = dropReasonText(code);
+    return t`failed (${reason})`;
   }
   const server = task?.name ?? flow.target.host;
   return t`answered by ${server}`;

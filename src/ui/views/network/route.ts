@@ -39,7 +39,10 @@ export interface Route {
   drop: { hop: Hop; segment: Segment } | null;
 }
 
-const connectionErrors = new Set(['timed out', 'connection reset', 'connection refused']);
+const connectionErrors = ['timed out', 'connection reset', 'connection refused'] as const;
+
+/** Returns the error that the client saw, if the request ended with one after it was sent. */
+export const connectionError = ({ outcome }: FlowView) => connectionErrors.find((error) => error === outcome);
 
 export function routeOf(snapshot: Snapshot, flow: FlowView): Route {
   const attempt = lastAttempt(flow.hops);
@@ -51,7 +54,7 @@ export function routeOf(snapshot: Snapshot, flow: FlowView): Route {
   const dropped = unrecoveredDrop(flow);
   const hasReturned = flow.hops.some(({ way, room }) => way === 'back' && room === 'client');
   // A connection that was held open ends in the state `failed` when either side closes it, although it was answered.
-  const wasClosed = flow.state === 'failed' && hasReturned && !dropped && !connectionErrors.has(flow.outcome);
+  const wasClosed = flow.state === 'failed' && hasReturned && !dropped && !connectionError(flow);
   const isAnswered = flow.state === 'done' || flow.state === 'held' || wasClosed;
   return {
     flow,
@@ -93,7 +96,8 @@ function viaOf(snapshot: Snapshot, flow: FlowView, attempt: readonly Hop[]): Via
   const [client] = attempt;
   if (!client || client.result === 'dropped') return 'none';
   const nat = attempt.find(({ room, result }) => room === 'nat' && result === 'passed');
-  if (nat) return nat.rule.startsWith('DOCKER-INGRESS') ? 'mesh' : 'host-port';
+  if (nat)
+    return nat.ruleCode.code === 'iptables' && nat.ruleCode.rule.startsWith('DOCKER-INGRESS') ? 'mesh' : 'host-port';
   if (attempt.some(({ room }) => room === 'lb')) return 'vip';
   if (client.network !== undefined) return 'direct';
   const address = addressOf(client.after.dst);
@@ -121,7 +125,11 @@ function taskOf(snapshot: Snapshot, attempt: readonly Hop[], balancing?: Hop, tu
   if (chosen) {
     // A task's container is named SERVICE.SLOT.TASK_ID.
     const id = chosen.name.slice(chosen.name.lastIndexOf('.') + 1);
-    return { ref: `task:${id}`, name: withoutIds(chosen.name), machine: peer ?? taskWithId(snapshot, id)?.machine ?? null };
+    return {
+      ref: `task:${id}`,
+      name: withoutIds(chosen.name),
+      machine: peer ?? taskWithId(snapshot, id)?.machine ?? null,
+    };
   }
   const address = addressOf(tunnel?.after.dst ?? '');
   const endpoint = snapshot.network?.endpoints.find(
@@ -132,7 +140,12 @@ function taskOf(snapshot: Snapshot, attempt: readonly Hop[], balancing?: Hop, tu
   return { ref, name: withoutIds(endpoint.name), machine: peer };
 }
 
-function serviceOf(snapshot: Snapshot, { target }: FlowView, task: RouteTask | null, via: Via): ServiceView | undefined {
+function serviceOf(
+  snapshot: Snapshot,
+  { target }: FlowView,
+  task: RouteTask | null,
+  via: Via,
+): ServiceView | undefined {
   if (task?.ref.startsWith('container:')) return undefined;
   const owner = task && taskWithId(snapshot, task.ref.slice('task:'.length))?.serviceId;
   if (owner) return serviceWithId(snapshot, owner);

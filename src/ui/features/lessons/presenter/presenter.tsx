@@ -40,7 +40,12 @@ export default function Presenter() {
         </Menu>
         {show && (
           <>
-            <Button icon={ChevronLeft} aria-label={t`Previous step`} shortcut="PageUp" onClick={() => void stepBack()} />
+            <Button
+              icon={ChevronLeft}
+              aria-label={t`Previous step`}
+              shortcut="PageUp"
+              onClick={() => void stepBack()}
+            />
             <Button
               icon={ChevronRight}
               aria-label={t`Next step`}
@@ -57,7 +62,11 @@ export default function Presenter() {
       </aside>
       {spotlight && <Spotlight />}
       {blank && (
-        <div role="img" aria-label={t`Blank screen. Press B to show the page.`} className="fixed inset-0 z-50 bg-[#000]" />
+        <div
+          role="img"
+          aria-label={t`Blank screen. Press B to show the page.`}
+          className="fixed inset-0 z-50 bg-[#000]"
+        />
       )}
       {notes && createPortal(<Notes />, notes.document.body)}
     </>

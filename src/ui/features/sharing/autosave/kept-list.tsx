@@ -38,20 +38,22 @@ export default function KeptList({ onOpened }: { onOpened: () => void }) {
               <span className="text-small text-t2">
                 {world.aside ?? `${timeText(world.at, 0)}, ${agoText(world.savedAt)}`}
               </span>
-{world.elsewhere && <span className="text-small text-t2">{t`It is open in another tab, so this opens a copy.`}</span>}
+              {world.elsewhere && (
+                <span className="text-small text-t2">{t`It is open in another tab, so this opens a copy.`}</span>
+              )}
             </button>
-            <Button variant="quiet"
+            <Button
+              variant="quiet"
               icon={Download}
               aria-label={t`Download ${title}`}
               onClick={() => void downloadKept(world.id)}
-              
             />
             {!world.elsewhere && (
-              <Button variant="quiet"
+              <Button
+                variant="quiet"
                 icon={Trash2}
                 aria-label={t`Delete ${title}`}
                 onClick={() => void dropKept(world.id).then(setWorlds)}
-                
               />
             )}
           </li>

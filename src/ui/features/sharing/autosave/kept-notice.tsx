@@ -57,7 +57,9 @@ function noticeText(kept: Notice): string | null {
       return t`Restored your last cluster: ${title}, at ${time}.`;
     }
     case 'none':
-      return kept.elsewhere === null ? null : t`Your last cluster is open in another tab, so this tab started a new one.`;
+      return kept.elsewhere === null
+        ? null
+        : t`Your last cluster is open in another tab, so this tab started a new one.`;
     case 'aside': {
       const reason = kept.why;
       return t`Your last cluster cannot be opened, but it has not been deleted. ${reason}`;
@@ -81,34 +83,16 @@ function Buttons({ kept }: { kept: Notice }) {
     return (
       <>
         {start && start.name !== defaultStart && (
-          <Button onClick={() => void loadStart(defaultStart)}>
-            {t`Default cluster`}
-          </Button>
+          <Button onClick={() => void loadStart(defaultStart, { clients: true })}>{t`Default cluster`}</Button>
         )}
-        <Button onClick={() => start && void loadStart(start)}>
-          {t`Start over`}
-        </Button>
+        <Button onClick={() => start && void loadStart(start, { clients: true })}>{t`Start over`}</Button>
       </>
     );
   if (kept.is === 'none' && kept.elsewhere !== null) {
     const { elsewhere } = kept;
-    return (
-      <Button onClick={() => void openSession({ copy: elsewhere })}>
-        {t`Open a copy here`}
-      </Button>
-    );
+    return <Button onClick={() => void openSession({ copy: elsewhere })}>{t`Open a copy here`}</Button>;
   }
-  if (kept.is === 'aside')
-    return (
-      <Button onClick={() => void downloadKept(kept.id)}>
-        {t`Download it`}
-      </Button>
-    );
-  if (kept.is === 'new version')
-    return (
-      <Button onClick={() => void takeNewVersion()}>
-        {t`Reload`}
-      </Button>
-    );
+  if (kept.is === 'aside') return <Button onClick={() => void downloadKept(kept.id)}>{t`Download it`}</Button>;
+  if (kept.is === 'new version') return <Button onClick={() => void takeNewVersion()}>{t`Reload`}</Button>;
   return null;
 }

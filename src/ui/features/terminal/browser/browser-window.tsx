@@ -5,7 +5,7 @@ import { ArrowLeft, ArrowRight, RotateCw, X } from 'lucide-react';
 import type { CallFailure, CallResult } from '../../../../protocol/network-call.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { Button } from '../../../components/button.tsx';
-import { reasonText } from '../../../narration/reason-text.ts';
+import { dropReasonText } from '../../../narration/reasons.ts';
 import { taskName } from '../../../state/rows.ts';
 import { useWorld } from '../../../state/world.ts';
 import { routeOf } from '../../../views/network/route.ts';
@@ -66,7 +66,7 @@ function AddressBar() {
         onFocus={(event) => event.target.select()}
         className="h-8 max-[720px]:h-11 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-3 font-mono text-small"
       />
-<Button type="submit">{t`Go`}</Button>
+      <Button type="submit">{t`Go`}</Button>
     </form>
   );
 }
@@ -103,9 +103,12 @@ function Offers() {
   if (offers === '')
     return (
       <p className="text-t2">
-<Trans>No service has a published port. Publish one with <code>docker service update --publish-add 8080:80 NAME</code>.</Trans>
-</p>
-);
+        <Trans>
+          No service has a published port. Publish one with{' '}
+          <code>docker service update --publish-add 8080:80 NAME</code>.
+        </Trans>
+      </p>
+    );
   return (
     <>
       <p className="mb-1 text-t2">{t`Open a published port:`}</p>
@@ -113,15 +116,15 @@ function Offers() {
         {offers.split('\n').map((offer) => {
           const [service = '', address = ''] = offer.split(' ');
           return (
-<li key={offer}>
-<Button
+            <li key={offer}>
+              <Button
                 onClick={() => {
                   setAddress(address);
                   go();
                 }}
               >
-<b>{service}</b> <span className="font-mono text-small">{address}</span>
-</Button>
+                <b>{service}</b> <span className="font-mono text-small">{address}</span>
+              </Button>
             </li>
           );
         })}
@@ -145,7 +148,7 @@ function Failure({ page, result }: { page: ShownPage; result: Failed }) {
       </p>
       {reason && <p className="max-w-prose text-t2">{reason}</p>}
       <p className="mt-3">
-<Button onClick={() => useBrowser.getState().reload()}>{t`Try again`}</Button>
+        <Button onClick={() => useBrowser.getState().reload()}>{t`Try again`}</Button>
       </p>
     </div>
   );
@@ -185,7 +188,7 @@ function failureCode({ reason, connected }: Failed): string {
 }
 
 function failureDetail(failure: CallFailure, address: string, port: number): string {
-  const reason = reasonText(failure);
+  const reason = dropReasonText(failure);
   return failure === 'name not found' ? t`${address}: no such host` : t`${address} port ${port}: ${reason}`;
 }
 
@@ -215,7 +218,15 @@ function StatusLine() {
       aria-label={t`Response`}
       className="flex min-h-7 flex-none flex-wrap items-center gap-x-3 border-t border-line px-5 py-0.5 text-small text-t2 max-[720px]:px-[14px]"
     >
-      {loading ? (isPaused ? t`Waiting for ${address}. Time is paused.` : t`Waiting for ${address}…`) : <span>{status}</span>}
+      {loading ? (
+        isPaused ? (
+          t`Waiting for ${address}. Time is paused.`
+        ) : (
+          t`Waiting for ${address}…`
+        )
+      ) : (
+        <span>{status}</span>
+      )}
       {!loading && flow > 0 && (
         <Button size="small" onClick={follow}>
           {t`Follow the request`}
@@ -227,7 +238,7 @@ function StatusLine() {
 
 function statusText(snapshot: Snapshot | null, result: CallResult): string {
   const took = `${result.tookMs.toFixed(result.tookMs < 10 ? 2 : 0)} ms`;
-  if (!result.ok) return `${reasonText(result.reason)} · ${took}`;
+  if (!result.ok) return `${dropReasonText(result.reason)} · ${took}`;
   const { servedBy, response } = result;
   const status = response.status > 0 ? String(response.status) : t`not HTTP`;
   if (!servedBy) return `${status} · ${took}`;

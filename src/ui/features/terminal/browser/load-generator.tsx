@@ -7,7 +7,7 @@ import type { Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { Button } from '../../../components/button.tsx';
 import { type Identity, serviceIdentity } from '../../../look/identity.ts';
 import type { Theme } from '../../../look/palette.ts';
-import { reasonText } from '../../../narration/reason-text.ts';
+import { dropDetailText, dropReasonText } from '../../../narration/reasons.ts';
 import { useThrottled } from '../../../state/hooks.ts';
 import { startLoad, stopLoad } from '../../../state/page-network.ts';
 import { serviceWithId, taskName } from '../../../state/rows.ts';
@@ -92,7 +92,7 @@ function Controls({ running }: { running: LoadView | null }) {
           onChange={(event) => setPerSecond(event.target.value)}
           className={`${field} w-16`}
         />
-        {t`/s`}
+        {t`req/s`}
       </label>
       <label className="flex items-center gap-1.5 whitespace-nowrap text-t2">
         <input
@@ -103,9 +103,9 @@ function Controls({ running }: { running: LoadView | null }) {
         />
         {t`All nodes`}
       </label>
-<Button type="submit" icon={running ? Square : Play} className="ml-auto">
-{running ? t`Stop` : t`Start load`}
-</Button>
+      <Button type="submit" icon={running ? Square : Play} className="ml-auto">
+        {running ? t`Stop` : t`Start load`}
+      </Button>
       {problem !== '' && (
         <p role="alert" className="w-full text-danger">
           {problem}
@@ -143,7 +143,7 @@ function Counts({ load }: { load: LoadView }) {
           .map(({ id, name, title, identity, count }) => (
             <CountBar key={id} name={name} title={title} count={count} share={count / most} identity={identity} />
           ))}
-{hidden > 0 && <li className="text-t2">{t`+${hidden} more`}</li>}
+        {hidden > 0 && <li className="text-t2">{t`+${hidden} more`}</li>}
         {failures.map(({ words, count }) => (
           <li key={words} className="pt-0.5">
             <CountLine name={t`✕ failed`} count={count} share={count / most} identity={null} />
@@ -162,8 +162,8 @@ function countsText({ sent, answered, failed }: LoadView['lastSecond']): string 
 /** Groups the failures by cause, the most frequent first. */
 function gatheredFailures({ failures }: LoadView): { words: string; count: number }[] {
   const found = new Map<string, number>();
-  for (const { reason, detail, count } of failures) {
-    const words = detail ? `${reasonText(reason)}: ${reasonText(detail)}` : reasonText(reason);
+  for (const { reason, detailCode, count } of failures) {
+    const words = detailCode ? dropDetailText(detailCode) : dropReasonText(reason);
     found.set(words, (found.get(words) ?? 0) + count);
   }
   return [...found].map(([words, count]) => ({ words, count })).sort((a, b) => b.count - a.count);
