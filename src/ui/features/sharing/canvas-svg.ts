@@ -8,9 +8,6 @@ export async function canvasSvg({ width, height }: DOMRect, background: string, 
   const [lower, upper] = [new SvgBrush(width, height), new SvgBrush(width, height)];
   const { snapshot, theme, selection, time } = useWorld.getState();
   const painter = new StagePainter(canvasFor(lower), canvasFor(upper), virtualNow, () => {});
-  // The painter loads the code for links lazily and needs a turn to receive it.
-  await import('../../views/canvas/hands/painting.ts');
-  await new Promise((resolve) => setTimeout(resolve, 0));
   painter.update({
     snapshot,
     lens: 'cluster',

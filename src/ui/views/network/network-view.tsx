@@ -33,6 +33,7 @@ import { type Depth, flowRef, shownFlow, useNetworkView } from './shown-request.
 const PUBLISH_COMMAND = 'docker service create --name hello --replicas 3 -p 8080:80 nginx';
 /** From this height on, the second depth has space for both the steps and the table of networks. */
 const TALL = 480;
+const NARROW = 560;
 
 export default function NetworkView(): JSX.Element | null {
   const snapshot = useNetworkSnapshot();
@@ -64,14 +65,19 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
     return () => send({ type: 'time', watchPackets: false });
   }, [depth]);
 
+  const isNarrow = size.width < NARROW;
   const isTall = size.height >= TALL && size.width >= 1100;
   const hasNetworks = depth === 'steps' && (showsNetworks || isTall || !route);
   const hasSteps = depth === 'steps' && (!showsNetworks || isTall);
   return (
-    <section data-stage aria-label={t`Network`} className="@container flex h-full w-full flex-col bg-stage">
+    <section
+      data-stage
+      aria-label={t`Network`}
+      className="@container flex h-full w-full flex-col overflow-y-auto bg-stage"
+    >
       <div className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1 px-4 pt-1 max-[720px]:px-2.5">
         <DepthTabs depth={depth} />
-        <FilterControl />
+        {!isNarrow && <FilterControl />}
         {canSend && <ExamplesMenu />}
         {canSend && port && <SendControls machines={machines} ports={ports} port={port} />}
       </div>
@@ -82,6 +88,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
           </Button>
         )}
         {route && <RequestPicker shown={traced} />}
+        {isNarrow && <FilterControl />}
       </Summary>
       <ExampleBar />
       <div
@@ -89,10 +96,13 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         id="network-depth"
         role="tabpanel"
         aria-labelledby={`network-depth-tab-${depth}`}
-        className="flex min-h-0 flex-1 flex-col overflow-x-hidden overflow-y-auto"
+        className="flex min-h-0 flex-1 flex-col overflow-x-hidden overflow-y-auto @max-[560px]:flex-none"
       >
         {depth === 'route' && size.width > 0 && (
-          <RoutePicture model={routeModel(snapshot, machines, route, port)} {...{ snapshot, route, size, canSend }} />
+          <RoutePicture
+            model={routeModel(snapshot, machines, route, port ?? { service: services[0] })}
+            {...{ snapshot, route, size, canSend }}
+          />
         )}
         {hasSteps && route && <RouteSteps snapshot={snapshot} route={route} />}
         {hasNetworks && <NetworksTable machines={machines} services={services} />}
@@ -206,7 +216,7 @@ function Summary({ snapshot, route, port, canSend, isTraced, children }: Summary
         </Button>
       )}
       {!port && !isFiltered && canSend && snapshot.quorum && (
-        <Button size="small" tooltip={PUBLISH_COMMAND} onClick={publishService}>
+        <Button variant="primary" tooltip={PUBLISH_COMMAND} onClick={publishService}>
           {t`Publish a service`}
         </Button>
       )}

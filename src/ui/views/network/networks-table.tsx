@@ -159,7 +159,7 @@ function NodeProblems(props: { snapshot: Snapshot; machine: MachineView; loads: 
     return plural(count, { one: `# request failed (${reason})`, other: `# requests failed (${reason})` });
   });
   return [nodeProblem(snapshot, machine), ...lines].filter(Boolean).map((text) => (
-    <p key={text} className="text-caption font-semibold text-danger">
+    <p key={text} className="text-caption font-semibold text-danger @min-[1100px]:whitespace-nowrap">
       {text}
     </p>
   ));

@@ -75,7 +75,7 @@ export function ExamplesMenu(): JSX.Element {
   };
   return (
     <Menu icon={FlaskConical} sections={sections}>
-      {t`Examples`}
+      <span className="@max-[560px]:sr-only">{t`Examples`}</span>
     </Menu>
   );
 }

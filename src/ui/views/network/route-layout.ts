@@ -27,8 +27,10 @@ export interface RouteLayout {
   client: Box;
   nodes: NodeLayout[];
   overlay: [Point, Point];
-  /** The boxes for the captions of the overlay network and of the nodes that were left out. */
+  /** The boxes for captions; null where there is no space for one. */
   overlayLabel: Box;
+  tasksLabel: Box | null;
+  portLabel: Box | null;
   moreNodes: { count: number; box: Box } | null;
 }
 
@@ -62,11 +64,10 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, height
   const space = width - left - MARGIN + gap;
   const shown = keepNodes(model, route, Math.max(2, Math.floor(space / (MIN_NODE_WIDTH + gap))));
   const pitch = Math.min(300, space / Math.max(1, shown.length));
-  const [busY, top, overlayY] = [16, 48, 88];
+  const [busY, top] = [16, 48];
   const bottom = height - 8;
   const labelHeight = pitch < 190 && shown.some(({ problem }) => problem !== '') ? 46 : 32;
-  const tasksTop = overlayY + 22;
-  const tasksHeight = bottom - labelHeight - tasksTop;
+  const tasksHeight = bottom - labelHeight - top - 62;
   const longestName = Math.max(5, ...shown.flatMap(({ tasks }) => tasks.map(({ name }) => name.length)));
   const mostTasks = Math.max(1, ...shown.map(({ tasks }) => tasks.length));
   // The 12 px before each column of tasks are a gutter for the path.
@@ -75,6 +76,10 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, height
   const rows = Math.max(2, Math.min(Math.ceil(mostTasks / columns), Math.floor((tasksHeight + 3) / 27)));
   const usedRows = Math.min(rows, Math.ceil(mostTasks / columns));
   const rowPitch = Math.min(68, (tasksHeight + 3) / usedRows);
+  // Height that the tasks do not need lengthens the lines, which makes the path easier to follow.
+  const spare = Math.max(0, tasksHeight - usedRows * rowPitch);
+  const overlayY = Math.round(top + 40 + spare * 0.35);
+  const tasksTop = Math.round(overlayY + 22 + spare * 0.4);
   const nodes = shown.map((node, index): NodeLayout => {
     const box = { x: left + index * pitch, y: top, w: pitch - gap, h: bottom - top };
     const middle = box.x + box.w / 2;
@@ -118,9 +123,12 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, height
     nodes,
     overlay: [
       { x: left - 10, y: overlayY },
-      { x: left + shown.length * pitch - gap + 8, y: overlayY },
+      { x: left + shown.length * pitch - gap + 2, y: overlayY },
     ],
-    overlayLabel: { x: MARGIN, y: overlayY - 11, w: left - MARGIN - 20, h: 60 },
+    overlayLabel: { x: MARGIN, y: overlayY - 11, w: left - MARGIN - 24, h: 38 },
+    tasksLabel: { x: MARGIN, y: Math.max(overlayY + 34, tasksTop + rowPitch / 2 - 22), w: left - MARGIN - 24, h: 54 },
+    portLabel:
+      pitch >= 180 && nodes[0] ? { x: nodes[0].port.x + nodes[0].port.w + 6, y: top - 20, w: pitch - 80, h: 18 } : null,
     moreNodes: hidden > 0 ? { count: hidden, box: { x: MARGIN, y: bottom - 40, w: left - MARGIN - 20, h: 36 } } : null,
   };
 }
@@ -134,17 +142,17 @@ function layoutColumn(model: RouteModel, route: Route | null, width: number): Ro
   const nodes = shown.map((node): NodeLayout => {
     const tasks = keepTasks(node, route, 4);
     const cells = tasks.length + (tasks.length < node.tasks.length ? 1 : 0);
-    const box = { x: left, y, w: width - left - 10, h: Math.max(64, cells * 48 + 12) };
-    const lineY = y + box.h - 14;
+    const box = { x: left, y, w: width - left - 10, h: Math.max(56, cells * 48 + 8) };
+    const lineY = y + box.h / 2;
     const firstY = y + (box.h - cells * 48 + 4) / 2;
     const cell = (at: number): Box => ({ x: overlayX + 24, y: firstY + at * 48, w: width - overlayX - 42, h: 44 });
-    y += box.h + 8;
-    const port = { x: busX + 12, y: lineY - 36, w: 60, h: 44 };
+    y += box.h + 6;
+    const port = { x: busX + 12, y: lineY - 22, w: 60, h: 44 };
     return {
       node,
       box,
       port,
-      label: { x: port.x + port.w + 4, y: lineY - 48, w: overlayX - port.x - port.w - 12, h: 44 },
+      label: { x: port.x + port.w + 4, y: lineY - 27, w: overlayX - port.x - port.w - 12, h: 50 },
       junction: { x: overlayX, y: lineY },
       tasks: tasks.map((task, at) => {
         const own = cell(at);
@@ -169,6 +177,8 @@ function layoutColumn(model: RouteModel, route: Route | null, width: number): Ro
       { x: overlayX, y: y - 2 },
     ],
     overlayLabel: { x: overlayX - 8, y: 22, w: width - overlayX, h: 44 },
+    tasksLabel: null,
+    portLabel: null,
     moreNodes: hidden > 0 ? { count: hidden, box: { x: left, y, w: width - left - 10, h: 24 } } : null,
   };
 }

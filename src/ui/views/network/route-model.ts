@@ -2,7 +2,7 @@
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { nodeProblem, withoutIds } from './names.ts';
-import { openPorts, type PublishedPort } from './published-ports.ts';
+import { openPorts } from './published-ports.ts';
 import type { Route } from './route.ts';
 
 export interface PictureTask {
@@ -35,11 +35,11 @@ export function routeModel(
   snapshot: Snapshot,
   machines: readonly MachineView[],
   route: Route | null,
-  fallback: PublishedPort | undefined,
+  fallback: { service: ServiceView | undefined; port?: number },
 ): RouteModel {
-  const service = route ? route.service : fallback?.service;
+  const service = route ? route.service : fallback.service;
   const usesPort = route?.via === 'mesh' || route?.via === 'host-port' || route?.via === 'port';
-  const port = route ? (usesPort && route.flow.target.port) || null : (fallback?.port ?? null);
+  const port = route ? (usesPort && route.flow.target.port) || null : (fallback.port ?? null);
   const open = openPorts(snapshot.network);
   const tasks = new Map<string, PictureTask[]>();
   const add = (node: string, task: PictureTask) => tasks.set(node, [...(tasks.get(node) ?? []), task]);

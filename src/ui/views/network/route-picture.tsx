@@ -178,10 +178,11 @@ function Client({ snapshot, route, box }: { snapshot: Snapshot; route: Route | n
   );
 }
 
-function Captions({ layout, model: { network } }: { layout: RouteLayout; model: RouteModel }) {
+function Captions({ layout, model: { network, service, port } }: { layout: RouteLayout; model: RouteModel }) {
   const color = useNetworkColour()(network?.name ?? '');
   const align = layout.isColumn ? 'justify-end' : 'text-right';
   const name = network?.name ?? '';
+  const serviceName = service?.name ?? '';
   const count = layout.moreNodes?.count ?? 0;
   return (
     <>
@@ -191,6 +192,17 @@ function Captions({ layout, model: { network } }: { layout: RouteLayout; model: 
             {network.isMesh ? t`Routing mesh` : name}
           </b>
           <span className="text-caption text-t2">{network.isMesh ? t`${name} network` : t`overlay network`}</span>
+        </p>
+      )}
+      {layout.portLabel && port !== null && (
+        <p style={place(layout.portLabel)} className="text-caption text-t2">
+          {t`published port`}
+        </p>
+      )}
+      {layout.tasksLabel && service && !layout.moreNodes && (
+        <p style={place(layout.tasksLabel)} className="flex flex-col text-right">
+          <b className="line-clamp-2 text-lens break-words">{t`Tasks of ${serviceName}`}</b>
+          <span className="text-caption text-t2">{t`one container each`}</span>
         </p>
       )}
       {layout.moreNodes && (
@@ -230,7 +242,7 @@ function NodeContents({ node: layout, model, route, canSend, isColumn }: NodePro
       <p
         aria-hidden="true"
         style={place(label)}
-        className={`pointer-events-none flex flex-wrap content-center items-baseline gap-x-2 ${isColumn ? '' : 'justify-center'}`}
+        className={`pointer-events-none flex ${isColumn ? 'flex-col justify-between' : 'flex-wrap content-center items-baseline justify-center gap-x-2'}`}
       >
         <b className={`truncate ${label.w < 100 ? 'text-lens' : 'text-heading'}`}>{node}</b>
         {problem && <span className="truncate text-caption font-semibold text-danger">{problem}</span>}

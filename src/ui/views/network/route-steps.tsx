@@ -37,7 +37,7 @@ export function RouteSteps({ snapshot, route }: { snapshot: Snapshot; route: Rou
   return (
     <ol
       aria-label={t`Steps of the request`}
-      className="grid flex-none grid-cols-1 gap-x-4 gap-y-2 px-4 pb-1.5 @min-[560px]:grid-cols-3 @min-[1100px]:grid-cols-5"
+      className="grid flex-none grid-cols-1 gap-x-4 gap-y-2 px-4 pb-1.5 @min-[560px]:grid-cols-3 @min-[960px]:max-h-72 @min-[960px]:grow @min-[960px]:grid-cols-5"
     >
       {steps.map((step, index) => (
         <StepCard
@@ -69,7 +69,7 @@ function StepCard(props: { step: Step; number: number; route: Route; hasFailed: 
         <ChevronRight
           size={18}
           aria-hidden="true"
-          className="absolute top-1/2 -left-[18px] hidden @min-[1100px]:block"
+          className="absolute top-1/2 -left-[18px] hidden @min-[960px]:block"
         />
       )}
       <div>
@@ -222,7 +222,7 @@ function balancingStep(snapshot: Snapshot, route: Route): Step | null {
     ),
     text: gap?.stale.size
       ? t`This node still lists a task that is gone, until gossip reports the loss.`
-      : t`Each new connection goes to the next task (round robin). Each node counts for itself.`,
+      : t`Each new connection goes to the next task (round robin). Each node keeps its own turn.`,
   };
 }
 
