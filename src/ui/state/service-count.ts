@@ -1,33 +1,16 @@
-/** How a service's tasks are counted wherever it is named: running of wanted, or for a job completed of all. */
+/** Formats a service's task count as the managers have it: running of desired, or for a job, completed of total. */
 import { t } from '@lingui/core/macro';
 import type { ServiceView } from '../../protocol/snapshot.ts';
 
-type Counted = Pick<ServiceView, 'running' | 'desired' | 'completed' | 'left' | 'unfit'>;
+type Counted = Pick<ServiceView, 'running' | 'desired' | 'completed'>;
 
-/** Tasks that are as they should be: running, or for a job completed. */
-export const achieved = ({ running, completed }: Counted): number => completed ?? running;
+/** Returns `4/6`. */
+export const countText = ({ running, completed, desired }: Counted): string => `${completed ?? running}/${desired}`;
 
-/** `4/6`. */
-export const countText = (service: Counted): string => `${achieved(service)}/${service.desired}`;
-
-/** `4 of 6 running`, `3 of 4 completed, 1 running`. */
-export function countWords(service: Counted): string {
-  const { running, desired, completed } = service;
+/** Returns `4 of 6 running` or `3 of 4 completed, 1 running`. */
+export function countWords({ running, desired, completed }: Counted): string {
   if (completed === undefined) return t`${running} of ${desired} running`;
-  return t`${completed} of ${desired} completed${running > 0 ? t`, ${running} running` : ''}`;
-}
-
-/** What is still to come, in a word or two; empty when all is as wanted. */
-export function comingWords(service: Counted & Pick<ServiceView, 'updateStatus'>): string {
-  const { running, desired, completed, left = 0, unfit = 0, updateStatus } = service;
-  if (updateStatus && updateStatus.state !== 'completed') return updateStatus.state.replaceAll('_', ' ');
-  if (unfit > 0) return unfit === 1 ? t`1 fits nowhere` : t`${unfit} fit nowhere`;
-  if (completed !== undefined) {
-    if (completed >= desired) return t`done`;
-    if (running > 0) return t`${running} running`;
-    return left > 0 ? t`${left} not restarted` : t`${desired - completed} coming`;
-  }
-  if (left > 0) return t`${left} not restarted`;
-  if (running < desired) return t`${desired - running} coming`;
-  return running > desired ? t`${running - desired} going` : '';
+  return running > 0
+    ? t`${completed} of ${desired} completed, ${running} running`
+    : t`${completed} of ${desired} completed`;
 }

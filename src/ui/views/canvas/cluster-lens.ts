@@ -1,24 +1,24 @@
 /**
- * The Cluster lens: what stands is painted on the lower canvas, machine by machine and only where something changed; what moves (messages,
- * timers, rings of selection) on the upper one.
+ * Paints the map of a large cluster. Nodes go on the lower canvas, and only those that changed are painted again. Messages, timers
+ * and selection rings go on the upper one.
  */
 
 import type { Micros, ObjectRef } from '../../../protocol/events.ts';
 import type { View } from '../../state/geometry.ts';
 import { machineNamed } from '../../state/rows.ts';
 import { drawCountdown } from './draw-countdown.ts';
-import { drawLegend, drawTray } from './draw-legend.ts';
 import { drawMachine, resetBrush, tracePath } from './draw-machine.ts';
 import { drawFlight, traceRoute } from './draw-message.ts';
 import { drawTimer } from './draw-timer.ts';
+import { drawTray } from './draw-tray.ts';
 import { timerArcs } from './election-timer.ts';
 import { type Flights, flightState } from './flights.ts';
 import { drawRings, type Frame, type Moving, onScreen, traceBox } from './frame.ts';
-import { clusterTargets, type HitIndex, indexTargets, legendTargets } from './hit-test.ts';
+import { clusterTargets, type HitIndex, indexTargets } from './hit-test.ts';
 import { termText, timerTextSize } from './inside.ts';
 import type { Scene } from './layout.ts';
 import { type Route, routeBetween, type Stop } from './routes.ts';
-import type { Box, Legend, MachineMark, TaskMark, TrayMark } from './scene.ts';
+import type { Box, MachineMark, TaskMark, TrayMark } from './scene.ts';
 import { type Brush, drawText } from './stage-look.ts';
 
 /** Paints what stands. With the scene before (same frame otherwise) only what changed; returns how many machines were painted. */
@@ -29,21 +29,17 @@ export function paintCluster(brush: Brush, scene: Scene, frame: Frame, before: S
     brush.clearRect(0, 0, frame.width, frame.height);
     for (const mark of scene.machines) paintMachine(brush, mark, frame);
     paintTray(brush, scene, frame);
-    paintLegend(brush, scene, frame);
     return scene.machines.length;
   }
   let painted = 0;
-  let legendTouched = legendKey(scene.legend) !== legendKey(before.legend);
   for (const [index, mark] of scene.machines.entries()) {
     if (mark === before.machines[index]) continue;
     const box = screenBox(mark, frame.view);
     const margin = Math.min(9, (scene.places.workerGap * frame.view.k) / 2);
     brush.clearRect(box.x - margin, box.y - margin, box.w + 2 * margin, box.h + 2 * margin);
     paintMachine(brush, mark, frame);
-    if (box.y + box.h + margin > scene.legend.box.y) legendTouched = true;
     painted++;
   }
-  if (legendTouched) paintLegend(brush, scene, frame);
   return painted;
 }
 
@@ -54,16 +50,8 @@ function canPaintParts(scene: Scene, before: Scene): boolean {
     scene.machines.length === before.machines.length &&
     scene.machines.every(({ facts }, index) => facts.leads === before.machines[index]!.facts.leads) &&
     scene.tray === null &&
-    before.tray === null &&
-    scene.legend.box.y === before.legend.box.y
+    before.tray === null
   );
-}
-
-function legendKey(legend: Legend): string {
-  const words = legend.items.map(
-    (item) => `${item.ref} ${item.running}/${item.desired} ${item.words?.text} ${item.box.x}`,
-  );
-  return `${words.join()} ${legend.more?.text}`;
 }
 
 function paintMachine(brush: Brush, mark: MachineMark, frame: Frame): void {
@@ -76,16 +64,6 @@ function paintTray(brush: Brush, scene: Scene, frame: Frame): void {
   if (!scene.tray) return;
   const box = screenBox(scene.tray, frame.view);
   drawTray(brush, scene.tray, box.x, box.y, box.w, box.h, frame.look, frame.emphasis);
-}
-
-function paintLegend(brush: Brush, scene: Scene, frame: Frame): void {
-  const { box } = scene.legend;
-  brush.clearRect(box.x, box.y, box.w, box.h);
-  if (frame.view.k > 1) {
-    brush.fillStyle = frame.look.palette.stage;
-    brush.fillRect(box.x, box.y, box.w, box.h);
-  }
-  drawLegend(brush, scene.legend, frame.look, (item) => frame.emphasis.service(item.service.serviceId));
 }
 
 /** A box of the world on the screen, on whole pixels. */
@@ -158,31 +136,9 @@ export function paintClusterMoving(
 ): Moving {
   resetBrush(brush);
   brush.clearRect(0, 0, frame.width, frame.height);
-  const legend = scene.legend.box;
-  const zoomed = frame.view.k > 1;
-  if (zoomed) {
-    // The map may reach under the legend, which stands still.
-    brush.save();
-    brush.beginPath();
-    brush.rect(0, 0, frame.width, legend.y);
-    brush.clip();
-  }
   const timerMs = paintTimers(brush, scene, frame, now);
   const flying = paintFlights(brush, scene, frame, flights, routes, now, wall);
-  if (zoomed) {
-    drawRings(
-      brush,
-      frame,
-      (ref, away) => !ref.startsWith('service:') && traceThing(brush, scene, frame.view, ref, away),
-    );
-    brush.restore();
-    resetBrush(brush);
-  }
-  drawRings(
-    brush,
-    frame,
-    (ref, away) => (!zoomed || ref.startsWith('service:')) && traceThing(brush, scene, frame.view, ref, away),
-  );
+  drawRings(brush, frame, (ref, away) => traceThing(brush, scene, frame.view, ref, away));
   return { flying, timerMs };
 }
 
@@ -278,11 +234,6 @@ export function msPerHalfPixel(base: Micros, radius: number, frame: Pick<Frame, 
 
 /** The outline of a thing on the screen. A search, not the index: it is asked for one or two things per frame. */
 function traceThing(brush: Brush, scene: Scene, view: View, ref: ObjectRef, away: number): boolean {
-  const item = scene.legend.items.find((one) => one.ref === ref);
-  if (item) {
-    traceBox(brush, item.box, away - 2);
-    return true;
-  }
   const machine = scene.machines.find((mark) => mark.ref === ref);
   if (machine) {
     const box = screenBox(machine, view);
@@ -304,23 +255,11 @@ function groupsOf(mark: MachineMark | TrayMark): TaskMark[] {
   return 'groups' in mark ? mark.groups.flatMap((group) => group.marks) : [];
 }
 
-const indexes = new WeakMap<Scene, { map: HitIndex; legend: HitIndex }>();
+const indexes = new WeakMap<Scene, HitIndex>();
 
-function hitIndexOf(scene: Scene): { map: HitIndex; legend: HitIndex } {
-  let index = indexes.get(scene);
-  if (!index) {
-    index = { map: indexTargets(clusterTargets(scene)), legend: indexTargets(legendTargets(scene)) };
-    indexes.set(scene, index);
-  }
-  return index;
-}
-
-/** What lies under a point of the screen. */
+/** Returns the object under a point of the screen. */
 export function clusterAt(scene: Scene, view: View, x: number, y: number, slack: number): ObjectRef | null {
-  const index = hitIndexOf(scene);
-  if (y >= scene.legend.box.y) {
-    const item = index.legend.at(x, y, slack);
-    if (item) return item.ref;
-  }
-  return index.map.at(x - view.x, y - view.y, slack)?.ref ?? null;
+  const index = indexes.get(scene) ?? indexTargets(clusterTargets(scene));
+  indexes.set(scene, index);
+  return index.at(x - view.x, y - view.y, slack)?.ref ?? null;
 }

@@ -1,5 +1,5 @@
 /**
- * What the selected thing puts in the foreground. A selected service: its squares, the machines they stand on and its legend entry stay, the
+ * What the selected thing puts in the foreground. A selected service: its squares and the nodes they are on stay, the
  * rest is dimmed to half. A selected machine that lives: squares elsewhere are dimmed; machines, timers and messages are not, because
  * the story may be there. A dead machine dims nothing (its story goes on elsewhere), nor does a task.
  */
@@ -48,7 +48,7 @@ function isAlive(snapshot: Snapshot, name: string): boolean {
 }
 
 /** How strongly to draw each thing. */
-export function emphasisOf(selected: Selected | null): Emphasis & { service(id: string | null): number; key: string } {
+export function emphasisOf(selected: Selected | null): Emphasis & { key: string } {
   const service = selected?.service ?? null;
   const machine = selected?.alive ? selected.machine : null;
   const hasService = (mark: MachineMark): boolean =>
@@ -62,6 +62,5 @@ export function emphasisOf(selected: Selected | null): Emphasis & { service(id: 
       if (machine !== null) return mark.task.machine === machine ? 1 : DIM;
       return 1;
     },
-    service: (id) => (service !== null && id !== service ? DIM : 1),
   };
 }

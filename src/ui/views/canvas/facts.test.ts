@@ -9,7 +9,7 @@ const swarm = steadySwarm({ managers: 3, workers: 1, services: [] });
 const [follower, leader, , worker] = swarm.machines as [MachineView, MachineView, MachineView, MachineView];
 const nodeOf = (machine: MachineView) => swarm.nodes.find((node) => node.machine === machine.name)!;
 
-describe('a machine in words', () => {
+describe('machineFacts', () => {
   const cases: [string, MachineView, Partial<MachineView>, Partial<NodeView>, string, string[]][] = [
     ['a follower is a manager', follower, {}, {}, 'manager', []],
     ['the leader', leader, {}, {}, 'Leader', []],
@@ -20,7 +20,7 @@ describe('a machine in words', () => {
       { power: false, downSince: 42_600_000 },
       {},
       'worker',
-      ['no power since 0:42.60'],
+      ['powered off'],
     ],
     [
       'off and marked down',
@@ -28,17 +28,17 @@ describe('a machine in words', () => {
       { power: false, downSince: 42_600_000 },
       { state: 'down' },
       'Down',
-      ['no power since 0:42.60'],
+      ['powered off'],
     ],
-    ['cut off but alive', worker, { cable: false }, { state: 'down' }, 'Down', ['cable cut']],
+    ['cut off but alive', worker, { cable: false }, { state: 'down' }, 'Down', ['disconnected']],
     ['daemon stopped', worker, { daemon: 'stopped' }, {}, 'worker', ['daemon stopped']],
     ['drained', worker, {}, { availability: 'drain' }, 'Drain', []],
     ['a drained leader', leader, {}, { availability: 'drain' }, 'Leader', ['Drain']],
     ['paused and unknown', worker, {}, { availability: 'pause', state: 'unknown' }, 'Unknown', ['Pause']],
-    ['a leader without power leads no more', leader, { power: false }, {}, 'manager', ['no power']],
+    ['a leader without power leads no more', leader, { power: false }, {}, 'manager', ['powered off']],
     ['in no swarm', worker, { role: null, swarm: 'inactive' }, {}, 'not in a swarm', []],
     ['a clock set wrong', worker, { troubles: { clockOffset: -90 } }, {}, 'worker', ['clock 1 min 30 s behind']],
-    ['port closed', worker, { closedPorts: [{ port: 2377, protocol: 'tcp' }] }, {}, 'worker', ['2377/tcp closed']],
+    ['port closed', worker, { closedPorts: [{ port: 2377, protocol: 'tcp' }] }, {}, 'worker', ['2377/tcp blocked']],
   ];
   it.each(cases)('%s', (_, machine, change, nodeChange, title, notes) => {
     const facts = machineFacts({ ...machine, ...change }, { ...nodeOf(machine), ...nodeChange });
@@ -46,21 +46,21 @@ describe('a machine in words', () => {
     expect(facts.sentence).toContain(machine.name);
   });
 
-  it('says that containers run on behind a cut cable', () => {
+  it('says that a disconnected node still runs its containers', () => {
     const container = { state: 'running', taskId: 't' } as MachineView['containers'][number];
     const facts = machineFacts(
       { ...worker, cable: false, containers: [container] },
       { ...nodeOf(worker), state: 'down' },
     );
-    expect(facts.notes).toEqual(['cable cut', 'containers run on']);
+    expect(facts.notes).toEqual(['disconnected', 'containers still running']);
   });
 
-  it('counts down to Down while it misses heartbeats, in words that hold for who reads', () => {
+  it('counts down to Down while it misses heartbeats', () => {
     const silence = { heardAt: 40_000_000, downAt: 70_000_000, periods: 6 };
     const facts = machineFacts({ ...worker, power: false }, { ...nodeOf(worker), state: 'unknown', silence });
     expect(facts.title.glyph).toBe('pips');
-    expect(facts.notes).toEqual(['no power', 'Unknown']);
-    expect(facts.sentence).toContain('misses heartbeats since 0:40.00, counts as Down at 1:10.00');
+    expect(facts.notes).toEqual(['powered off', 'Unknown']);
+    expect(facts.sentence).toContain('no heartbeat since 0:40.00, will be marked Down at 1:10.00');
     expect(machineFacts(leader, { ...nodeOf(leader), silence }).sentence).toContain('manager, Leader');
   });
 
@@ -110,12 +110,12 @@ describe('a task', () => {
     expect(taskLook(task('running'), { ...worker, power: false }, node, null).kind).toBe('dark');
   });
 
-  it('still runs behind a cut cable', () => {
+  it('still runs on a disconnected node', () => {
     const container = { state: 'running', taskId: task('running').id } as MachineView['containers'][number];
     const look = taskLook(task('running'), { ...worker, containers: [container] }, { ...node, state: 'down' }, null);
     expect(look).toMatchObject({ kind: 'lost', stillRuns: true });
     expect(taskSentence(task('running'), look, 'node2')).toBe(
-      'web.6, lost, last seen running, its container runs on, replaced on node2',
+      'web.6, node is Down, last reported as running, its container is still running, replaced on node2',
     );
   });
 

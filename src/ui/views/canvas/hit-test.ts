@@ -90,8 +90,3 @@ export function clusterTargets(scene: Scene): Target[] {
   }
   return targets;
 }
-
-/** Services in the legend, which does not move with the map. */
-export function legendTargets(scene: Scene): Target[] {
-  return scene.legend.items.map(({ ref, box }) => ({ ref, box }));
-}

@@ -46,7 +46,7 @@ export function holdingsOf(machine: MachineView): Holding[] {
 
 /** `volume data, not in use`. */
 export function holdingWords({ kind, name, empty, idle }: Holding): string {
-  return `${kind} ${name}${empty ? t`, empty` : ''}${idle ? t`, not in use` : ''}`;
+  return [`${kind} ${name}`, empty && t`empty`, idle && t`not in use`].filter(Boolean).join(', ');
 }
 
 /** As many as fit into `width`, the last one ending at `right`; the rest as a number. */

@@ -280,17 +280,16 @@ function layTimer(
 
 function votesText(raft: NonNullable<MachineView['raft']>): string {
   const needed = Math.floor(raft.members.length / 2) + 1;
-  const no = raft.votesRejected.length > 0 ? t`, ${raft.votesRejected.length} no` : '';
-  return t`votes ${raft.votesGranted.length} of ${needed}${no}`;
+  const votes = raft.votesGranted.length;
+  return t`${votes} of ${needed} votes`;
 }
 
-/** As many of the parts, in order, as fit on one line; a part that is too long goes without its `since`. */
+/** Joins as many of the parts as fit on one line. */
 function fitJoined(parts: string[], width: number, size: number, measure: Measure): string {
   let text = '';
   for (const part of parts) {
-    const join = (words: string) => (text ? `${text} · ${words}` : words);
-    const [short = part] = part.split(t` since `);
-    text = [join(part), join(short)].find((longer) => measure(longer, size, 400) <= width) ?? text;
+    const longer = text ? `${text} · ${part}` : part;
+    if (measure(longer, size, 400) <= width) text = longer;
   }
   return text;
 }

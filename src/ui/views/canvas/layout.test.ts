@@ -40,12 +40,20 @@ describe('places', () => {
     [0, 5],
   ] as const;
 
-  it.each(sizes)('%d managers and %d workers stand apart, on the stage, above the legend', (managers, workers) => {
+  it.each([140, 200, 330])('nodes keep a usable height on a map that is %d px high', (height) => {
+    for (const workers of [2, 15, 45]) {
+      const snapshot = steadySwarm({ managers: 5, workers, services: [{ name: 'web', replicas: 12 }] });
+      const { machines } = layoutScene(snapshot, { ...desktop, height }, snapshot.now, null);
+      expect(Math.min(...machines.map(({ box }) => box.h))).toBeGreaterThanOrEqual(20);
+    }
+  });
+
+  it.each(sizes)('%d managers and %d workers stay on the map without overlapping', (managers, workers) => {
     for (const options of [desktop, phone, { ...desktop, width: 1480, height: 580 }]) {
       const snapshot = steadySwarm({ managers, workers, services: [{ name: 'web', replicas: 12 }] });
       const scene = layoutScene(snapshot, options, snapshot.now, null);
       const boxes = scene.machines.map((mark) => mark.box);
-      const room = { x: 0, y: 0, w: options.width, h: scene.legend.box.y };
+      const room = { x: 0, y: 0, w: options.width, h: options.height };
       expect(boxes.every((box) => box.w > 0 && box.h > 0 && within(box, room))).toBe(true);
       const sorted = [...boxes].sort((a, b) => a.y - b.y || a.x - b.x);
       const clash = sorted.find((box, index) =>
@@ -215,35 +223,5 @@ describe('the tray', () => {
     expect(scene.tray!.total).toBe(30);
     expect(scene.tray!.tasks.length + scene.tray!.more).toBe(30);
     expect(clusterTargets(scene).filter(({ ref }) => ref.includes('pending'))).toHaveLength(scene.tray!.tasks.length);
-  });
-});
-
-describe('the legend', () => {
-  it('says what runs of what is wanted, and how many are coming', () => {
-    const items = sceneOf('node-down').legend.items;
-    expect(items.map((item) => [item.service.name, item.running, item.desired, item.words?.text])).toEqual([
-      ['web', 8, 9, '1 coming'],
-      ['api', 5, 6, '1 coming'],
-      ['queue', 4, 4, undefined],
-      ['thumb', 4, 5, '1 coming'],
-    ]);
-  });
-
-  it('writes how many are going behind the last mark, also where more run than are wanted', () => {
-    const snapshot = steadySwarm({ managers: 1, workers: 1, services: [{ name: 'web', replicas: 5 }] });
-    snapshot.services = snapshot.services.map((service) => ({ ...service, running: 7 }));
-    const { pips, words } = layoutScene(snapshot, desktop, snapshot.now, null).legend.items[0]!;
-    expect(words?.text).toBe('2 going');
-    expect(words!.at.x).toBeGreaterThan(pips!.at.x + 7 * pips!.pitch - 2);
-  });
-
-  it.each([desktop, phone, { ...phone, width: 320 }])('counts the services that do not fit', (options) => {
-    const services = Array.from({ length: 20 }, (_, index) => ({ name: `service-${index}`, replicas: 1 }));
-    const snapshot = steadySwarm({ managers: 1, workers: 1, services });
-    const { legend } = layoutScene(snapshot, options, snapshot.now, null);
-    const shown = legend.items.length;
-    expect(legend.more?.text).toBe(`${20 - shown} more`);
-    expect(legend.more!.at.x + measure(legend.more!.text, 15)).toBeLessThanOrEqual(options.width);
-    expect(legend.items.every((item) => item.box.x + item.box.w <= options.width)).toBe(true);
   });
 });

@@ -1,20 +1,21 @@
 /**
- * Snapshot -> Scene of the Cluster lens. Pure: places from `places.ts`, the inside of each machine from `inside.ts`, the legend and
- * the tray here. Given the scene before, a machine in which nothing visible changed is the same object again.
+ * Lays out the map for a snapshot: `places.ts` positions the nodes, `inside.ts` fills each, and the tray is added here. A node in which
+ * nothing visible has changed keeps its object from the previous scene.
  */
 import type { Micros } from '../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { labelOf, layInside, type VisibleTask } from './inside.ts';
-import { layLegend } from './legend.ts';
 import { loneContainersOn, refOf } from './lone-containers.ts';
 import { type MachineFacts, machineFacts } from './machine-facts.ts';
 import { monogramsOf } from './monograms.ts';
 import { type Places, placeMachines } from './places.ts';
-import type { Box, Legend, MachineMark, ServiceMark, TaskMark, TrayMark } from './scene.ts';
+import type { Box, MachineMark, ServiceMark, TaskMark, TrayMark } from './scene.ts';
 import { ghostUntil, isVisible, isWantedDown, taskLook } from './task-facts.ts';
 
 /** Width of a text in pixels. The page measures with its canvas; tests use an estimate. */
 export type Measure = (text: string, size: number, weight: number) => number;
+
+const BOTTOM_MARGIN = 10;
 
 export interface LayoutOptions {
   width: number;
@@ -32,7 +33,6 @@ export interface Scene {
   machines: MachineMark[];
   byName: Map<string, MachineMark>;
   tray: TrayMark | null;
-  legend: Legend;
   services: Map<string, ServiceMark>;
   /** Next virtual time at which a ghost goes, or null. */
   nextExpiry: Micros | null;
@@ -58,14 +58,13 @@ export function layoutScene(
   const workers = snapshot.machines.filter((_, index) => facts[index]!.role === 'worker').map(({ name }) => name);
   const outside = snapshot.machines.filter((_, index) => facts[index]!.role === null).map(({ name }) => name);
   const services = marksOf(snapshot, before);
-  const legend = layLegend(snapshot.services, services, options);
-  const same = before !== null && canKeepPlaces(before, options, legend, [...managers, '|', ...workers, ...outside]);
+  const same = before !== null && canKeepPlaces(before, options, [...managers, '|', ...workers, ...outside]);
   const places = same
     ? before.places
     : placeMachines(managers, [...workers, ...outside], {
         width: options.width,
         height: options.height,
-        bottom: options.height - legend.box.y,
+        bottom: BOTTOM_MARGIN,
       });
   const grouped = groupTasks(snapshot.tasks, before?.from.tasks ?? [], before?.grouped ?? null);
   const isKept = (scene: Scene | null): boolean =>
@@ -111,7 +110,6 @@ export function layoutScene(
     machines,
     byName,
     tray: layTray(waiting, snapshot, places, byName, options),
-    legend,
     services,
     nextExpiry,
     grouped,
@@ -203,9 +201,8 @@ function regroup(grouped: GroupedTasks, changes: ReadonlyMap<TaskView, TaskView>
 }
 
 /** Whether the places of the scene before hold: same stage, same machines in the same roles. */
-function canKeepPlaces(before: Scene, options: LayoutOptions, legend: Legend, order: string[]): boolean {
+function canKeepPlaces(before: Scene, options: LayoutOptions, order: string[]): boolean {
   if (before.options.width !== options.width || before.options.height !== options.height) return false;
-  if (before.legend.box.y !== legend.box.y) return false;
   return orderOf(before.places).join() === order.join();
 }
 

@@ -42,7 +42,7 @@ function visibleOf(container: ContainerView, { name: machine, power }: MachineVi
   const { id, compose } = container;
   const name = compose?.service ?? container.name;
   const [state, look] = lookOf(container, power);
-  const said = [compose ? `${name}.${compose.number}` : name, t`container of no service`, state];
+  const said = [compose ? `${name}.${compose.number}` : name, t`standalone container`, state];
   return {
     task: { id, slot: compose?.number ?? 0, machine, successor: null, sentence: said.join(', ') },
     service: { serviceId: null, name, monogram: /[a-z]/i.exec(name)?.[0].toLowerCase() ?? '?', hueIndex: NO_SERVICE },
@@ -66,9 +66,9 @@ function lookOf({ state, health, exitCode }: ContainerView, power: boolean): [st
   if (state === 'exited' || state === 'dead' || state === 'removing') {
     const glyph = endGlyph(exitCode);
     const words = glyph === 'cross' ? [`exit ${exitCode}`] : [];
-    return [state === 'exited' ? t`exited with ${exitCode}` : state, { ...plain, kind: 'ended', glyph, words }];
+    return [state === 'exited' ? t`exited with code ${exitCode}` : state, { ...plain, kind: 'ended', glyph, words }];
   }
-  if (!power) return [t`no power`, { ...plain, kind: 'dark' }];
+  if (!power) return [t`powered off`, { ...plain, kind: 'dark' }];
   if (state === 'paused') return [state, { ...plain, kind: 'dark', stillRuns: true, words: [state] }];
   if (state === 'created') return [state, { ...plain, kind: 'working', progress: 0.2, words: [state] }];
   if (state === 'restarting') return [state, { ...plain, kind: 'working', progress: 0.4, words: [state] }];

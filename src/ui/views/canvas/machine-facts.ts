@@ -107,8 +107,10 @@ function titleCandidates(
   return titles;
 }
 
-const silenceText = ({ heardAt, downAt }: NonNullable<NodeView['silence']>): string =>
-  t`misses heartbeats since ${timeText(heardAt)}, counts as Down at ${timeText(downAt)}`;
+const silenceText = ({ heardAt, downAt }: NonNullable<NodeView['silence']>): string => {
+  const [since, deadline] = [timeText(heardAt), timeText(downAt)];
+  return t`no heartbeat since ${since}, will be marked Down at ${deadline}`;
+};
 
 const swarmWords: Record<MachineView['swarm'], string> = {
   inactive: t`not in a swarm`,
@@ -122,21 +124,24 @@ const swarmWords: Record<MachineView['swarm'], string> = {
 function hostNotes(machine: MachineView, down: boolean): string[] {
   const notes: string[] = [];
   if (!machine.power) {
-    notes.push(machine.downSince === null ? t`no power` : t`no power since ${timeText(machine.downSince)}`);
+    notes.push(t`powered off`);
   } else if (machine.daemon !== 'running') {
-    notes.push(t`daemon ${machine.daemon}`);
+    notes.push(machine.daemon === 'starting' ? t`daemon starting` : t`daemon stopped`);
   }
-  if (!machine.cable) notes.push(t`cable cut`);
+  if (!machine.cable) notes.push(t`disconnected`);
   if (down && machine.power && machine.containers.some((container) => container.state === 'running')) {
-    notes.push(t`containers run on`);
+    notes.push(t`containers still running`);
   }
   const { paused, diskFull, diskSync, clockRate, clockOffset } = machine.troubles ?? {};
   if (paused) notes.push(t`daemon paused`);
   if (diskFull) notes.push(t`disk full`);
-  if (diskSync) notes.push(t`disk slow: ${diskSync} ms`);
+  if (diskSync) notes.push(t`slow disk: ${diskSync} ms`);
   if (clockRate) notes.push(t`clock ×${clockRate}`);
-  if (clockOffset) notes.push(`clock ${spanText(Math.abs(clockOffset) * 1e6)} ${clockOffset > 0 ? 'ahead' : 'behind'}`);
-  for (const { port, protocol } of machine.closedPorts) notes.push(t`${port}/${protocol} closed`);
+  if (clockOffset) {
+    const offset = spanText(Math.abs(clockOffset) * 1e6);
+    notes.push(clockOffset > 0 ? t`clock ${offset} ahead` : t`clock ${offset} behind`);
+  }
+  for (const { port, protocol } of machine.closedPorts) notes.push(t`${port}/${protocol} blocked`);
   return notes;
 }
 
@@ -144,11 +149,12 @@ function sentenceOf(machine: MachineView, role: string | null, title: string, no
   const parts = [machine.name, role ?? t`host`];
   if (title && title !== role) parts.push(title);
   parts.push(...notes);
-  if (machine.raft && machine.power) parts.push(t`term ${machine.raft.term}`);
+  const term = machine.power ? machine.raft?.term : undefined;
+  if (term !== undefined) parts.push(t`term ${term}`);
   return parts.join(', ');
 }
 
-/** `node12` beside its sisters is `12`; any other name stays whole. */
+/** Shortens `node12` to `12`; any other name stays as it is. */
 export function shortMachineName(name: string): string {
   return /^[a-z]+(\d+)$/.exec(name)?.[1] ?? name;
 }

@@ -1,4 +1,4 @@
-/** While the map is zoomed in: all of it, small, with a frame around what is seen. The frame is moved by the pointer or by the arrow keys. */
+/** A thumbnail of the zoomed map with a frame around the visible part. The pointer and the arrow keys move the frame. */
 import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react';
 import { paletteNow } from '../../look/palette.ts';
@@ -8,7 +8,7 @@ import { useWorld } from '../../state/world.ts';
 import type { Scene } from './layout.ts';
 
 const WIDTH = 176;
-/** A step of an arrow key, of what is seen. */
+/** An arrow key pans by this share of the visible part. */
 const STEP = 0.25;
 
 export default function MiniMap({ scene }: { scene: Scene }): JSX.Element | null {
@@ -39,7 +39,7 @@ function Shown({ scene }: { scene: Scene }): JSX.Element {
       brush.fillStyle = facts.leads ? palette.t1 : facts.role === 'manager' ? palette.t3 : palette.line2;
       brush.strokeStyle = palette.t2;
       brush.lineWidth = 1;
-      // Who does not answer is hollow.
+      // A node that is down is drawn hollow.
       if (isThere) brush.fillRect(box.x * scale, box.y * scale, w, h);
       else brush.strokeRect(box.x * scale + 0.5, box.y * scale + 0.5, w - 1, h - 1);
     }
@@ -67,16 +67,17 @@ function Shown({ scene }: { scene: Scene }): JSX.Element {
   const places = scene.machines.filter(
     ({ box }) => box.x < seen.x + seen.w && seen.x < box.x + box.w && box.y < seen.y + seen.h && seen.y < box.y + box.h,
   );
+  const [visible, total] = [places.length, scene.machines.length];
   return (
     <button
       type="button"
       data-own-arrows
-      aria-label={t`Mini-map: ${places.length} of ${scene.machines.length} machines in sight; arrow keys move`}
+      aria-label={t`Mini-map: ${visible} of ${total} nodes in view. Use the arrow keys to pan.`}
       onPointerDown={follow}
       onPointerMove={follow}
       onKeyDown={onKeyDown}
-      className="absolute right-3 cursor-move touch-none overflow-hidden border border-line2 bg-stage"
-      style={{ width: WIDTH + 2, height: high + 2, bottom: scene.legend.box.h + 8 }}
+      className="absolute right-3 bottom-3 cursor-move touch-none overflow-hidden border border-line2 bg-stage"
+      style={{ width: WIDTH + 2, height: high + 2 }}
     >
       <canvas ref={canvas} className="block" style={{ width: WIDTH, height: high }} />
       <span

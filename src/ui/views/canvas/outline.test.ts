@@ -11,21 +11,21 @@ const open = (...refs: string[]) =>
   new Set(['outline:machines', 'outline:waiting', 'outline:services', ...refs] as ObjectRef[]);
 
 describe('the outline', () => {
-  it('says every machine, its state, its tasks, what waits and what is served', () => {
+  it('lists nodes with their state and tasks, pending tasks and services', () => {
     const labels = linesOf(scene, open('machine:node6')).map((line) => `${'  '.repeat(line.level - 1)}${line.label}`);
     expect(labels).toEqual([
-      'Machines, 7',
+      'Nodes, 7',
       '  node1, manager, term 3, 5 tasks',
       '  node2, manager, Leader, term 3, 5 tasks',
       '  node3, manager, term 3, 4 tasks',
       '  node4, worker, 3 tasks',
       '  node5, worker, 3 tasks',
-      '  node6, worker, Down, no power since 0:42.62, 3 tasks',
-      '    web.6, lost, last seen running, wants shutdown, replaced on node2',
-      '    api.4, lost, last seen running, wants shutdown',
-      '    thumb.1, lost, last seen running, wants shutdown, replaced on node1',
+      '  node6, worker, Down, powered off, 3 tasks',
+      '    web.6, node is Down, last reported as running, desired state: shutdown, replaced on node2',
+      '    api.4, node is Down, last reported as running, desired state: shutdown',
+      '    thumb.1, node is Down, last reported as running, desired state: shutdown, replaced on node1',
       '  node7, worker, 4 tasks',
-      'Waiting for a machine, 1',
+      'Pending tasks, 1',
       '  api.4, pending',
       'Services, 4',
       '  web, replicated, 8 of 9 running, web:1.0',
@@ -45,11 +45,11 @@ describe('the outline', () => {
     const laid = layoutScene(lone, { width: 1056, height: 392, zoom: 1, measure }, lone.now, null);
     const all = linesOf(laid, open('machine:node7'));
     const first = all.findIndex(({ ref }) => ref === 'machine:node7');
-    expect(all[first]?.label).toBe('node7, worker, 4 tasks, 3 other containers');
+    expect(all[first]?.label).toBe('node7, worker, 4 tasks, 3 standalone containers');
     expect(all.slice(first + 5, first + 8).map(({ ref, label }) => [ref, label])).toEqual([
-      ['container:c0', 'lone, container of no service, running'],
-      ['container:c1', 'web.2, container of no service, unhealthy'],
-      ['container:c2', 'job, container of no service, exited with 3'],
+      ['container:c0', 'lone, standalone container, running'],
+      ['container:c1', 'web.2, standalone container, unhealthy'],
+      ['container:c2', 'job, standalone container, exited with code 3'],
     ]);
   });
 

@@ -1,9 +1,8 @@
 /**
- * The stage without eyes or mouse: a tree of machines with their tasks, and the services, each named in words. Moving in it moves the selection
- * and a ring on the canvas; Enter or the menu key opens the same menu as a right click. Out of sight until it has the focus
- * (or is asked to stay), never out of reach.
+ * The map as a tree, for keyboards and screen readers: nodes with their tasks, and services. Moving in it moves the selection, and Enter
+ * or the menu key opens the context menu. It is invisible until it has the focus or is pinned.
  */
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, memo, useEffect, useMemo, useRef, useState } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { type Missing, missingWords } from '../../../scenarios/lessons/missing-words.ts';
@@ -32,7 +31,7 @@ interface Line {
   of: number;
 }
 
-/** Branches that are no things of the world. */
+/** Headings, which stand for no object. */
 const MACHINES: ObjectRef = 'outline:machines';
 const WAITING: ObjectRef = 'outline:waiting';
 const SERVICES: ObjectRef = 'outline:services';
@@ -90,7 +89,7 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
   if (!scene) return null;
   return (
     <nav
-      aria-label={t`Outline of the stage`}
+      aria-label={t`Outline of the map`}
       className={
         stays
           ? 'absolute top-2 bottom-2 left-2 w-80 max-w-[90%] overflow-auto border border-line2 bg-stage p-2'
@@ -104,7 +103,7 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
         <input checked={stays} onChange={(event) => setStays(event.target.checked)} type="checkbox" />
         {t`Keep the outline open`}
       </label>
-      <div aria-label={t`Machines, tasks and services`} onKeyDown={onKeyDown} ref={tree} role="tree">
+      <div aria-label={t`Nodes, tasks and services`} onKeyDown={onKeyDown} ref={tree} role="tree">
         {lines.map((line) => (
           <OutlineLine
             active={line.ref === active}
@@ -194,14 +193,14 @@ export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, missing: rea
     lines.push({ ref, parent: null, level: 1, label, expanded: open.has(ref), position, of: branches });
     return open.has(ref);
   };
-  if (missing.length > 0 && branch(MISSING, t`Still missing, ${missing.length}`)) {
+  if (missing.length > 0 && branch(MISSING, `${t`Still missing`}, ${missing.length}`)) {
     missing.forEach((one, index) => {
       const label = missingWords(one);
       const [position, of] = [index + 1, missing.length];
       lines.push({ ref: `${MISSING} ${label}`, parent: MISSING, level: 2, label, expanded: null, position, of });
     });
   }
-  if (branch(MACHINES, t`Machines, ${scene.machines.length}`)) {
+  if (branch(MACHINES, `${t`Nodes`}, ${scene.machines.length}`)) {
     scene.machines.forEach((mark, index) => {
       const tasks = tasksOf(mark);
       const expanded = tasks.length > 0 ? open.has(mark.ref) : null;
@@ -217,9 +216,9 @@ export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, missing: rea
       if (expanded) addTasks(lines, tasks, mark.ref, scene);
     });
   }
-  if (waiting && branch(WAITING, t`Waiting for a machine, ${waiting.total}`))
+  if (waiting && branch(WAITING, `${t`Pending tasks`}, ${waiting.total}`))
     addTasks(lines, waiting.tasks, WAITING, scene, 2);
-  if (branch(SERVICES, t`Services, ${scene.from.services.length}`)) {
+  if (branch(SERVICES, `${t`Services`}, ${scene.from.services.length}`)) {
     scene.from.services.forEach((service, index) => {
       lines.push({
         ref: `service:${service.id}`,
@@ -242,8 +241,8 @@ function tasksOf(mark: MachineMark): TaskMark[] {
 function machineLabel(mark: MachineMark, tasks: TaskMark[]): string {
   const lone = tasks.filter(({ task }) => isLone(task)).length;
   const count = tasks.length - lone;
-  const words = [mark.facts.sentence, count === 1 ? t`1 task` : t`${count} tasks`];
-  if (lone > 0) words.push(lone === 1 ? t`1 other container` : t`${lone} other containers`);
+  const words = [mark.facts.sentence, plural(count, { one: '# task', other: '# tasks' })];
+  if (lone > 0) words.push(plural(lone, { one: '# standalone container', other: '# standalone containers' }));
   return words.join(', ');
 }
 

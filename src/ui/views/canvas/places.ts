@@ -48,7 +48,7 @@ export function placeMachines(managers: readonly string[], others: readonly stri
   const compact = room.width < COMPACT_WIDTH;
   const pad = compact ? 12 : 20;
   const inner = Math.max(40, room.width - 2 * pad);
-  const metrics = spacing(managers.length, others.length, inner, compact);
+  const metrics = squeezed(spacing(managers.length, others.length, inner, compact), room.height);
   const grid = bestGrid(managers.length, others.length, inner, room.height - room.bottom, metrics);
   const gaps = gapHeight(grid, metrics);
   const free = Math.max(8, room.height - room.bottom - metrics.arcRoom - gaps);
@@ -127,6 +127,15 @@ function spacing(managers: number, others: number, inner: number, compact: boole
     maxWorker: Math.max(300, inner * 0.5),
     maxHeight: 236,
   };
+}
+
+/** Below this height the vertical gaps shrink, so that the nodes keep most of the map. */
+const ROOMY_HEIGHT = 420;
+
+function squeezed(metrics: Spacing, height: number): Spacing {
+  const share = Math.min(1, height / ROOMY_HEIGHT);
+  const { arcRoom, corridor, rowGap } = metrics;
+  return { ...metrics, arcRoom: arcRoom * share, corridor: corridor * share, rowGap: Math.max(3, rowGap * share) };
 }
 
 function gapHeight(grid: Grid, metrics: Spacing): number {

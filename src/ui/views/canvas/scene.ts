@@ -1,5 +1,5 @@
 /**
- * What the stage is going to draw, as data: machines at their places, tasks inside them, the tray, the legend. Boxes of machines are
+ * What the stage is going to draw, as data: machines at their places, tasks inside them, the tray. Boxes of machines are
  * in world pixels (the whole world fits the stage at zoom 1); boxes of what is inside a machine are in screen pixels from the
  * machine's upper left corner, so that text keeps its size while the map grows (semantic zoom).
  * A part that did not change since the scene before is the same object: `===` tells what to draw again.
@@ -108,29 +108,6 @@ export interface TrayMark {
   /** How many more there are than shown. */
   more: number;
   total: number;
-}
-
-export interface LegendItem {
-  ref: ObjectRef;
-  service: ServiceMark;
-  running: number;
-  desired: number;
-  box: Box;
-  swatch: Box;
-  nameAt: Point;
-  countAt: Point;
-  /** Small squares, one per wanted task, or null when there are too many. */
-  pips: { at: Point; side: number; pitch: number } | null;
-  words: { text: string; at: Point } | null;
-  size: number;
-  countWeight: number;
-}
-
-export interface Legend {
-  /** Screen pixels; does not zoom. */
-  box: Box;
-  items: LegendItem[];
-  more: { text: string; at: Point } | null;
 }
 
 /** What the pointer or the keyboard can reach. */

@@ -333,8 +333,7 @@ export class StagePainter {
       return false;
     }
     const { stage } = frame.look.palette;
-    const foot = scene.legend.box.y;
-    return this.#stills.paint(this.#lowerBrush, frame.view, frame.width, frame.height, foot, stage);
+    return this.#stills.paint(this.#lowerBrush, frame.view, frame.width, frame.height, stage);
   }
 
   #layout(snapshot: Snapshot, now: Micros): void {

@@ -2,24 +2,25 @@
  * The stage: the pair of canvases, pan and zoom, pointer and touch, and the outline that mirrors it for the keyboard and for readers. It reads
  * the world's store itself; pictures go to the painter without a render of React.
  */
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import { type JSX, Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { retrying } from '../../../worker/retrying.ts';
 import { part } from '../../components/part.tsx';
 import { ownSize } from '../../state/element-scale.ts';
+import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { firstPicture, useAfterFirstPicture } from '../../state/first-picture.ts';
 import { fontsThere } from '../../state/fonts.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { usePanels } from '../../state/panels.ts';
 import { usePreview } from '../../state/preview-state.ts';
-import { achieved } from '../../state/service-count.ts';
 import { throttled } from '../../state/throttle.ts';
 import { useTools, wholeView } from '../../state/tools.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { useWorld } from '../../state/world.ts';
 import type { Scene } from './layout.ts';
-import { tellThings } from './lens-things.ts';
+import { type Thing, tellThings } from './lens-things.ts';
+import { measureIn } from './object-boxes.ts';
 import { Outline } from './outline.tsx';
 import type { PointerBinding } from './pointer.ts';
 import { stageOnPage } from './stage-on-page.ts';
@@ -40,13 +41,16 @@ export default function Stage(): JSX.Element {
   const reducedMotion = useMedia('(prefers-reduced-motion: reduce)');
   const afterPicture = useAfterFirstPicture();
   const lens = useWorld((state) => state.lens);
-  const summary = useMemo(() => (scene ? summaryOf(scene) : t`The stage is empty.`), [scene]);
+  const summary = useMemo(() => (scene ? summaryOf(scene) : t`Cluster map`), [scene]);
 
   useEffect(() => {
     const own = new StagePainter(lower.current!, upper.current!, virtualNow, throttled(setScene, 250));
     painter.current = own;
     stageOnPage.painter = own;
-    const untell = [tellThings('cluster', () => own.things('cluster')), tellThings('raft', () => own.things('raft'))];
+    const untell = [
+      tellThings('cluster', () => inStage(own.things('cluster'), place.current)),
+      tellThings('raft', () => own.things('raft')),
+    ];
     const resize = () => {
       // It may be told of its last change after it has left the page.
       if (!place.current) return;
@@ -85,7 +89,8 @@ export default function Stage(): JSX.Element {
     const tell = () => {
       const { snapshot, lens, theme, selection, picked, hover, time } = useWorld.getState();
       painter.current?.update({
-        snapshot: snapshot && withPreview(snapshot, usePreview.getState().preview),
+        snapshot:
+          snapshot && filterSnapshot(withPreview(snapshot, usePreview.getState().preview), useFilter.getState().text),
         lens: lens === 'raft' ? lens : 'cluster',
         theme,
         selection,
@@ -100,9 +105,11 @@ export default function Stage(): JSX.Element {
     tell();
     const forget = usePreview.subscribe(tell);
     const forgetWorld = useWorld.subscribe(tell);
+    const forgetFilter = useFilter.subscribe(tell);
     return () => {
       forget();
       forgetWorld();
+      forgetFilter();
     };
   }, [focus, reducedMotion]);
 
@@ -116,8 +123,8 @@ export default function Stage(): JSX.Element {
   return (
     <section
       data-stage
-      aria-label={t`Stage`}
-      className="relative h-full w-full touch-none overflow-hidden bg-stage"
+      aria-label={t`Cluster map`}
+      className="relative h-full min-h-40 w-full touch-none overflow-hidden bg-stage"
       ref={place}
     >
       <canvas aria-label={summary} className="absolute inset-0 h-full w-full" ref={lower} role="img" />
@@ -128,18 +135,25 @@ export default function Stage(): JSX.Element {
   );
 }
 
-/** What the canvas shows, in a sentence; the outline has the rest. */
-function summaryOf(scene: Scene): string {
-  const { machines, services } = scene.from;
-  const leader = scene.from.quorum?.leader;
-  const down = scene.machines.filter((mark) => mark.facts.down || !mark.facts.power).map((mark) => mark.name);
-  const parts = [
-    t`Map of ${machines.length} machines`,
-    leader ? t`leader ${leader}` : t`no leader`,
-    ...(down.length > 0 ? [t`down: ${down.join(', ')}`] : []),
-    ...services.slice(0, 6).map((service) => t`${service.name} ${achieved(service)} of ${service.desired}`),
-  ];
-  return t`${parts.join('; ')}. The outline after it lists everything.`;
+/** Moves boxes from the map's coordinates to those of the whole view, in which the sidebar comes first. */
+function inStage(things: Thing[] | null, map: HTMLElement | null): Thing[] | null {
+  const stage = map?.closest<HTMLElement>('#stage');
+  if (!things || !map || !stage) return null;
+  const { x, y } = measureIn(stage)(map);
+  return things.map((thing) => ({ ...thing, box: { ...thing.box, x: thing.box.x + x, y: thing.box.y + y } }));
+}
+
+/** Describes the canvas briefly; the outline has the details. */
+function summaryOf({ from, machines }: Scene): string {
+  const leader = from.quorum?.leader;
+  const count = machines.length;
+  const down = machines.filter(({ facts }) => facts.down || !facts.power).length;
+  return [
+    plural(count, { one: 'Map of # node.', other: 'Map of # nodes.' }),
+    leader ? t`${leader} is the leader.` : t`There is no leader.`,
+    ...(down > 0 ? [plural(down, { one: '# node is down.', other: '# nodes are down.' })] : []),
+    t`The outline that follows lists everything.`,
+  ].join(' ');
 }
 
 /** Calls when the page moves to a screen of another pixel density, or its zoom changes. */

@@ -27,23 +27,20 @@ export class Stills {
     else this.#near = still;
   }
 
-  /** Paints them as this view would show them, above `foot`. False: there is none. */
-  paint(brush: Brush, view: View, width: number, height: number, foot: number, ground: string): boolean {
+  /** Paints the stills as this view would show them. Returns false if there are none. */
+  paint(brush: Brush, view: View, width: number, height: number, ground: string): boolean {
     const stills = [this.#whole, this.#near].filter((still) => still !== null);
     if (stills.length === 0) return false;
     brush.save();
-    brush.beginPath();
-    brush.rect(0, 0, width, foot);
-    brush.clip();
-    brush.clearRect(0, 0, width, foot);
+    brush.clearRect(0, 0, width, height);
     brush.imageSmoothingQuality = 'low';
     for (const { canvas, view: from } of stills) {
       const scale = view.k / from.k;
       const [x, y] = [view.x - from.x * scale, view.y - from.y * scale];
       // Where a still has nothing to say, the one under it must not shine through.
       brush.fillStyle = ground;
-      brush.fillRect(x, y, width * scale, foot * scale);
-      brush.drawImage(canvas, 0, 0, canvas.width, (canvas.height * foot) / height, x, y, width * scale, foot * scale);
+      brush.fillRect(x, y, width * scale, height * scale);
+      brush.drawImage(canvas, x, y, width * scale, height * scale);
     }
     brush.restore();
     return true;

@@ -114,9 +114,8 @@ export function taskLook(
   const state = task.state;
   const look: TaskLook = { kind: 'planned', glyph: null, progress: 0, stillRuns: false, flagged: false, words: [] };
   const preview = previewOf(task);
-  if (preview === 'comes') return { ...look, kind: 'expected', words: [t`would come`, t`comes`] };
-  if (preview === 'goes')
-    return { ...look, kind: 'lost', glyph: 'cross', stillRuns: true, words: [t`would go`, t`goes`] };
+  if (preview === 'comes') return { ...look, kind: 'expected', words: [t`would start`] };
+  if (preview === 'goes') return { ...look, kind: 'lost', glyph: 'cross', stillRuns: true, words: [t`would stop`] };
   const goesTo = successorMachine === null ? [] : arrowWords(successorMachine);
   if (hasEnded(state)) {
     return {
@@ -183,14 +182,14 @@ function differenceWords(task: TaskView): string[] {
 
 /** One task as a sentence for the outline. */
 export function taskSentence(task: TaskView, look: TaskLook, successorMachine: string | null): string {
-  const parts = [task.slot > 0 ? `${task.serviceName}.${task.slot}` : task.serviceName || 'task', task.state];
-  const preview = previewOf(task);
-  if (preview) return t`${String(parts[0])}, would ${preview === 'goes' ? t`go` : t`come`}`;
-  if (look.kind === 'lost') parts[1] = t`lost, last seen ${task.state}`;
-  if (look.kind === 'dark') parts.push(t`its container is gone, the swarm does not know yet`);
-  if (look.stillRuns) parts.push(t`its container runs on`);
-  if (isWantedDown(task) && !hasEnded(task.state)) parts.push(t`wants ${task.desiredState}`);
-  if (task.err) parts.push(task.err);
+  const { serviceName, slot, state, desiredState, err, id } = task;
+  const name = slot > 0 ? `${serviceName}.${slot}` : serviceName || id.slice(0, 12);
+  if (previewOf(task)) return `${name}, ${look.words[0]}`;
+  const parts = [name, look.kind === 'lost' ? t`node is Down, last reported as ${state}` : state];
+  if (look.kind === 'dark') parts.push(t`its container is gone, but the managers do not know yet`);
+  if (look.stillRuns) parts.push(t`its container is still running`);
+  if (isWantedDown(task) && !hasEnded(state)) parts.push(t`desired state: ${desiredState}`);
+  if (err) parts.push(err);
   if (successorMachine !== null) parts.push(t`replaced on ${successorMachine}`);
   return parts.join(', ');
 }

@@ -19,6 +19,7 @@ export interface OddLink {
   to: string;
   /** The other direction is in the same state. */
   both: boolean;
+  cut: boolean;
   words: string;
 }
 
@@ -57,6 +58,7 @@ function oddLinks(links: readonly LinkView[]): OddLink[] {
       from: link.from,
       to: link.to,
       both: isSymmetric(link),
+      cut: link.cut,
       words: linkText(link) || t`degraded`,
     }));
 }

@@ -1,0 +1,42 @@
+/** Draws the tray of pending tasks. */
+import { t } from '@lingui/core/macro';
+import type { Emphasis } from './draw-machine.ts';
+import { drawTask } from './draw-task.ts';
+import type { TrayMark } from './scene.ts';
+import { type Brush, drawText, type StageLook } from './stage-look.ts';
+
+/** Draws an open box with the first few tasks, and their total above it. */
+export function drawTray(
+  brush: Brush,
+  tray: TrayMark,
+  x: number,
+  y: number,
+  w: number,
+  h: number,
+  look: StageLook,
+  emphasis: Emphasis,
+): void {
+  const { palette } = look;
+  const left = Math.round(x) + 0.5;
+  const right = Math.round(x + w) - 0.5;
+  const foot = Math.round(y + h) + 1.5;
+  brush.strokeStyle = palette.t1;
+  brush.lineWidth = 1.5;
+  brush.setLineDash([]);
+  const wall = Math.min(14, h * 0.4);
+  brush.beginPath();
+  brush.moveTo(left, foot - wall);
+  brush.lineTo(left, foot);
+  brush.lineTo(right, foot);
+  brush.lineTo(right, foot - wall);
+  brush.stroke();
+  for (const task of tray.tasks) {
+    brush.globalAlpha = emphasis.task(task);
+    drawTask(brush, task, x, y, look);
+  }
+  brush.globalAlpha = 1;
+  const style = { size: 12, weight: 650, color: palette.t1, align: 'center', halo: palette.stage } as const;
+  // The gap between two managers has room for one word, so the number goes above it.
+  drawText(brush, t`pending`, x + w / 2, y - 3, style);
+  if (tray.more > 0) drawText(brush, String(tray.total), x + w / 2, y - 16, style);
+}
