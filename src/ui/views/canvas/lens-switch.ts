@@ -1,26 +1,39 @@
 /**
- * The switch from one lens to the next: for 0.4 s each thing goes from its old place, size, shape and colour to the new ones, what only one lens has
- * fades. Another switch in between begins where things are at that moment. Who wishes for less motion has none.
+ * The transition between views: each node and task moves from its old place, shape and colour to the new ones, and whatever only one
+ * view has fades. An interrupted transition continues from where it is. With reduced motion there is none.
  */
 import { interpolateRgb } from 'd3-interpolate';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { type Lens, useWorld } from '../../state/world.ts';
-import { switches, type Thing, thingsOf } from './lens-things.ts';
+import { elementThings } from './element-things.ts';
+import { paintedThings, switches, type Thing } from './lens-things.ts';
 import { type Brush, fontOf } from './stage-look.ts';
 
-/** Wall time of a switch; a lens that comes over the network is waited for so long. */
 const SWITCH_MS = 400;
+/** How long to wait for a view whose code is loading, and for a loaded one to show a node or task. */
 const PATIENCE_MS = 1200;
-/** From this share of the time on the new lens itself comes into sight. */
+const LAYOUT_MS = 100;
+/** The new view itself fades in from this share of the time on. */
 const REVEAL = 0.7;
 
 type Things = ReadonlyMap<ObjectRef, Thing>;
+
+/** With more shapes than this, only the nodes move. */
+const MAX_MOVING = 900;
+
+/** Returns the shapes of the view that is on the page now. */
+function thingsOf(lens: Lens): Things {
+  const painted = paintedThings(lens);
+  const things = painted.length > 0 ? painted : elementThings();
+  const moving = things.length > MAX_MOVING ? things.filter(({ ref }) => ref.startsWith('machine:')) : things;
+  return new Map(moving.map((thing) => [thing.ref, thing]));
+}
 
 interface Switch {
   from: Things;
   to: Lens;
   begun: number;
-  /** When the new lens had its things; null: it has none yet. */
+  /** When the new view's shapes were known; null until then. */
   since: number | null;
   things: Things;
 }
@@ -49,7 +62,7 @@ export class LensSwitch {
     switches.delete(this);
   }
 
-  /** The new lens as it is, at once. */
+  /** Shows the new view at once. */
   finish(): void {
     cancelAnimationFrame(this.#request);
     this.#now = null;
@@ -59,9 +72,8 @@ export class LensSwitch {
 
   #begin(from: Lens, to: Lens): void {
     if (this.#still.matches) return;
-    // In the middle of a switch things begin where they are.
     const now = this.#now ? shownAt(this.#now, this.#shareNow()) : thingsOf(from);
-    if (!now || now.size === 0) return this.finish();
+    if (now.size === 0) return this.finish();
     this.#now = { from: now, to, begun: performance.now(), since: null, things: new Map() };
     this.#content.style.opacity = '0';
     cancelAnimationFrame(this.#request);
@@ -78,9 +90,10 @@ export class LensSwitch {
     if (!now) return;
     const wall = performance.now();
     if (now.since === null && wall > now.begun) {
-      const things = thingsOf(now.to);
-      if (things && things.size > 0) Object.assign(now, { things, since: wall });
-      else if (wall - now.begun > PATIENCE_MS) return this.finish();
+      const isLoading = this.#content.querySelector('[aria-busy="true"]') !== null;
+      const things = isLoading ? now.things : thingsOf(now.to);
+      if (things.size > 0) Object.assign(now, { things, since: wall });
+      else if (wall - now.begun > (isLoading ? PATIENCE_MS : LAYOUT_MS)) return this.finish();
     }
     const share = this.#shareNow();
     if (share >= 1) return this.finish();
@@ -106,7 +119,7 @@ export class LensSwitch {
   }
 }
 
-/** Things of a switch at a share of its time: machines first, tasks over them. */
+/** Returns the shapes at a share of the transition, nodes first so that tasks are drawn over them. */
 function shownAt({ from, things }: Switch, share: number): Map<ObjectRef, Thing> {
   // Slow at both ends.
   const eased = share < 0.5 ? 4 * share ** 3 : 1 - (-2 * share + 2) ** 3 / 2;
@@ -119,7 +132,7 @@ function shownAt({ from, things }: Switch, share: number): Map<ObjectRef, Thing>
   return new Map([...shown].sort(([a], [b]) => Number(a.startsWith('task:')) - Number(b.startsWith('task:'))));
 }
 
-/** A thing between two of its forms. */
+/** Interpolates between two shapes of an object. */
 export function between(a: Thing, b: Thing, share: number): Thing {
   const mix = (from: number, to: number): number => from + (to - from) * share;
   const isNear = share < 0.5;

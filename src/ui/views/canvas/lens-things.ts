@@ -1,6 +1,6 @@
 /**
- * The things of each lens as shapes on the stage, so that a switch of lenses can move each from where it was to where it is now: a machine is a card,
- * a seat of the ring, a district; a task is a square, a station, a bar. A lens says where its things are while it is on the page.
+ * The shapes of nodes and tasks, which the transition between views moves from their old place to the new one. A view that paints on a
+ * canvas registers its shapes here; those of other views are read from their elements.
  */
 
 import type { ObjectRef } from '../../../protocol/events.ts';
@@ -29,20 +29,17 @@ export interface Thing {
   centred: boolean;
 }
 
-/** More than this is no motion that an eye could follow: then only machines move. */
-const MOST = 900;
-
-/** Switches from one lens to the next; here, because who ends them need not have fetched them. */
+/** The view transitions. They are listed here so that they can be finished without loading their code. */
 export const switches = new Set<{ finish(): void }>();
 
-/** Ends the switches that are under way: for pictures and tests, which want what is, not what moves. */
+/** Finishes running transitions at once, for exports and tests. */
 export function finishSwitches(): void {
   for (const one of switches) one.finish();
 }
 
 const tellers = new Map<Lens, () => Thing[] | null>();
 
-/** A lens is on the page. Returns how it leaves. */
+/** Registers a view's shapes. Returns a function that unregisters them. */
 export function tellThings(lens: Lens, things: () => Thing[] | null): () => void {
   tellers.set(lens, things);
   return () => {
@@ -53,14 +50,6 @@ export function tellThings(lens: Lens, things: () => Thing[] | null): () => void
 /** Returns the objects that a view paints on a canvas; none if it is drawn as elements. */
 export function paintedThings(lens: Lens): Thing[] {
   return tellers.get(lens)?.() ?? [];
-}
-
-/** The things of a lens where they are now; null: it is not on the page yet. */
-export function thingsOf(lens: Lens): Map<ObjectRef, Thing> | null {
-  const things = tellers.get(lens)?.() ?? null;
-  if (!things) return null;
-  const moved = things.length > MOST ? things.filter(({ ref }) => ref.startsWith('machine:')) : things;
-  return new Map(moved.map((thing) => [thing.ref, thing]));
 }
 
 /** Cards and squares. */

@@ -18,6 +18,8 @@ export default function ViewOverlays(): JSX.Element {
   const tool = useTools((state) => gesture?.tool ?? state.tool);
   const link = useTools((state) => state.link);
   const picked = useWorld((state) => state.picked);
+  // The other views mark partitions and links themselves.
+  const isMap = useTools((state) => state.move !== null);
   const hasCuts = useWorld(({ snapshot }) => (snapshot?.links?.length ?? 0) > 0);
   const hasLink = useWorld(({ snapshot }) => {
     const exists = (name: string | null) =>
@@ -26,7 +28,7 @@ export default function ViewOverlays(): JSX.Element {
   });
   return (
     <>
-      {hasCuts && gesture?.tool !== 'scissors' && <CutTags />}
+      {isMap && hasCuts && gesture?.tool !== 'scissors' && <CutTags />}
       {tool ? <GestureLayer tool={tool} gesture={gesture} /> : picked.length > 1 && <SelectionBar picked={picked} />}
       <Suspense fallback={null}>{link && hasLink && <LinkPanel link={link} />}</Suspense>
     </>

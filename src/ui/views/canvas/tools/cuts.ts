@@ -19,7 +19,6 @@ export interface OddLink {
   to: string;
   /** The other direction is in the same state. */
   both: boolean;
-  cut: boolean;
   words: string;
 }
 
@@ -58,7 +57,6 @@ function oddLinks(links: readonly LinkView[]): OddLink[] {
       from: link.from,
       to: link.to,
       both: isSymmetric(link),
-      cut: link.cut,
       words: linkText(link) || t`degraded`,
     }));
 }
