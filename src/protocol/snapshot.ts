@@ -7,6 +7,7 @@
 import type { EventId, Micros } from './events.ts';
 import type { NetworkView } from './network-view.ts';
 import type { LinkFailure, VoteRefusal } from './reasons.ts';
+import type { StoryView } from './story.ts';
 
 /** Names of task states, as Docker spells them. */
 export type TaskStateName =
@@ -339,6 +340,8 @@ export interface Snapshot {
   links?: readonly LinkView[];
   /** What must hold, looked at in this very picture; the same object while nothing else is said. Added by the worker. */
   checks?: readonly CheckView[];
+  /** The story of this moment, if there is one. Added by the worker. */
+  story?: StoryView | null;
   /** What nodes know of their networks, and packets; the same object while nothing of it has changed. */
   network?: NetworkView;
   /** A real swarm is watched and its daemon does not answer: this is the last that was heard. Absent or null: it does. */
@@ -394,6 +397,7 @@ export interface SnapshotDelta {
   links?: readonly LinkView[];
   checks?: readonly CheckView[];
   network?: NetworkDelta;
+  story?: StoryView | null;
   stale?: Snapshot['stale'];
   error?: Snapshot['error'];
 }

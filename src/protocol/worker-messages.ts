@@ -194,6 +194,8 @@ export type PageMessage =
       autoSlow?: boolean;
       pace?: Partial<Pace>;
       watchPackets?: boolean;
+      /** Pauses time whenever a story has a new caption. */
+      stepByStep?: boolean;
     }
   /** How the page looks at the world now: kept with it. */
   | { type: 'view'; view: KeptView }

@@ -57,6 +57,7 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
     ...(before.cluster !== after.cluster && { cluster: after.cluster ?? null }),
     ...(before.checks !== after.checks && { checks: after.checks ?? [] }),
     ...(before.networks !== after.networks && { networks: after.networks ?? [] }),
+    ...(before.story !== after.story && { story: after.story ?? null }),
     ...(before.links !== after.links && { links: after.links ?? [] }),
     ...(before.stale !== after.stale && { stale: after.stale ?? null }),
     ...(before.error !== after.error && { error: after.error }),

@@ -1,10 +1,30 @@
 import { describe, expect, test } from 'vitest';
 import type { FlowView, Hop, NetworkView } from '../protocol/network-view.ts';
 import type { MessageView, QuorumView } from '../protocol/snapshot.ts';
-import { type Mood, moodOf, Pacer } from './pacer.ts';
+import { limitIn, limitOf, type Mood, Pacer } from './pacer.ts';
 
-const quorum: QuorumView = { members: [], needed: 2, leader: 'node1', term: 2, leaderlessSince: null };
+const quorum: QuorumView = {
+  members: ['node1', 'node2', 'node3'].map((machine) => ({ machine, reachable: true, leader: false })),
+  needed: 2,
+  leader: 'node1',
+  term: 2,
+  leaderlessSince: null,
+};
 const leaderless: QuorumView = { ...quorum, leader: null, leaderlessSince: 5 };
+
+/** The limit for a snapshot whose first `running` managers are up. */
+function limitFor(snapshot, watchPackets, running = 3) {
+  const machines = (snapshot.quorum?.members ?? []).map(({ machine: name }, index) => ({
+    name,
+    power: index < running,
+    cable: true,
+    daemon: 'running',
+    raft: { term: 2 },
+    isLeader: name === snapshot.quorum.leader,
+  }));
+  return limitIn({ ...snapshot, machines }, watchPackets);
+}
+const moodOf = (snapshot, watchPackets) => limitFor(snapshot, watchPackets).mood;
 const message = (kind: string, dropped = false): MessageView => ({
   id: 1,
   from: 'node1',
@@ -19,12 +39,21 @@ describe('the mood', () => {
   test.each<[string, QuorumView | null, MessageView[], Mood]>([
     ['without a swarm', null, [], 'calm'],
     ['with a leader', quorum, [message('raft.append')], 'calm'],
-    ['with a leader, late ballots do not matter', quorum, [message('raft.vote-reply')], 'calm'],
+    ['with a leader, late votes do not matter', quorum, [message('raft.vote-reply')], 'calm'],
     ['without a leader', leaderless, [message('raft.heartbeat')], 'leaderless'],
-    ['while ballots fly', leaderless, [message('raft.vote-request')], 'voting'],
-    ['while ballots fly into a cut', leaderless, [message('raft.vote-request', true)], 'leaderless'],
+    ['while votes fly', leaderless, [message('raft.vote-request')], 'voting'],
+    ['while votes fly into a cut', leaderless, [message('raft.vote-request', true)], 'leaderless'],
   ])('%s', (_name, view, messages, mood) => {
     expect(moodOf({ now: 0, quorum: view, messages }, true)).toBe(mood);
+  });
+
+  test('is calm without a quorum, because no election can succeed', () => {
+    expect(limitFor({ now: 0, quorum: leaderless, messages: [] }, false, 1).mood).toBe('calm');
+  });
+
+  test.each([300, 100_000])('lets a vote that travels for %d us take more than a second', (arrives) => {
+    const messages = [{ ...message('raft.vote-reply'), arrives }];
+    expect(arrives / 1e6 / limitFor({ now: 0, quorum: leaderless, messages }, false).rate).toBeCloseTo(1.25);
   });
 });
 
@@ -91,18 +120,18 @@ describe('the rate', () => {
   test.each<[number, boolean, Mood, number, string | null]>([
     [1, true, 'calm', 1, null],
     [100, true, 'calm', 100, null],
-    [100, true, 'leaderless', 1, 'there is no leader'],
+    [100, true, 'leaderless', 1, 'no leader'],
     [100, false, 'leaderless', 100, null],
     [0.1, true, 'leaderless', 0.1, null],
-    [1, true, 'voting', 0.001, 'ballots are on their way'],
-    [1, true, 'packet in a room', 0.000_05, 'a watched packet is on its way'],
+    [1, true, 'voting', 0.5, 'election'],
+    [1, true, 'packet in a room', 0.000_05, 'packet'],
     [5000, true, 'calm', 1000, null],
     [0, true, 'calm', 0.001, null],
   ])('at speed %d, slowing %s, %s: %d', (speed, autoSlow, mood, rate, slowed) => {
     const pacer = new Pacer();
     pacer.speed = speed;
     pacer.autoSlow = autoSlow;
-    pacer.notice(mood);
+    pacer.notice(limitOf(mood));
     expect(pacer.state(7)).toMatchObject({ now: 7, rate, slowed });
   });
 });
@@ -133,8 +162,8 @@ describe('a decision', () => {
     pacer.pace = { ...pacer.pace, scheduling: false };
     pacer.noteDecision(5);
     expect(pacer.state(5)).toMatchObject({ rate: 1, slowed: null });
-    pacer.notice('voting');
-    expect(pacer.state(5)).toMatchObject({ rate: 0.001, slowed: 'ballots are on their way' });
+    pacer.notice(limitOf('voting'));
+    expect(pacer.state(5)).toMatchObject({ rate: 0.5, slowed: 'election' });
   });
 });
 
@@ -143,7 +172,7 @@ describe('waiting', () => {
     const pacer = new Pacer();
     pacer.speed = speed;
     pacer.noteEvent(1000);
-    pacer.noteWaiting('node4 is not missed yet');
+    pacer.noteWaiting('The leader waits.');
     pacer.tick(1000 + quietMs);
     return pacer;
   };
@@ -160,7 +189,7 @@ describe('waiting', () => {
 
   test('says what for, ends with an event, and can be turned off', () => {
     const pacer = waiting(1300);
-    expect(pacer.state(0)).toMatchObject({ rate: 10, slowed: null, skipping: 'node4 is not missed yet' });
+    expect(pacer.state(0)).toMatchObject({ rate: 10, slowed: null, skipping: 'The leader waits.' });
     pacer.noteEvent(2300);
     expect(pacer.state(0)).toMatchObject({ rate: 1, skipping: null });
     const other = waiting(1300);
@@ -170,7 +199,7 @@ describe('waiting', () => {
 
   test('is nothing while there is something to be watched', () => {
     const pacer = waiting(1300);
-    pacer.notice('leaderless');
+    pacer.notice(limitOf('leaderless'));
     expect(pacer.state(0)).toMatchObject({ rate: 1, slowed: null, skipping: null });
   });
 });
@@ -190,9 +219,9 @@ describe('a tick', () => {
     expect(pacer.tick(60)).toBe(10);
   });
 
-  test('goes event by event while there is no leader, so that the first ballot is noticed', () => {
+  test('goes event by event while there is no leader, so that the first vote is noticed', () => {
     const pacer = new Pacer();
-    pacer.notice('leaderless');
+    pacer.notice(limitOf('leaderless'));
     expect(pacer.slice(16, 1000, 1400)).toBe(400);
     expect(pacer.slice(16, 1000, null)).toBe(16_000);
     expect(pacer.slice(16, 1000, 99_000_000)).toBe(16_000);
@@ -202,6 +231,6 @@ describe('a tick', () => {
     const pacer = new Pacer();
     pacer.speed = 1000;
     for (let i = 0; i < 50; i++) pacer.finish(16, 8);
-    expect(pacer.state(0)).toMatchObject({ rate: 500, slowed: 'it runs as fast as it can here' });
+    expect(pacer.state(0)).toMatchObject({ rate: 500, slowed: 'CPU limit' });
   });
 });

@@ -8,10 +8,12 @@ import type { CheckView, Snapshot } from '../protocol/snapshot.ts';
 import type { AdvanceResult, LookTarget, TimeState, WorkerMessage } from '../protocol/worker-messages.ts';
 import { LiveChecks } from './live-checks.ts';
 import type { LoadedWorld } from './loaded-world.ts';
-import { moodOf, type Pacer } from './pacer.ts';
+import { limitIn, type Pacer } from './pacer.ts';
 import type { PageView } from './page-view.ts';
 import { Refusal, type SessionPlatform } from './session-platform.ts';
 import type { Stops } from './stops.ts';
+import { concernsStories } from './stories/story-log.ts';
+import { STORY_INTERVAL, Storyteller } from './stories/storyteller.ts';
 import type { TimeTravel } from './time-travel.ts';
 import { isNotable, waitedFor } from './waiting.ts';
 import type { AdvanceOptions, World } from './world.ts';
@@ -59,6 +61,9 @@ const MAX_BRANCH_EVENTS = 20_000;
 export class Playback {
   readonly #host: PlaybackHost;
   readonly loaded: LoadedWorld;
+  readonly #stories: Storyteller;
+  /** The pacer was last told of a story in progress, so it must also be told of its end. */
+  #isPacing = false;
   /** Invariants whose violation has been reported. */
   readonly #brokenChecks = new Set<string>();
   /** Wall time of the last check of the invariants. */
@@ -73,6 +78,7 @@ export class Playback {
   constructor(host: PlaybackHost, loaded: LoadedWorld) {
     this.#host = host;
     this.loaded = loaded;
+    this.#stories = new Storyteller(loaded.travel);
   }
 
   /** Shows pages the world for the first time. */
@@ -98,7 +104,7 @@ export class Playback {
     await this.#play(isLed ? 0 : pacer.tick(startedAt), startedAt + budget);
     await this.#host.leadBeside();
     this.loaded.travel.keep(() => platform.wallNow());
-    this.#collectEvents();
+    this.lookAround();
     this.flushTerminals();
   }
 
@@ -157,8 +163,10 @@ export class Playback {
     const from = travel.shown.now;
     const until = from + Math.round(seconds * 1e6);
     let events = 0;
+    let pauseAt = startedAt + ADVANCE_BUDGET_MS;
     while (travel.shown.now < until) {
-      const pauseAt = platform.wallNow() + ADVANCE_BUDGET_MS;
+      // A story is looked at often enough for the figures of its recap to be those of its end.
+      const next = this.#stories.isTelling ? Math.min(until, travel.shown.now + STORY_INTERVAL) : until;
       const { stopOn } = stops;
       driver.stopOn = stopOn;
       const isOver = (): boolean => platform.wallNow() >= pauseAt || stops.isMet;
@@ -166,15 +174,18 @@ export class Playback {
         travel.playPast(Math.min(until, travel.shown.now + ADVANCE_SLICE, driver.world.now), {
           ...(stopOn && { stopOn }),
         });
-      else events += await driver.advance(until, isOver, ADVANCE_SLICE);
+      else events += await driver.advance(next, isOver, ADVANCE_SLICE);
       driver.stopOn = undefined;
       const isStopped = this.#stopIfMet();
       this.#collectEvents();
+      if (!isStopped && !travel.isPast && travel.shown.now < until && platform.wallNow() < pauseAt) continue;
+      this.#notice(false);
       this.publish();
       this.flushTerminals();
       await this.#host.leadBeside();
       if (isStopped) break;
       if (travel.shown.now < until) await platform.turn();
+      pauseAt = platform.wallNow() + ADVANCE_BUDGET_MS;
     }
     pacer.tick(platform.wallNow());
     return {
@@ -225,11 +236,14 @@ export class Playback {
     const { pacer, stops } = this.#host;
     const { stopOn } = stops;
     const [watches, skips] = [pacer.watchesDecisions, pacer.isSkipping];
-    if (!watches && !skips) return stopOn;
+    const { watchesStories } = pacer;
+    const { isTelling } = this.#stories;
+    if (!watches && !skips && !watchesStories) return stopOn;
     return (event) => {
       const isDecision = watches && event.kind === 'scheduler.decision';
       if (isDecision) pacer.noteDecision(event.at);
-      const isAttended = isDecision || (skips && isNotable(event));
+      const isAttended =
+        isDecision || (skips && isNotable(event)) || (watchesStories && concernsStories(event, isTelling));
       if (isAttended) note();
       return (stopOn?.(event) ?? false) || isAttended;
     };
@@ -268,6 +282,7 @@ export class Playback {
   look(target: LookTarget): Micros {
     const { travel } = this.loaded;
     const { pacer } = this.#host;
+    this.#collectEvents();
     if (target === 'now') this.lookNow();
     else {
       if (!travel.isPast) this.loaded.wasPlaying = pacer.playing;
@@ -297,7 +312,9 @@ export class Playback {
     if (!travel.isPast) return;
     const { lastEventId } = travel.shown;
     travel.shown.takeEvents();
+    const parent = travel.branch;
     const { id, world } = travel.fork();
+    this.#stories.forkedFrom(parent);
     driver.rebind(world);
     terminals?.powerMayHaveChanged();
     terminals?.noteAll(t`rewound to ${(world.now / 1e6).toFixed(1)} s; this is now branch ${id}`);
@@ -331,8 +348,21 @@ export class Playback {
   /** The pace follows what the moment shows; the time that was spent to get there is not made up for. */
   #noticeMood(): void {
     const { pacer, isLed, platform } = this.#host;
-    pacer.notice(moodOf(this.loaded.travel.shown.snapshot(), pacer.watchPackets), this.#host);
+    if (!isLed) pacer.followStory(null);
+    this.#notice(false);
     if (!isLed) pacer.tick(platform.wallNow());
+  }
+
+  /** Tells the pacer what the shown moment holds. In step-by-step mode, a new caption pauses time if `mayPause` is set. */
+  #notice(mayPause: boolean): void {
+    const { pacer, isLed } = this.#host;
+    const snapshot = this.loaded.travel.shown.snapshot();
+    pacer.notice(limitIn(snapshot, pacer.watchPackets), this.#host);
+    const { view, pacing } = this.#stories.tell(snapshot);
+    this.#isPacing = view !== null && view.phase.is !== 'recap';
+    if (isLed || !pacer.followStory(pacing)) return;
+    if (mayPause && pacer.stepByStep) pacer.playing = false;
+    this.#host.timeChanged();
   }
 
   // --- pictures -------------------------------------------------------------------------------------------------------------
@@ -340,7 +370,7 @@ export class Playback {
   /** Shows a page a world that it does not know yet. */
   show(page: PageView): void {
     const { travel, driver, inputs, start, terminals, editors } = this.loaded;
-    const snapshot = travel.shown.snapshot();
+    const snapshot = this.#withStory(travel.shown.snapshot());
     page.begin(driver, inputs, snapshot, travel.shown.executed, this.#host.platform.wallNow());
     page.post({ type: 'world', snapshot, time: this.#timeState, start });
     if (travel.views().length > 1) page.post(branches(travel, 0));
@@ -352,16 +382,22 @@ export class Playback {
   lookAround(): void {
     const { pacer, platform } = this.#host;
     const { travel } = this.loaded;
-    const fresh = travel.isPast ? travel.shown.takeEvents() : this.#collectEvents();
+    const newest = this.#collectEvents();
+    const fresh = travel.isPast ? travel.shown.takeEvents() : newest;
     if (fresh.some(isNotable)) pacer.noteEvent(platform.wallNow());
-    if (pacer.mood !== 'calm' || fresh.some(canChangeMood))
-      pacer.notice(moodOf(travel.shown.snapshot(), pacer.watchPackets), this.#host);
+    const matters = (event: TraceEvent): boolean => canChangeMood(event) || concernsStories(event, false);
+    if (pacer.mood !== 'calm' || this.#isPacing || this.#stories.isTelling || fresh.some(matters)) this.#notice(true);
   }
 
   #collectEvents(): TraceEvent[] {
     const fresh = this.loaded.driver.world.takeEvents();
     for (const page of this.#host.pages) page.note(fresh);
+    this.#stories.observe(fresh);
     return fresh;
+  }
+
+  #withStory(snapshot: Snapshot): Snapshot {
+    return { ...snapshot, story: this.#stories.tell(snapshot).view };
   }
 
   /** Adds the invariants to a snapshot. The first violation of each is logged, or stops time where the platform has no log. */
@@ -395,7 +431,7 @@ export class Playback {
       if (platform.logViolation && wall - this.#checkedAt >= UNWATCHED_CHECK_MS) this.#checked(world.snapshot());
       return;
     }
-    const snapshot = this.#checked(world.snapshot());
+    const snapshot = this.#checked(this.#withStory(world.snapshot()));
     const passed = world.takePassedMessages();
     for (const page of pages) page.notePassed(passed);
     for (const page of waiting) page.publish(snapshot, world.executed, wall, this.#timeState);

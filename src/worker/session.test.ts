@@ -2,15 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { Screen } from '../cli/shell/screen.ts';
 import type { Checkpoint } from '../engine/checkpoint.ts';
 import { Cluster } from '../engine/cluster.ts';
+import { applyDelta } from '../protocol/apply-delta.ts';
 import type { NetworkView } from '../protocol/network-view.ts';
-import {
-  type NetworkDelta,
-  type NetworkTable,
-  networkKeys,
-  type RowChanges,
-  type Snapshot,
-  type SnapshotDelta,
-} from '../protocol/snapshot.ts';
+import { type NetworkTable, networkKeys, type Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../protocol/worker-messages.ts';
 import * as commands from './commands.ts';
@@ -33,40 +27,6 @@ const start: Start = {
   workers: 0,
   services: [{ name: 'web', image: 'nginx:1.26', replicas: 3 }],
 };
-
-/** Applies a delta as the page does. */
-function apply(snapshot: Snapshot, delta: SnapshotDelta): Snapshot {
-  const rows = <Row, Key>(old: Row[], keyOf: (row: Row) => Key, changed: Row[] = [], removed: Key[] = []): Row[] => {
-    const byKey = new Map(old.map((row) => [keyOf(row), row]));
-    for (const key of removed) byKey.delete(key);
-    for (const row of changed) byKey.set(keyOf(row), row);
-    return [...byKey.values()];
-  };
-  const network = (
-    old: NetworkView,
-    { flows = old.flows, loads = old.loads, ...tables }: NetworkDelta,
-  ): NetworkView => {
-    const next: Record<string, unknown> = { ...old, flows, loads };
-    for (const [name, changes] of Object.entries(tables) as [NetworkTable, RowChanges<object, string>][]) {
-      const keyOf = networkKeys[name] as (row: object) => string;
-      next[name] = rows(old[name] as object[], keyOf, changes.changed, changes.removed);
-    }
-    return next as unknown as NetworkView;
-  };
-  const { removedMachines, removedNodes, removedServices, removedTasks, removedMessages, ...rest } = delta;
-  return {
-    ...snapshot,
-    ...(rest as Partial<Snapshot>),
-    machines: rows(snapshot.machines, (row) => row.name, delta.machines, removedMachines),
-    nodes: rows(snapshot.nodes, (row) => row.id, delta.nodes, removedNodes),
-    services: rows(snapshot.services, (row) => row.id, delta.services, removedServices),
-    tasks: rows(snapshot.tasks, (row) => row.id, delta.tasks, removedTasks),
-    messages: rows(snapshot.messages, (row) => row.id, delta.messages, removedMessages),
-    quorum: delta.quorum === undefined ? snapshot.quorum : delta.quorum,
-    network: delta.network ? network(snapshot.network!, delta.network) : snapshot.network,
-    error: delta.error === undefined ? snapshot.error : delta.error,
-  };
-}
 
 /** Rows of the network by their keys: new ones are sent without their place. */
 function inOrder(snapshot: Snapshot): Snapshot {
@@ -114,7 +74,7 @@ class Page {
     this.received.push(message);
     if (message.type === 'world') this.snapshot = message.snapshot;
     if (message.type === 'delta') {
-      this.snapshot = apply(this.snapshot!, message.delta);
+      this.snapshot = applyDelta(this.snapshot!, message.delta);
       if (this.draws) this.session.receive({ type: 'drawn', sequence: message.sequence });
     }
   }
@@ -187,32 +147,31 @@ describe('time', () => {
     expect(page.of('delta').at(-1)!.time.playing).toBe(false);
   });
 
-  test('is cut short where a dead machine waits to be missed, and goes on as asked when it is', async () => {
+  test('skips the wait for a dead node, and ends the skip the moment it is marked Down', async () => {
     const page = await Page.open();
     const victim = page.snapshot!.machines.find(({ isLeader }) => !isLeader)!.name;
     await page.call({ call: 'fault', fault: { kind: 'power-off', machine: victim } });
     await page.wall(1000);
     expect(page.of('delta').at(-1)!.time).toMatchObject({ rate: 1, skipping: null });
-    await page.wall(2500);
-    const times = page.of('delta').map(({ time }) => time);
-    expect(times.some(({ rate, skipping }) => rate === 10 && skipping === `${victim} is not missed yet`)).toBe(true);
+    await page.wall(7000);
+    expect(page.of('delta').some(({ time }) => time.rate > 1 && time.skipping !== null)).toBe(true);
     const down = page
       .of('delta')
       .flatMap(({ events }) => events)
       .find(({ kind, data }) => kind === 'node.state' && data?.state === 'down')!;
-    // Not a moment later than it is missed, the pace is the usual one.
     const seen = page.of('delta').find(({ events }) => events.some(({ id }) => id === down.id))!;
     expect(seen.time.now - down.at).toBeLessThan(100_000);
     expect(seen.time.rate).toBeLessThanOrEqual(1);
   });
 
-  test('is slow where the scheduler decides', async () => {
+  test('outside a story, slows down for a scheduling decision and skips a wait', async () => {
     const page = await Page.open();
-    await page.call({ call: 'run', host: 'node1', command: 'docker service scale -d web=5' });
+    await page.call({ call: 'run', host: 'node1', command: 'docker node update --availability drain node2' });
     await page.wall(300);
-    expect(page.of('delta').at(-1)!.time).toMatchObject({ rate: 0.02, slowed: 'the scheduler is working' });
-    await page.wall(3000);
+    expect(page.of('delta').at(-1)!.time).toMatchObject({ rate: 0.02, slowed: 'scheduling' });
+    await page.wall(8000);
     expect(page.of('delta').some(({ time }) => time.rate === 1)).toBe(true);
+    expect(page.of('delta').some(({ time }) => time.rate === 10 && time.skipping !== null)).toBe(true);
   });
 
   test('can be advanced by hand, and the page sees where it got to', async () => {
@@ -257,8 +216,9 @@ describe('time', () => {
       seen.add(page.of('delta').at(-1)!.time.rate);
     }
     expect(page.snapshot!.quorum!.leader).not.toBe(leader);
-    expect([...seen]).toEqual(expect.arrayContaining([1, 0.001]));
-    await page.wall(100);
+    expect(seen).toContain(1);
+    expect(Math.min(...seen)).toBeLessThan(0.001);
+    await page.wall(2000);
     expect(page.of('delta').at(-1)!.time).toMatchObject({ rate: 50, slowed: null });
   });
 
@@ -338,8 +298,8 @@ describe('pictures', () => {
     await page.call({ call: 'advance', seconds: 20 });
     await page.wall(50);
     // Messages that came and went between two pictures are shown, too.
-    const { messages, checks } = page.snapshot!;
-    expect(inOrder(page.snapshot!)).toEqual({ ...inOrder(page.world!.snapshot()), messages, checks });
+    const { messages, checks, story } = page.snapshot!;
+    expect(inOrder(page.snapshot!)).toEqual({ ...inOrder(page.world!.snapshot()), messages, checks, story });
     expect(checks!.map(({ state }) => state)).not.toContain('broken');
     expect(page.snapshot!.services[0]).toMatchObject({ desired: 5, running: 5 });
   });

@@ -155,6 +155,7 @@ export class Session {
     const { driver } = playback.loaded;
     const { world } = driver;
     playback.alignClock();
+    this.#pacer.noteCommand();
     const stream = driver.client(host).stream(request, onChunk);
     const limit = world.now + limitOf(request);
     if (this.#pacer.playing) this.#wake();
@@ -210,8 +211,8 @@ export class Session {
     else if (message.type === 'channel-close') page.network?.hangUp(message.channel);
     else if (message.type === 'editor-close') this.#playback?.loaded.editors.close(message.editor, message.exit);
     else {
-      // Who types does not want time to run away.
-      this.#pacer.noteEvent(this.#platform.wallNow());
+      if (message.type === 'terminal-input') this.#pacer.noteTyping(this.#platform.wallNow());
+      else this.#pacer.noteEvent(this.#platform.wallNow());
       this.#playback?.loaded.handleTerminal(message);
     }
     this.#playback?.loaded.driver.touch();
@@ -224,7 +225,7 @@ export class Session {
       this.#leader.#wake();
       return;
     }
-    const { playing, speed, autoSlow, pace, watchPackets } = wish;
+    const { playing, speed, autoSlow, pace, watchPackets, stepByStep } = wish;
     // Who touches the clock looks at it.
     this.#pacer.noteEvent(this.#platform.wallNow());
     if (playing !== undefined) this.#pacer.playing = playing;
@@ -232,6 +233,7 @@ export class Session {
     if (autoSlow !== undefined) this.#pacer.autoSlow = autoSlow;
     if (pace !== undefined) this.#pacer.pace = { ...this.#pacer.pace, ...pace };
     if (watchPackets !== undefined) this.#pacer.watchPackets = watchPackets;
+    if (stepByStep !== undefined) this.#pacer.stepByStep = stepByStep;
     this.#timeChanged();
   }
 
@@ -363,6 +365,7 @@ export class Session {
       post: (message) => this.#postAll(message),
       wake: () => this.#wake(),
       onCommand: (host, command) => {
+        this.#pacer.noteCommand();
         this.#postAll({ type: 'ran', host, command });
         void this.#runBeside(host, command);
       },
@@ -394,6 +397,7 @@ export class Session {
     if (!loaded.hasHost(host)) throw new Refusal(t`no host is named "${host}"`);
     const runner = await loaded.whileHere(loaded.commands());
     loaded.inputs.before();
+    this.#pacer.noteCommand();
     this.#postAll({ type: 'ran', host, command });
     if (!this.#pacer.playing) {
       const beside = this.#runBeside(host, command, true);
@@ -416,6 +420,7 @@ export class Session {
     const other = isRepeated ? null : this.#other;
     if (other) void other.#repeatButton(request, this);
     inputs.before();
+    this.#pacer.noteCommand();
     const done = loaded.buttons!.press(request);
     driver.touch();
     this.#wake();

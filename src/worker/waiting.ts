@@ -1,12 +1,11 @@
-/**
- * What a world waits for that is sure to come without anybody's doing: a dead machine to be missed, a delay to be over, an update to go on. While
- * nothing else happens, that time may pass quickly.
- */
+/** Finds the timer that an idle swarm is waiting for outside a story, so that the wait can be skipped. */
 import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../protocol/events.ts';
+import { reachabilityOf } from '../protocol/reachability.ts';
 import type { MachineView, NodeView, Snapshot, TaskView } from '../protocol/snapshot.ts';
+import { nameOf } from './stories/task-progress.ts';
 
-/** Happens all the time, and to nobody's interest. */
+/** Routine events that do not interrupt a skip. */
 const smallKinds = [
   'net.',
   'store.',
@@ -18,28 +17,30 @@ const smallKinds = [
   'input.request',
 ];
 
-/** Is an event one that time should not rush past? */
+/** Returns true if time should not rush past this event. */
 export function isNotable({ kind }: TraceEvent): boolean {
   return !smallKinds.some((small) => kind.startsWith(small));
 }
 
-/** What is waited for, in words; null when nothing is, or when there is traffic to be watched. */
+/** Describes the wait. Returns null if there is none, or if the user is watching requests of their own. */
 export function waitedFor(
-  picture: Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'tasks' | 'network'>,
+  snapshot: Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'tasks' | 'network' | 'quorum' | 'links'>,
 ): string | null {
-  const { machines, nodes, services, tasks, network } = picture;
-  const isWatched = network && (network.loads.some(({ running }) => running) || network.flows.some(isUnderWay));
-  if (isWatched) return null;
+  const { machines, nodes, services, tasks, network } = snapshot;
+  const isWatched =
+    network?.loads.some(({ running, ambient }) => running && !ambient) || network?.flows.some(isUnderWay);
+  // Only a leader marks nodes Down and moves tasks on.
+  if (isWatched || reachabilityOf(snapshot).leader === null) return null;
   const byName = new Map(machines.map((machine) => [machine.name, machine]));
-  const unheard = nodes.find((node) => node.state === 'ready' && isSilent(byName.get(node.machine)));
-  if (unheard) return t`${unheard.machine} is not missed yet`;
+  const node = nodes.find(({ state, machine }) => state !== 'down' && isSilent(byName.get(machine)))?.machine;
+  if (node) return t`The leader waits before it gives up on ${node}.`;
   const ready = new Set(nodes.filter(({ state }) => state === 'ready').map(({ machine }) => machine));
   const delayed = tasks.find((task) => isOnItsWay(task, ready));
-  if (delayed) return `${delayed.serviceName}${delayed.slot > 0 ? `.${delayed.slot}` : ''} ${waitWords(delayed)}`;
-  const updated = services.find(({ updateStatus }) =>
+  if (delayed) return describeWait(delayed);
+  const service = services.find(({ updateStatus }) =>
     ['updating', 'rollback_started'].includes(updateStatus?.state ?? ''),
-  );
-  return updated ? t`the update of ${updated.name} goes on in a while` : null;
+  )?.name;
+  return service ? t`The update of ${service} waits before its next step.` : null;
 }
 
 const isUnderWay = ({ state }: { state: string }): boolean => !['done', 'failed', 'held'].includes(state);
@@ -53,15 +54,15 @@ function isSilent(machine: MachineView | undefined): boolean {
 
 const early: readonly string[] = ['assigned', 'accepted', 'preparing', 'ready', 'starting'];
 
-/** It runs by and by, or ends: the machine is at work on it, or its delay passes. */
+/** Returns true if the task will start or stop without further input. */
 function isOnItsWay({ state, desiredState, machine }: TaskView, ready: ReadonlySet<NodeView['machine']>): boolean {
   if (machine === null || !ready.has(machine)) return false;
   if (desiredState === 'shutdown') return state === 'running';
   return (desiredState === 'running' || desiredState === 'ready') && early.includes(state);
 }
 
-function waitWords({ state, desiredState }: TaskView): string {
-  if (desiredState === 'shutdown') return t`is being stopped`;
-  if (desiredState === 'ready') return t`waits for its delay`;
-  return state === 'preparing' ? t`is being prepared` : t`starts`;
+function describeWait(waiting: TaskView): string {
+  const task = nameOf(waiting);
+  if (waiting.desiredState === 'shutdown') return t`${task} is stopping.`;
+  return waiting.desiredState === 'ready' ? t`${task} waits for its restart delay.` : t`${task} is starting.`;
 }

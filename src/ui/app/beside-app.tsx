@@ -21,7 +21,7 @@ export default function BesideApp() {
   const hasMenu = useWorld((state) => state.menu !== null);
   return (
     <main className="relative flex h-dvh flex-col overflow-hidden bg-stage">
-      <StageView phone />
+      <StageView />
       <Marks />
       {isInspecting && afterPicture && (
         <aside

@@ -33,7 +33,7 @@ export function Phone() {
     <div className="flex h-dvh flex-col overflow-hidden">
       <PhoneTopBar />
       <main className="flex min-h-0 flex-1 flex-col">
-        <StageOrStages phone />
+        <StageOrStages />
       </main>
       <Sheet isCovered={terminalOpen} />
       <TimeBar phone />

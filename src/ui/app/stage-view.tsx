@@ -22,19 +22,19 @@ const GoalGhosts = part(() => import('../views/canvas/goal-ghosts.tsx'));
 const SchedulerView = part(() => import('../views/scheduler/scheduler-view.tsx'));
 
 /** Shows one cluster, or two side by side during a comparison. */
-export function StageOrStages({ phone = false }: { phone?: boolean }) {
+export function StageOrStages() {
   const isComparing = useComparison((state) => state.active !== null);
-  if (!isComparing) return <StageView phone={phone} />;
+  if (!isComparing) return <StageView />;
   return (
     <Suspense fallback={null}>
       <SideBySide>
-        <StageView phone />
+        <StageView />
       </SideBySide>
     </Suspense>
   );
 }
 
-export function StageView({ phone = false }: { phone?: boolean }) {
+export function StageView() {
   const afterPicture = useAfterFirstPicture();
   const lacks = useMissing((state) => state.missing.length > 0);
   const hasCuts = useWorld((state) => (state.snapshot?.links?.length ?? 0) > 0);
@@ -59,7 +59,7 @@ export function StageView({ phone = false }: { phone?: boolean }) {
   useEffect(noteStage, []);
   return (
     <div className="relative flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
-      <Caption phone={phone} className="h-[72px] flex-none px-5 pt-3" />
+      <Caption />
       <Suspense fallback={null}>{hasCuts && <CutStrip />}</Suspense>
       <div className="min-h-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none]">
         <div

@@ -202,7 +202,7 @@ function headingOf(
         state: t`${inspected.container.state} on ${inspected.machine.name}`,
       };
     case 'swarm':
-      return { title: t`The swarm`, state: quorumVerdict(inspected.quorum).long };
+      return { title: t`The swarm`, state: quorumVerdict(inspected.quorum) };
     case 'event':
       return {
         title: sentenceText(inspected.event, namesOf(useWorld.getState().snapshot)),

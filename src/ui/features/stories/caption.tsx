@@ -1,142 +1,142 @@
-/** The sentence above the stage; also what a screen reader hears of the running world. */
+/**
+ * The caption above the view says what matters most now and what comes next: the current phase of a story, or else the state of the
+ * cluster. Its height depends only on its width, so the picture below never jumps.
+ */
 import { t } from '@lingui/core/macro';
-import { useEffect, useState } from 'react';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { SlidersHorizontal } from 'lucide-react';
+import { useEffect, useMemo, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import type { StoryView } from '../../../protocol/story.ts';
 import { retrying } from '../../../worker/retrying.ts';
-import {
-  type Headline,
-  HOLD_MS,
-  headlineOfMoment,
-  invitation,
-  type Narration,
-  narrate,
-  type Subject,
-} from '../../narration/headline.ts';
-import { atLevel } from '../../narration/levels.ts';
+import { killLeader, useCanFault } from '../../actions/quick-actions.ts';
+import { Button } from '../../components/button.tsx';
+import { part } from '../../components/part.tsx';
+import { Popover } from '../../components/popover.tsx';
 import { eventWithId } from '../../state/event-log.ts';
-import { useMedia } from '../../state/hooks.ts';
-import { isBeside } from '../../state/is-beside.ts';
+import { firstPicture } from '../../state/first-picture.ts';
 import { usePanels } from '../../state/panels.ts';
-import { eventsShown, isPast, subscribeToEvents, useWorld } from '../../state/world.ts';
-import { NarratorMenu } from './narrator-menu.tsx';
+import { useWorld } from '../../state/world.ts';
+import { FittedText } from './fitted-text.tsx';
+import { type Cluster, describeCluster } from './resting-caption.ts';
+import { useShownStory } from './story-state.ts';
+import { type CaptionText, say } from './wording.ts';
 
-const nothingYet: Headline = { lead: t`The swarm starts.`, rest: '', weight: 0, event: 0, at: 0 };
-/** The page's own invitation, unless a lesson or a lecturer says what to do. */
-function welcome(snapshot: Snapshot, isTouch: boolean, subject: Subject): Headline {
-  const { lesson, presenting } = usePanels.getState();
-  if (lesson === null && !presenting) return invitation(snapshot, isTouch, subject);
-  const lead = `${useWorld.getState().start?.title ?? t`A lesson`}.`;
-  return { ...nothingYet, lead, at: snapshot.now };
-}
+type StoryParts = typeof import('./story-parts.ts');
 
-/** Is there a finger instead of a keyboard? The frame of a comparison is narrow on a wide page. */
-const isTouched = (): boolean =>
-  matchMedia('(pointer: coarse)').matches || (matchMedia('(max-width: 720px)').matches && !isBeside());
+const CaptionOptions = part(() => import('./caption-options.tsx'));
 
-const quiet: Narration = { headline: nothingYet, waiting: null };
-
-export function Caption({ className, phone }: { className: string; phone: boolean }) {
-  const headline = useHeadline();
-  const level = usePanels((state) => state.narratorLevel);
-  const event = eventWithId(useWorld.getState().events.list, headline.event);
-  const ruleOf = useRules(level === 'beginner');
-  const { lead, rest } = atLevel(headline, event, level, (event && ruleOf?.(event)?.plain) ?? '');
-  // The line has one height whatever it says: the stage under it must not move.
-  const length = lead.length + rest.length;
-  const isTight = useMedia('(max-width: 1240px)');
-  const size = phone
-    ? length > 80
-      ? 'text-body leading-[17px]'
-      : 'text-[18px] leading-6'
-    : length > (isTight ? 40 : 66)
-      ? 'text-[16px] leading-5'
-      : 'text-narrator';
+export function Caption() {
+  const parts = useStoryParts();
+  const shown = useShownStory();
+  const story = parts && shown;
+  const resting = useRestingText(story === null);
+  const text = useStoryText(story, parts) ?? resting;
+  const isSimulated = useCanFault();
+  // A recap is long. In a narrow caption it takes the room of the step bar.
+  const isRecap = story?.phase.is === 'recap';
+  const rows = !story ? 'row-end-3' : isRecap ? '@max-[1240px]:row-end-3' : '';
   return (
-    <div className={`${className} flex items-start gap-2`}>
-      <p
-        role="status"
-        aria-live="polite"
-        className={`${size} max-h-full min-w-0 flex-1 overflow-hidden font-[450] ${phone ? '' : 'text-balance'}`}
-      >
-        <b>{lead}</b> {rest}
-      </p>
-      {/* On a phone the help has the choice of level, and the inspector the rules. */}
-      {!phone && <NarratorMenu event={headline.event} />}
+    <div className="@container flex-none">
+      <div className="grid h-[72px] grid-cols-[minmax(0,1fr)_auto] grid-rows-[42px_24px] gap-x-4 px-5 pt-1 @max-[640px]:h-auto @max-[640px]:grid-rows-[60px_22px_auto] @max-[640px]:gap-x-0 @max-[640px]:px-3 @max-[640px]:pb-1">
+        <FittedText text={text} className={`col-start-1 row-start-1 @max-[640px]:col-end-3 ${rows}`} />
+        {story && (
+          <parts.StepBar
+            story={story}
+            className={`col-start-1 row-start-2 flex @max-[640px]:col-end-3 ${isRecap ? '@max-[1240px]:hidden' : ''}`}
+          />
+        )}
+        <div className="col-start-2 row-start-1 flex items-center justify-end gap-2 @max-[640px]:row-start-3 @max-[640px]:gap-1">
+          {story && <parts.StoryButtons story={story} />}
+          {isSimulated && <KillLeaderButton isPrimary={story === null} />}
+        </div>
+        <div className="col-start-2 row-start-2 flex items-center justify-end gap-1 @max-[640px]:col-start-1 @max-[640px]:row-start-3 @max-[640px]:justify-start @max-[640px]:gap-0">
+          {text.why && <WhyButton subject={text.why} />}
+          {parts && isSimulated && <parts.StepByStepToggle className="@max-[720px]:hidden" />}
+          <Popover
+            variant="quiet"
+            size="small"
+            icon={SlidersHorizontal}
+            aria-label={t`Caption options`}
+            title={t`Caption options`}
+            placement="bottom end"
+            content={() => <CaptionOptions />}
+          />
+        </div>
+      </div>
     </div>
   );
 }
 
-type Rules = Pick<typeof import('../../narration/rules.ts'), 'ruleOf'>;
-
-/** The rules in plain words, fetched for who reads them. */
-function useRules(wanted: boolean): Rules['ruleOf'] | null {
-  const [rules, setRules] = useState<Rules | null>(null);
-  useEffect(() => {
-    // Without them the sentence is said as to everybody.
-    if (wanted)
-      retrying(() => import('../../narration/rules.ts'))
-        .then(setRules)
-        .catch(() => {});
-  }, [wanted]);
-  return rules?.ruleOf ?? null;
+/** It keeps its place, and the keyboard focus, while the managers elect a new leader. */
+function KillLeaderButton({ isPrimary }: { isPrimary: boolean }) {
+  const hasSwarm = useWorld(({ snapshot }) => snapshot?.machines.some(({ role }) => role === 'manager') ?? false);
+  const leader = useWorld(({ snapshot }) => snapshot?.quorum?.leader ?? null);
+  const isGuided = useIsGuided();
+  if (!hasSwarm) return null;
+  return (
+    <Button
+      variant={isPrimary && leader && !isGuided ? 'primary' : 'default'}
+      size="large"
+      aria-disabled={!leader}
+      tooltip={leader ? `docker-machine kill ${leader}` : t`There is no leader to kill.`}
+      className="min-w-[148px] font-semibold aria-disabled:opacity-45 @max-[640px]:min-w-0 @max-[640px]:px-2.5!"
+      onClick={() => leader && killLeader()}
+    >
+      {t`Kill the leader`}
+    </Button>
+  );
 }
 
-/** What the page has said last, and how far it has heard. It outlives the line, which is made anew with each layout of the page. */
-const now = { said: quiet, since: 0, seen: 0, world: -1, isPast: false };
-
-/** Follows the events as they come. */
-function useHeadline(): Headline {
-  const [headline, setHeadline] = useState(now.said.headline);
-  const subject = useWorld((state): Subject => (state.lens === 'network' ? 'network' : 'cluster'));
-  useEffect(() => {
-    // An invitation is for one lens and one layout.
-    let isInvited = false;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const show = (next: Narration) => {
-      if (next.headline !== now.said.headline) {
-        now.since = performance.now();
-        setHeadline(next.headline);
-      }
-      now.said = next;
-      clearTimeout(timer);
-      // What waits is said when the present headline has been on for long enough.
-      if (next.waiting) timer = setTimeout(follow, Math.max(20, HOLD_MS - (performance.now() - now.since)));
-    };
-    const follow = () => {
-      const state = useWorld.getState();
-      const { snapshot, events, worldNumber } = state;
-      if (!snapshot) return;
-      const isNew = now.world !== worldNumber;
-      const shown = eventsShown(state);
-      const lastShown = shown.at(-1)?.id ?? 0;
-      if (!isNew && (isPast(state) || now.isPast)) {
-        now.isPast = isPast(state);
-        if (lastShown === now.seen) return;
-        now.seen = lastShown;
-        const headline = headlineOfMoment(shown, snapshot, subject) ?? welcome(snapshot, isTouched(), subject);
-        show({ headline, waiting: null });
-        return;
-      }
-      if (isNew || (!isInvited && now.said.headline.event === 0)) {
-        // What happened while the world was made is history, not news.
-        if (isNew) now.seen = Math.max(snapshot.eventCount, events.list.at(-1)?.id ?? 0);
-        now.world = worldNumber;
-        show({ headline: welcome(snapshot, isTouched(), subject), waiting: null });
-      }
-      isInvited = true;
-      const last = events.list.at(-1)?.id ?? 0;
-      let first = events.list.length;
-      while (first > 0 && (events.list[first - 1]?.id ?? 0) > now.seen) first -= 1;
-      now.seen = Math.max(now.seen, last);
-      if (first < events.list.length || now.said.waiting)
-        show(narrate(now.said, events.list.slice(first), snapshot, performance.now() - now.since, subject));
-    };
-    follow();
-    const stop = subscribeToEvents(follow);
-    return () => {
-      stop();
-      clearTimeout(timer);
-    };
-  }, [subject]);
-  return headline;
+function WhyButton({ subject }: { subject: ObjectRef }) {
+  const open = (): void => {
+    usePanels.getState().set({ inspectorTab: 'why' });
+    useWorld.getState().select(subject);
+  };
+  return (
+    <Button variant="quiet" size="small" className="font-semibold text-accent!" onClick={open}>
+      {t`Why?`}
+    </Button>
+  );
 }
+
+/** A lesson or a presenter says what to do next. */
+const useIsGuided = (): boolean => usePanels(({ lesson, presenting }) => lesson !== null || presenting);
+
+/** Until the parts have arrived, and if they never do, the caption describes the cluster instead. */
+function useStoryParts(): StoryParts | null {
+  const [parts, setParts] = useState<StoryParts | null>(null);
+  useEffect(() => {
+    firstPicture
+      .then(() => retrying(() => import('./story-parts.ts')))
+      .then(setParts, (error: unknown) => console.warn('Stories could not be loaded.', error));
+  }, []);
+  return parts;
+}
+
+function useStoryText(story: StoryView | null, parts: StoryParts | null): CaptionText | null {
+  const level = usePanels((state) => state.narratorLevel);
+  const skips = useWorld(({ time }) => time.autoSlow && time.pace.waiting);
+  if (!story || !parts) return null;
+  return parts.describeStory(story, eventWithId(useWorld.getState().events.list, story.cause), level, skips);
+}
+
+function useRestingText(isShown: boolean): CaptionText {
+  const view = useWorld((state) => state.lens);
+  const isWithheld = useWorld((state) => state.withheld !== null);
+  const isGuided = useIsGuided();
+  const cluster = useWorld(
+    useShallow(({ snapshot }): Cluster | null => {
+      if (!snapshot || !isShown) return null;
+      const { machines, nodes, services, tasks, quorum, links = noLinks, stale = null } = snapshot;
+      return { machines, nodes, services, tasks, quorum, links, stale };
+    }),
+  );
+  return useMemo(() => {
+    if (isWithheld)
+      return say(t`Something has happened to this cluster.`, t`Find the cause with the terminal and the views.`);
+    return cluster ? describeCluster(cluster, view, !isGuided) : say(t`The cluster is starting.`);
+  }, [cluster, view, isWithheld, isGuided]);
+}
+
+const noLinks: NonNullable<Cluster['links']> = [];

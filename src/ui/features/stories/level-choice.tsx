@@ -1,29 +1,31 @@
-/** For whom the narrator speaks; also in the help. */
-
+/** Chooses how much detail captions have. */
 import { t } from '@lingui/core/macro';
 import { useId } from 'react';
 import { narratorLevels } from '../../narration/levels.ts';
-import type { NarratorLevel } from '../../state/panels.ts';
-import { usePanels } from '../../state/panels.ts';
+import { type NarratorLevel, usePanels } from '../../state/panels.ts';
 
-const readers: Readonly<Record<NarratorLevel, string>> = { beginner: 'beginner', user: 'user', engineer: 'engineer' };
+const names: Readonly<Record<NarratorLevel, string>> = {
+  beginner: t`Beginner`,
+  user: t`Docker user`,
+  engineer: t`Engineer`,
+};
 
 export function LevelChoice() {
   const level = usePanels((state) => state.narratorLevel);
   const name = useId();
   return (
     <fieldset>
-      <legend className="mb-1 font-[650]">{t`The narrator speaks to a`}</legend>
+      <legend className="mb-1 font-[650]">{t`Level of detail`}</legend>
       {narratorLevels.map((one) => (
-        <label key={one.level} className="flex items-baseline gap-2 py-[3px] max-[720px]:min-h-11">
+        <label key={one.level} className="flex min-h-6 items-baseline gap-2 py-[3px] max-[720px]:min-h-11">
           <input
             type="radio"
             name={name}
             checked={level === one.level}
             onChange={() => usePanels.getState().set({ narratorLevel: one.level })}
-            className="accent-(--t1)"
+            className="accent-accent"
           />
-          {readers[one.level]}
+          <span className="whitespace-nowrap">{names[one.level]}</span>
           <span className="text-caption text-t2">{one.about}</span>
         </label>
       ))}

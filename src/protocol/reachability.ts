@@ -1,0 +1,102 @@
+/**
+ * Reads from a snapshot which managers can reach each other and which nodes are cut off from them. `Snapshot.quorum` is one manager's
+ * point of view, which is wrong while an isolated leader has not stepped down yet.
+ */
+import type { LinkView, MachineView, Snapshot } from './snapshot.ts';
+
+/** Why the managers cannot hear from a node. */
+export type Outage = 'power' | 'daemon' | 'paused' | 'cable' | 'partition';
+
+export interface Reachability {
+  total: number;
+  needed: number;
+  /** The running managers that the leader reaches, or else the largest group that any manager reaches. */
+  group: MachineView[];
+  hasQuorum: boolean;
+  /** The leader that reaches a majority. */
+  leader: string | null;
+  /** A manager that still acts as leader although it cannot reach a majority. */
+  staleLeader: string | null;
+}
+
+type Picture = Pick<Snapshot, 'machines' | 'quorum' | 'links'>;
+
+export function reachabilityOf({ machines, quorum, links }: Picture): Reachability {
+  // While no manager runs there is no member list, but stopped managers still know their role.
+  const members = new Set(
+    quorum?.members.map(({ machine }) => machine) ??
+      machines.filter(({ role }) => role === 'manager').map(({ name }) => name),
+  );
+  const needed = Math.floor(members.size / 2) + 1;
+  const running = machines.filter((machine) => members.has(machine.name) && isRunningManager(machine, quorum));
+  const groupOf = (manager: MachineView): MachineView[] => running.filter((peer) => areConnected(manager, peer, links));
+  const leaders = running.filter(({ isLeader }) => isLeader).sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
+  const leader = leaders.find((manager) => groupOf(manager).length >= needed);
+  const group = leader ? groupOf(leader) : (running.map(groupOf).sort((a, b) => b.length - a.length)[0] ?? []);
+  return {
+    total: members.size,
+    needed,
+    group,
+    hasQuorum: group.length >= needed,
+    leader: leader?.name ?? null,
+    staleLeader: leaders.find((manager) => manager !== leader)?.name ?? null,
+  };
+}
+
+/** Returns null for a node that can talk to the managers. Without a quorum, no side of a partition counts as cut off. */
+export function outageOf(machine: MachineView, reachability: Reachability, links: Picture['links']): Outage | null {
+  if (!machine.power) return 'power';
+  if (machine.daemon === 'stopped') return 'daemon';
+  if (machine.troubles?.paused) return 'paused';
+  if (reachability.hasQuorum && reachability.group.some((manager) => areConnected(machine, manager, links)))
+    return null;
+  if (!machine.cable) return 'cable';
+  return reachability.hasQuorum ? 'partition' : null;
+}
+
+/** A message that takes longer than this is stuck, for example in a clogged link. */
+const LONGEST_FLIGHT = 2_000_000;
+
+/** Vote requests and replies that are moving between managers that can reach each other. */
+export function votesInFlight(
+  { messages, now }: Pick<Snapshot, 'messages' | 'now'>,
+  { group }: Reachability,
+): Snapshot['messages'] {
+  const isInGroup = (node: string): boolean => group.some(({ name }) => name === node);
+  return messages.filter(
+    ({ kind, from, to, dropped, departs, arrives }) =>
+      /^raft\.(pre-)?vote/.test(kind) &&
+      !dropped &&
+      now <= arrives &&
+      arrives - departs <= LONGEST_FLIGHT &&
+      isInGroup(from) &&
+      isInGroup(to),
+  );
+}
+
+/** Counts the task containers that really run, whatever the managers believe. */
+export function runningContainers({ machines }: Pick<Snapshot, 'machines'>): number {
+  let count = 0;
+  for (const { power, containers } of machines)
+    if (power) for (const { state, taskId } of containers) if (state === 'running' && taskId !== null) count++;
+  return count;
+}
+
+function isRunningManager(machine: MachineView, quorum: Picture['quorum']): boolean {
+  if (machine.known === 'node') return quorum?.members.some((m) => m.machine === machine.name && m.reachable) ?? false;
+  return machine.power && machine.daemon === 'running' && !machine.troubles?.paused && machine.raft !== null;
+}
+
+const cutsByLinks = new WeakMap<readonly LinkView[], ReadonlySet<string>>();
+
+function areConnected(a: MachineView, b: MachineView, links: Picture['links']): boolean {
+  if (a === b) return true;
+  if (!a.cable || !b.cable) return false;
+  if (!links) return true;
+  let cuts = cutsByLinks.get(links);
+  if (!cuts) {
+    cuts = new Set(links.filter(({ cut }) => cut).map(({ from, to }) => `${from} ${to}`));
+    cutsByLinks.set(links, cuts);
+  }
+  return !cuts.has(`${a.name} ${b.name}`) && !cuts.has(`${b.name} ${a.name}`);
+}

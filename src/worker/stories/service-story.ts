@@ -1,0 +1,88 @@
+/** Services are created or scaled: the desired state is stored, then tasks are created, scheduled and started, or stopped. */
+import type { TraceEvent } from '../../protocol/events.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { ServiceChange, StoryStep } from '../../protocol/story.ts';
+import { markOf, objectId, type Reading, SECOND, type StoryBase } from './story.ts';
+import { byName, hasEnded, nameOf, placementOf, progressOf } from './task-progress.ts';
+
+export interface ServiceStory extends StoryBase {
+  kind: 'service';
+  /** By service id. A stack deploys several services in one story. */
+  changes: ReadonlyMap<string, ServiceChange>;
+}
+
+/** The orchestrator reacts to a stored change at once. If it has not by now, there is nothing for it to do. */
+const RECONCILED_WITHIN = SECOND;
+
+/** Returns null unless the event creates a service or changes its number of replicas. */
+export function serviceChangeOf(event: TraceEvent): ServiceChange | null {
+  if (event.kind !== 'service.created' && event.kind !== 'service.updated') return null;
+  const name = String(event.data?.name);
+  const replicas: unknown = event.data?.replicas;
+  if (event.kind === 'service.created') return { name, from: null, to: typeof replicas === 'number' ? replicas : null };
+  if (typeof replicas !== 'object' || replicas === null || !('from' in replicas) || !('to' in replicas)) return null;
+  return { name, from: Number(replicas.from), to: Number(replicas.to) };
+}
+
+export function noteServiceEvent(story: ServiceStory, event: TraceEvent): ServiceStory {
+  const isOwn = event.kind === 'task.state' || event.kind === 'scheduler.unfit';
+  return isOwn && story.changes.has(objectId(event, 'service') ?? '') ? { ...story, progress: markOf(event) } : story;
+}
+
+export function readServiceStory(story: ServiceStory, snapshot: Snapshot): Reading {
+  const { trigger, progress, oldTasks, changes } = story;
+  const services = [...changes.values()];
+  const shrinks = services.every(({ from, to }) => from !== null && to !== null && to < from);
+  const steps: StoryStep[] = shrinks ? ['stored', 'stopped'] : ['stored', 'created', 'scheduled', 'started'];
+  const own = snapshot.tasks.filter(({ serviceId }) => changes.has(serviceId ?? ''));
+  const created = own.filter(({ id }) => !oldTasks.has(id));
+  const stopping = own.filter((task) => task.desiredState === 'remove' && !hasEnded(task)).sort(byName);
+  const { pending, starting, started, problem } = progressOf(created, snapshot);
+
+  if (pending[0])
+    return {
+      steps,
+      step: 'created',
+      cause: pending[0].lastEvent,
+      phase: { is: 'created', tasks: [...pending, ...starting, ...started].sort(byName).map(nameOf) },
+      pacing: { key: 'created', readMs: 2400, span: 0.05 * SECOND, change: 'scheduling' },
+    };
+  if (starting[0])
+    return {
+      steps,
+      step: 'scheduled',
+      cause: starting[0].lastEvent,
+      phase: { is: 'scheduled', placements: [...starting, ...started].sort(byName).map(placementOf) },
+      pacing: { key: 'scheduled', readMs: 2800, span: 0.45 * SECOND, isWait: true, change: 'scheduling' },
+    };
+  if (stopping[0])
+    return {
+      steps,
+      step: shrinks ? 'stopped' : 'started',
+      cause: trigger.id,
+      phase: { is: 'stopping', tasks: stopping.map(nameOf) },
+      pacing: { key: 'stopping', readMs: 3000, span: 3 * SECOND, isWait: true, change: 'scheduling' },
+    };
+
+  const stored = snapshot.services.filter(({ id }) => changes.has(id));
+  if (created.length === 0 && snapshot.now - trigger.at < RECONCILED_WITHIN) {
+    // Slow motion begins only after the commit, so that the command's answer is not held up.
+    const isStored = stored.some(({ id, desired }) => changes.get(id)?.from !== desired);
+    return {
+      steps,
+      step: 'stored',
+      cause: trigger.id,
+      phase: { is: isStored ? 'stored' : 'storing', services },
+      ...(isStored && { pacing: { key: 'stored', readMs: 2400, span: 0.002 * SECOND, change: 'scheduling' } }),
+    };
+  }
+  if (stored.length === 0) return null;
+  const nodes = new Set(started.map(({ machine }) => machine)).size;
+  return {
+    steps,
+    cause: progress.id,
+    endedAt: progress.at,
+    stuckAt: problem ? (problem.reason === 'failing' ? 'started' : 'scheduled') : undefined,
+    outcome: { is: 'service', services, started: started.length, nodes, problem },
+  };
+}
