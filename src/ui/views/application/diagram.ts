@@ -7,7 +7,7 @@ import type { FlowGoal } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { matchingServices } from '../../state/filter.ts';
 import { byStatus, type LinkStatus, statusOf } from './link-status.ts';
-import { type NetworkInfo, networksOf, type WorkloadInfo, workloadsOf } from './workloads.ts';
+import { type NetworkInfo, networksOf, takesVotes, type WorkloadInfo, workloadsOf } from './workloads.ts';
 
 export type Box = { readonly id: string } & (
   | { readonly kind: 'workload'; readonly workload: WorkloadInfo }
@@ -70,11 +70,6 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
       !isFiltered || (replicas ? passing.has(ref) : terms.some((term) => name.toLowerCase().includes(term))),
   );
   const builder = new GroupBuilder(shown);
-  if (!isFiltered)
-    for (const { id, stack } of networks.values())
-      if (!all.some((workload) => workload.networks.includes(id)))
-        builder.groupOf(stack).boxes.set(id, { id, kind: 'vacancy', network: id });
-
   const connections = snapshot.network?.connections ?? [];
   for (const workload of shown)
     for (const { published: port, protocol } of workload.ports) {
@@ -95,6 +90,10 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
     if (to !== from && (to || status !== 'idle'))
       builder.link(from, to, { target: connection.target, connection, status });
   }
+  if (!isFiltered)
+    for (const { id, stack } of networks.values())
+      if (!all.some((workload) => workload.networks.includes(id)))
+        builder.groupOf(stack).boxes.set(id, { id, kind: 'vacancy', network: id });
   return { groups: [...builder.groups.values()], networks, shown, isFiltered };
 }
 
@@ -135,7 +134,10 @@ class GroupBuilder {
 
   constructor(shown: readonly WorkloadInfo[]) {
     this.shown = new Set(shown);
-    for (const workload of shown)
+    for (const { stack } of shown) this.groupOf(stack);
+    // The layout begins with the first box if it has a choice, so the way into the application comes first.
+    const rank = (workload: WorkloadInfo): number => (takesVotes(workload) ? 0 : workload.ports.length > 0 ? 1 : 2);
+    for (const workload of shown.toSorted((a, b) => rank(a) - rank(b)))
       this.groupOf(workload.stack).boxes.set(workload.ref, { id: workload.ref, kind: 'workload', workload });
   }
 

@@ -9,10 +9,10 @@ const MONO_ADVANCE = 0.6;
 const BOLD_FACTOR = 1.08;
 
 function advanceOf(character: string): number {
-  if (/[ ijl.,:;'|!]/.test(character)) return 0.3;
-  if (/[frt\-/()1I]/.test(character)) return 0.42;
+  if (/[ ijl.,:;'|!]/.test(character)) return 0.28;
+  if (/[frt\-/()1I]/.test(character)) return 0.39;
   if (/[mwMW@…]/.test(character)) return 0.86;
-  return /[a-z_]/.test(character) ? 0.56 : 0.66;
+  return /[a-z_]/.test(character) ? 0.54 : 0.65;
 }
 
 /** Errs on the wide side. */
@@ -30,6 +30,15 @@ export function fitText(text: string, width: number, font: Font, head = 0.5): st
     fitted = `${text.slice(0, start)}…${text.slice(text.length - (kept - start))}`;
   }
   return fitted;
+}
+
+/** Breaks text into two lines after a separator or before a tag, as late as possible. Returns null if it cannot be done. */
+export function onTwoLines(text: string, width: number, font: Font): [string, string] | null {
+  const halves = [...text.matchAll(/[/_-]|.(?=:)/g)].map(({ index }): [string, string] => [
+    text.slice(0, index + 1),
+    text.slice(index + 1),
+  ]);
+  return halves.findLast((lines) => lines.every((line) => textWidth(line, font) <= width)) ?? null;
 }
 
 /** Returns the first of the choices that fits, or else the last one, shortened. */

@@ -8,7 +8,7 @@ import { openRequest } from '../../state/page-network.ts';
 import { printNote } from '../../state/terminal-sessions.ts';
 import { call } from '../../state/worker-client.ts';
 import { useWorld, wantedTime } from '../../state/world.ts';
-import type { WorkloadInfo } from './workloads.ts';
+import { takesVotes, type WorkloadInfo } from './workloads.ts';
 
 /** A published TCP port. */
 export interface Entrance {
@@ -47,7 +47,7 @@ export function entrancesOf(workloads: readonly WorkloadInfo[]): Entrance[] {
         workload,
         port: published,
         isHostMode: mode === 'host',
-        takesVotes: /(^|[/_-])vote([:@]|$)/.test(workload.image),
+        takesVotes: takesVotes(workload),
       })),
   );
 }
@@ -58,8 +58,8 @@ export async function followRequest(entrance: Entrance): Promise<void> {
   const { snapshot } = useWorld.getState();
   const host = snapshot && hostFor(entrance, snapshot);
   if (!host) return show({ phase: 'refused', message: t`No node is up that could take the request.` });
-  const { port, takesVotes } = entrance;
-  const body = takesVotes ? `vote=${votesCast++ % 2 === 0 ? 'a' : 'b'}` : '';
+  const { port, takesVotes: isVote } = entrance;
+  const body = isVote ? `vote=${votesCast++ % 2 === 0 ? 'a' : 'b'}` : '';
   const headers: Record<string, string> = body ? { 'Content-Type': 'application/x-www-form-urlencoded' } : {};
   const connect: ConnectCall = {
     kind: 'connect',
@@ -74,7 +74,7 @@ export async function followRequest(entrance: Entrance): Promise<void> {
   show(sending);
   try {
     const result = await withTimePassing(openRequest(connect).result, isCurrent);
-    if (isCurrent()) show(result && { phase: 'walking', flow: result.flow, isVote: takesVotes, step: 0, isAuto: true });
+    if (isCurrent()) show(result && { phase: 'walking', flow: result.flow, isVote, step: 0, isAuto: true });
   } catch (error) {
     if (isCurrent()) show({ phase: 'refused', message: error instanceof Error ? error.message : String(error) });
   }

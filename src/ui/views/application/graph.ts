@@ -50,7 +50,7 @@ function graphBox(box: Box): GraphBox {
     case 'workload':
       return { ...plain, role: 'member', networks: box.workload.networks, hasVolume: box.workload.mounts.length > 0 };
     case 'vacancy':
-      return { ...plain, role: 'member', networks: [box.network] };
+      return { ...plain, role: 'outsider', networks: [box.network] };
     case 'reference':
       return { ...plain, role: box.isCaller ? 'caller' : 'outsider' };
     case 'clients':

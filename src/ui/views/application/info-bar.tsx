@@ -21,10 +21,12 @@ export function InfoBar({ diagram, emphasis }: { diagram: Diagram; emphasis: Emp
   const entrances = isWatched ? [] : entrancesOf(diagram.shown);
   return (
     <div className="flex min-h-11 flex-none items-center gap-x-3 gap-y-1 border-t border-line px-4 py-0.5 @max-2xl:flex-wrap @max-2xl:py-2">
-      <FollowButtons entrances={entrances} />
+      <div className={walk ? 'contents @max-2xl:hidden' : 'contents'}>
+        <FollowButtons entrances={entrances} />
+      </div>
       <div
         role="status"
-        className="min-w-0 flex-1 text-body leading-[19px] @max-2xl:order-first @max-2xl:min-h-[57px] @max-2xl:basis-full"
+        className="min-w-0 flex-1 text-lens leading-[19px] @max-2xl:order-first @max-2xl:min-h-[57px] @max-2xl:basis-full"
       >
         {walk ? (
           <Step walk={walk} link={active} />

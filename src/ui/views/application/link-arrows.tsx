@@ -3,12 +3,14 @@ import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import type { JSX } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
+import { networkColour } from '../../look/network-colour.ts';
+import { useWorld } from '../../state/world.ts';
 import { carries, type Group, type Link, worstPort } from './diagram.ts';
 import { explainLink } from './explain-link.ts';
 import { showStep } from './follow-request.ts';
 import { portsText } from './graph.ts';
 import { LABEL_HEIGHT } from './layout/metrics.ts';
-import type { PlacedArrow, PlacedGroup, Point } from './layout/types.ts';
+import type { PlacedArrow, PlacedGroup, Point, Rect } from './layout/types.ts';
 import { headPath, linePath, middleOf } from './line-geometry.ts';
 import { byStatus, isTrouble, type LinkStatus } from './link-status.ts';
 import { rectStyle } from './rect-style.ts';
@@ -28,6 +30,9 @@ const strokes: Record<LinkStatus, { colour: string; width: number; dash?: string
   idle: { colour: 'var(--line2)', width: 1.5 },
   unused: { colour: 'var(--line2)', width: 1.5, dash: '2 4' },
 };
+
+/** A straight arrow of this length can say which network it takes. */
+const ROUTE_NOTE_WIDTH = 140;
 
 export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis: Emphasis }): JSX.Element {
   const { group, placed, emphasis } = props;
@@ -81,17 +86,21 @@ function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; 
   const { arrow, link, status, emphasis } = props;
   const { headline, detail } = explainLink(link);
   const ports = portsText(link);
-  const cross = middleOf(arrow.points);
+  const middle = middleOf(arrow.points);
+  const ingressColour = useWorld(({ theme }) => networkColour('ingress', theme));
+  const [start, end] = arrow.points as [Point, Point];
+  const isIngress = link.from === null && link.to?.ports.every(({ mode }) => mode === 'ingress');
+  const hasRoomForRoute = isIngress && arrow.points.length === 2 && end.x - start.x >= ROUTE_NOTE_WIDTH;
   return (
     <>
-      {status === 'failing' && (
-        <X
-          size={16}
-          strokeWidth={3.5}
-          aria-hidden="true"
-          className="absolute rounded-full bg-stage text-danger"
-          style={{ left: cross.x - 8, top: cross.y - 8 }}
-        />
+      {status === 'failing' && <Cross at={middle} label={arrow.label} />}
+      {hasRoomForRoute && (
+        <span
+          className="absolute -translate-x-1/2 text-small whitespace-nowrap"
+          style={{ left: middle.x, top: middle.y + 4, color: ingressColour }}
+        >
+          {t`via ingress`}
+        </span>
       )}
       {arrow.label && (
         <Tooltip content={`${headline} ${detail}`}>
@@ -101,7 +110,7 @@ function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; 
             aria-label={`${ports} ${headline}`}
             aria-pressed={link === emphasis.active}
             onClick={() => emphasis.onPick(link)}
-            className="group absolute z-1 flex items-center"
+            className={`group absolute z-1 flex ${status === 'failing' && arrow.label.y + arrow.label.height <= middle.y + 1 ? 'items-start' : 'items-center'}`}
             style={rectStyle(arrow.label)}
           >
             <span
@@ -113,6 +122,22 @@ function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; 
         </Tooltip>
       )}
     </>
+  );
+}
+
+/** Marks a failing arrow, unless its label lies on the same spot. */
+function Cross({ at, label }: { at: Point; label: Rect | null }): JSX.Element | null {
+  const isCovered =
+    label && Math.abs(label.y + label.height / 2 - at.y) < 8 && Math.abs(label.x + label.width / 2 - at.x) < 20;
+  if (isCovered) return null;
+  return (
+    <X
+      size={14}
+      strokeWidth={4}
+      aria-hidden="true"
+      className="absolute text-danger"
+      style={{ left: at.x - 7, top: at.y - 7 }}
+    />
   );
 }
 
@@ -128,7 +153,7 @@ function StepNumber({ at, steps, walk }: { at: Point; steps: readonly number[]; 
       aria-label={t`Step ${number}`}
       aria-current={step === walk.step ? 'step' : undefined}
       onClick={() => showStep(step, false)}
-      className={`absolute z-1 rounded-full border-2 text-small leading-none font-bold ${step <= walk.step ? reached : 'border-line2 bg-stage'}`}
+      className={`absolute z-1 scroll-my-20 rounded-full border-2 text-small leading-none font-bold ${step <= walk.step ? reached : 'border-line2 bg-stage'}`}
       style={rectStyle({
         x: at.x - LABEL_HEIGHT / 2,
         y: at.y - LABEL_HEIGHT / 2,

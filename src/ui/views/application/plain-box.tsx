@@ -1,5 +1,6 @@
 /** The boxes that are no member of their group: clients, references to other groups, unknown names and empty networks. */
 import { t } from '@lingui/core/macro';
+import { MonitorSmartphone } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Box, Group } from './diagram.ts';
 import { fitText } from './fit-text.ts';
@@ -39,6 +40,9 @@ export function PlainBox({ box, group, rect, density, isActive }: Props): JSX.El
   };
   const content = (
     <>
+      {box.kind === 'clients' && look.lines > 1 && (
+        <MonitorSmartphone size={look.name + 4} aria-hidden="true" className="flex-none text-t2" />
+      )}
       {name && <b style={{ fontSize: look.name }}>{fitText(name, width, { size: look.name, style: 'bold' })}</b>}
       {(name ? lines.slice(Math.max(0, lines.length - look.lines)) : lines).map(({ text, isBad }) => (
         <span key={text} className={isBad ? 'text-danger' : 'text-t2'}>
@@ -65,7 +69,7 @@ function textsOf(box: Props['box'], { links, stack }: Group): [string, Line[]] {
       );
       const answered = rows.reduce((sum, row) => sum + row.succeeded, 0);
       const failed = rows.reduce((sum, row) => sum + row.failed, 0);
-      const good: Line[] = rows.length > 0 ? [{ text: t`${answered} answered` }] : [];
+      const good: Line[] = rows.length > 0 ? [{ text: t`${answered} OK` }] : [];
       return [t`Clients`, failed > 0 ? [...good, { text: t`${failed} failed`, isBad: true }] : good];
     }
     case 'reference': {

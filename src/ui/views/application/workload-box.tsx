@@ -5,7 +5,7 @@ import type { JSX } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
 import { useWorld } from '../../state/world.ts';
-import { type Font, firstThatFits, fitText, textWidth } from './fit-text.ts';
+import { type Font, firstThatFits, fitText, onTwoLines, textWidth } from './fit-text.ts';
 import { metricsOf } from './layout/metrics.ts';
 import type { Density, Rect } from './layout/types.ts';
 import { objectProps } from './object-props.ts';
@@ -91,16 +91,19 @@ function Details(props: { workload: WorkloadInfo; density: Density; width: numbe
   const lines = isDown
     ? [firstThatFits([t`No running task`, t`Not running`], width, font)]
     : nodeLinesOf(nodes, width, font, nodeLines);
-  const spare = width - textWidth(lines[0]!, font) - 12;
   const isOneLine = nodeLines === 1;
+  const room = isOneLine ? width - textWidth(lines[0]!, font) - 12 : width;
+  const fitted = firstThatFits([image, shortImage], room, font, 0);
+  const isWhole = fitted === image || fitted === shortImage;
+  // A long image name takes the line that the nodes leave free. Beside the nodes it is shown whole or not at all.
+  const wrapped = !isWhole && lines.length < nodeLines ? onTwoLines(shortImage, room, font) : null;
+  const imageLines = wrapped ?? [isWhole || !isOneLine ? fitted : ''];
   return (
     <span
       className={`flex min-h-0 flex-1 leading-snug ${isOneLine ? 'flex-row-reverse items-center justify-between' : 'flex-col justify-center'}`}
       style={{ paddingInline: padding }}
     >
-      <span className="text-t2">
-        {isOneLine && spare < 90 ? '' : firstThatFits([image, shortImage], isOneLine ? spare : width, font, 0)}
-      </span>
+      <span className="whitespace-pre text-t2">{imageLines.join('\n')}</span>
       {lines.map((line) => (
         <span key={line} className={isDown && isShort ? 'text-danger' : ''}>
           {line}

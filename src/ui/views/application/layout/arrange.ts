@@ -37,9 +37,9 @@ export function orderedZones({ boxes, arrows }: GraphGroup): Zone[] {
   const whole = (members: readonly Zone[]): Zone[] => [...withRole('caller'), ...members, ...withRole('outsider')];
   let best = withRole('member');
   if (best.length > MOST_ZONES_SEARCHED) return whole(best);
-  const [oldest] = best;
-  // Of two mirror images, the one that begins with the oldest service wins.
-  const costOf = (order: readonly Zone[]): number => orderCost(whole(order), arrows) + order.indexOf(oldest!) / 100;
+  const [leading] = best;
+  // Of two mirror images, the one that begins with the first box wins.
+  const costOf = (order: readonly Zone[]): number => orderCost(whole(order), arrows) + order.indexOf(leading!) / 100;
   let bestCost = costOf(best);
   for (let improved = true; improved; ) {
     improved = false;

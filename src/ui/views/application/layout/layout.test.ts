@@ -59,7 +59,7 @@ const anyGroup = fc
     const boxes = drafts.map((box, index) => ({
       ...box,
       id: String(index),
-      networks: box.role === 'member' ? box.networks : [],
+      networks: box.role === 'caller' ? [] : box.networks,
     }));
     const pairs = ends.map((pair) => pair.map((end) => end % boxes.length)).filter(([from, to]) => from !== to);
     return group('any', boxes, [...new Set(pairs.map((pair) => pair.join('>')))]);

@@ -11,6 +11,8 @@ type Span = readonly [start: number, end: number];
 
 /** A name keeps this distance from the edges of areas. */
 const NAME_MARGIN = 10;
+/** The most that a subnet takes after the name. */
+const SUBNET_WIDTH = 140;
 
 /** Returns null if the group needs more than `available` pixels of width. */
 export function placeAcross(group: GraphGroup, grid: Grid, density: Density, available: number): PlacedGroup | null {
@@ -60,7 +62,12 @@ export function placeAcross(group: GraphGroup, grid: Grid, density: Density, ava
     return {
       network: run.network,
       rect: { x: left, y: areaTop, width: right - left, height: bottom - areaTop },
-      label: { x: free[0], y: areaTop + indent, width: lengthOf(free), height: NAME_HEIGHT },
+      label: {
+        x: free[0],
+        y: areaTop + indent,
+        width: Math.min(lengthOf(free), group.networkWidths[run.network]! + SUBNET_WIDTH),
+        height: NAME_HEIGHT,
+      },
     };
   });
   const rects = new Map(
@@ -92,7 +99,7 @@ export function placeAcross(group: GraphGroup, grid: Grid, density: Density, ava
     title,
     boxes: [...rects].map(([id, rect]) => ({ id, rect })),
     areas,
-    arrows: placeLabels(group.arrows, lines, obstacles, { x: 0, y: 0, width, height }),
+    arrows: placeLabels(group.arrows, lines, obstacles, { x: 0, y: 0, width, height }, density !== 'tiny'),
   };
 }
 

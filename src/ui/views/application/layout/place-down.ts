@@ -14,7 +14,7 @@ const PADDING = 10;
 const HEADER = NAME_HEIGHT + 8;
 const LEAST_GAP = 36;
 /** Straight arrows run this far from the right edge of the boxes, clear of the names of networks. */
-const ARROW_INDENT = 30;
+const ARROW_INDENT = 52;
 /** A lane needs half a label's width on either side. */
 const LANE_MARGIN = 32;
 const LANE_PITCH = 12;
@@ -77,6 +77,6 @@ export function placeDown(group: GraphGroup, grid: Grid, available: number): Pla
     title,
     boxes: group.boxes.map(({ id }) => ({ id, rect: rectOf(id) })),
     areas,
-    arrows: placeLabels(group.arrows, lines, obstacles, { x: 0, y: 0, width, height }),
+    arrows: placeLabels(group.arrows, lines, obstacles, { x: 0, y: 0, width, height }, true),
   };
 }

@@ -11,18 +11,19 @@ export function placeLabels(
   lines: readonly (readonly Point[])[],
   obstacles: readonly Rect[],
   bounds: Rect,
+  hasRoomBeside: boolean,
 ): PlacedArrow[] {
   const taken = [...obstacles];
   const isFree = (spot: Rect): boolean => contains(bounds, spot) && !taken.some((other) => overlaps(spot, other));
   return arrows.map(({ id, labelWidth }, index) => {
     const points = lines[index]!;
-    const label = spotsAlong(points, labelWidth).find(isFree) ?? null;
+    const label = spotsAlong(points, labelWidth, hasRoomBeside).find(isFree) ?? null;
     if (label) taken.push(label);
     return { id, points, label };
   });
 }
 
-function spotsAlong(points: readonly Point[], width: number): Rect[] {
+function spotsAlong(points: readonly Point[], width: number, hasRoomBeside: boolean): Rect[] {
   const around = (x: number, y: number): Rect => ({
     x: Math.round(x - width / 2),
     y: Math.round(y - LABEL_HEIGHT / 2),
@@ -40,6 +41,7 @@ function spotsAlong(points: readonly Point[], width: number): Rect[] {
     const [dx, dy] = isLevel ? [0, LABEL_HEIGHT / 2] : [width / 2 + 3, 0];
     const beside = [around(x + dx, y - dy), around(x - dx, y + dy)];
     // A label on a short straight arrow would hide most of it.
+    if (points.length === 2 && !hasRoomBeside) spots.push(around(x, y));
     (points.length === 2 ? spots : fallbacks).push(...beside);
     fallbacks.push(around(x, y));
     const reach = (isLevel ? width : LABEL_HEIGHT) / 2 + CLEARANCE;

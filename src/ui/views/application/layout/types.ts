@@ -2,7 +2,7 @@
 
 export interface GraphBox {
   readonly id: string;
-  /** Callers stand before the group's members and outsiders after them. Only members are on networks. */
+  /** Callers stand before the group's members and outsiders after them. */
   readonly role: 'caller' | 'member' | 'outsider';
   readonly networks: readonly string[];
   readonly hasVolume: boolean;
