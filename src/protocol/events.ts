@@ -31,15 +31,7 @@ export type EventOf<Kind extends EventKind> = {
 }[Kind];
 
 /** One thing that happened. */
-export interface TraceEvent {
-  id: EventId;
-  at: Micros;
-  kind: string;
-  cause: EventId;
-  machine?: string;
-  objects: ObjectRef[];
-  data?: Readonly<Record<string, unknown>>;
-}
+export type TraceEvent = EventOf<EventKind>;
 
 /** Returns a type guard for events of these kinds, for `filter` and `find`. */
 export const isKind =

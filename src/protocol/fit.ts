@@ -1,27 +1,27 @@
-/** Why a task is not on a machine, and what would bring it there: what was tried on a copy of the world, and what came of it. */
+/** Why a task is not on a node, and which changes brought it there on a copy of the simulation. */
+import type { Fault } from './faults.ts';
+import type { NodeRejection } from './reasons.ts';
 
-/** A change that was tried. */
 export interface TriedChange {
-  /** What it is, in a few words: `give node3 the label zone=b`. */
+  /** The change as one or more imperative sentences. */
   words: string;
-  /** Command lines and faults that make it, as they would be typed or pressed. */
-  steps: readonly string[];
-  /** `here`: the task ran or was sent to the machine; `fits`: it may go there, and swarm prefers another; `not`: it may not. */
+  /** The faults are applied first, then the commands run on a manager. */
+  faults: readonly Fault[];
+  commands: readonly string[];
+  /** `here`: the task was assigned to the node. `fits`: the node became eligible, but another was chosen. `not`: neither. */
   result: 'here' | 'fits' | 'not';
-  /** Where the task went in the trial; null: nowhere. */
+  /** The node that the task was assigned to, if any. */
   machine: string | null;
-  /** Virtual seconds until it was there. */
+  /** Virtual seconds until it was assigned. */
   seconds: number;
 }
 
-/** The answer for one task and one machine. */
 export interface Fit {
   service: string;
   task: string;
   machine: string;
-  /** Why not, as the scheduler found it; null: it fits, or it is there. */
-  refusal: { filter: string; words: string; also: readonly (readonly [filter: string, words: string])[] } | null;
-  /** It is there. */
+  /** Why the scheduler rejects the node; empty if the node is eligible or already has the task. */
+  rejections: readonly NodeRejection[];
   isHere: boolean;
   /** Smallest first. */
   changes: readonly TriedChange[];

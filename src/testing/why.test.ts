@@ -10,7 +10,8 @@ import { type Question, questionsOf, requestQuestion } from '../ui/features/insp
 import { inspect, objectsOf } from '../ui/features/inspector/subject.ts';
 import { mergeChains, walkCauses, withDecision, withoutSmallSteps } from '../ui/features/inspector/why-chain.ts';
 import { namesOf } from '../ui/narration/facts.ts';
-import { isTold, sentenceText } from '../ui/narration/sentences.ts';
+import { isKeyEvent } from '../ui/narration/key-events.ts';
+import { sentenceText } from '../ui/narration/sentences.ts';
 import { Replayer } from '../worker/recording.ts';
 import { optionsOfSeed, PROFILES, simulate } from './simulation.ts';
 
@@ -37,7 +38,7 @@ async function answer(world: Cluster, question: Question, own: readonly TraceEve
   const ends = [question.event, ...question.also];
   const walks = await Promise.all(ends.map((end) => walkCauses(end, async (id) => world.event(id) ?? null)));
   const chain = mergeChains(walks.map((walk, index) => (index === 0 ? withDecision(walk, own) : walk)));
-  const told = withoutSmallSteps(chain, (event) => ends.includes(event) || isTold(event));
+  const told = withoutSmallSteps(chain, (event) => ends.includes(event) || isKeyEvent(event));
   const names = namesOf(world.snapshot());
   return [question.question, ...told.map((event) => sentenceText(event, names)), ...question.facts];
 }

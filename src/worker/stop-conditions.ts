@@ -27,7 +27,8 @@ function changeOf(
   pattern: string,
 ): StopCondition {
   const fits = like(pattern);
-  return (event) => event.kind === kind && event.data?.state === state && fits(String(nameOf(event.data)));
+  return (event) =>
+    event.kind === kind && 'state' in event.data && event.data.state === state && fits(String(nameOf(event.data)));
 }
 
 const taskStates =

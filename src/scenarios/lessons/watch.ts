@@ -142,19 +142,19 @@ type HeldCheck = Extract<TimeCheck, { held: Check }>;
 const isUp = (state: string): boolean => state === 'running';
 
 function noteEvent(check: HistoryCheck, memory: Extract<Memory, { kind: 'events' }>, event: TraceEvent): void {
-  const { kind, machine, data = {} } = event;
+  const { kind, machine, data } = event;
   if ('answerers' in check) {
-    if (kind === 'packet.answered' && typeof data.by === 'string') memory.seen.add(data.by);
+    if (kind === 'packet.answered') memory.seen.add(data.by);
     return;
   }
   if ('typed' in check || (check.on !== undefined && check.on !== machine)) return;
   if ('asked' in check) {
-    if (kind === 'input.request' && `${String(data.method)} ${String(data.path)}`.startsWith(check.asked))
-      memory.count++;
+    if (kind === 'input.request' && `${data.method} ${data.path}`.startsWith(check.asked)) memory.count++;
     return;
   }
   if (kind !== check.happened) return;
-  if (Object.entries(check.where ?? {}).every(([name, value]) => data[name] === value)) memory.count++;
+  const fields: Readonly<Record<string, unknown>> = data;
+  if (Object.entries(check.where ?? {}).every(([name, value]) => fields[name] === value)) memory.count++;
 }
 
 function noteTask(check: AvailableCheck, memory: Extract<Memory, { kind: 'available' }>, event: TraceEvent): void {

@@ -8,7 +8,7 @@
 import type { TaskRun } from '../../engine/agent/agent.ts';
 import type { Cluster } from '../../engine/cluster.ts';
 import type { Machine } from '../../engine/machine.ts';
-import type { Micros, TraceEvent } from '../../protocol/events.ts';
+import type { EventOf, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
 import { notAsAsked } from './container-rules.ts';
 import type { SlotLedger } from './slot-ledger.ts';
@@ -72,7 +72,7 @@ export class AgentChecker implements HistoryListener {
     this.ledger = ledger;
     const { kernel } = cluster;
     kernel.onEventOf('input.fault', ({ data }) => {
-      if (data?.kind === 'container-crash') this.crashed = cluster.now;
+      if (data.kind === 'container-crash') this.crashed = cluster.now;
     });
     kernel.onEventOf('daemon.stopped', ({ machine = '' }) => {
       this.stoppedDaemon = { machine, at: cluster.now };
@@ -82,7 +82,7 @@ export class AgentChecker implements HistoryListener {
       this.withdrawn.set(taskOf(event), cluster.now);
     });
     kernel.onEventOf('container.health', (event) => {
-      if (event.data?.status === 'unhealthy' && !this.fellIll.has(taskOf(event)))
+      if (event.data.status === 'unhealthy' && !this.fellIll.has(taskOf(event)))
         this.fellIll.set(taskOf(event), cluster.now);
     });
     // Where nobody else ran either, nothing happened, and no look has seen it held still.
@@ -145,7 +145,7 @@ export class AgentChecker implements HistoryListener {
    * A container that was told to end by its agent has had its time: to be out of the load balancers, and to end by itself. A daemon that
    * is stopped ends all its containers itself, and waits for no load balancer.
    */
-  private exited(event: TraceEvent): Violation | null {
+  private exited(event: EventOf<'container.exited'>): Violation | null {
     const { now } = this.cluster;
     const run = this.cluster.machine(event.machine ?? '')?.swarm.state.agent?.tasks.get(taskOf(event));
     if (!run || now - this.crashed < SECOND || !this.history.hasTrueClocks) return null;
@@ -157,7 +157,7 @@ export class AgentChecker implements HistoryListener {
       this.fellIll.get(task.id) ?? Infinity,
     );
     const grace = task.spec.container.stopGracePeriod ?? DEFAULT_GRACE;
-    if (event.data?.exitCode === 137 && stopped <= now && now - stopped < grace)
+    if (event.data.exitCode === 137 && stopped <= now && now - stopped < grace)
       return broken(
         'S14 tasks have time to stop',
         task,
@@ -242,8 +242,8 @@ function taskOf({ objects }: Pick<TraceEvent, 'objects'>): string {
 }
 
 /** Simulated users remove no volume, and swarm only those without a name. */
-function lostVolume({ machine, data }: TraceEvent): Violation | null {
-  const name = String(data?.volume);
+function lostVolume({ machine, data }: EventOf<'volume.removed'>): Violation | null {
+  const name = data.volume;
   return name.length === 64 ? null : new Violation('V1 named volumes stay', `${name} is removed from ${machine}`);
 }
 

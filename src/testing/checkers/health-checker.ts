@@ -5,7 +5,7 @@
  */
 import type { Cluster } from '../../engine/cluster.ts';
 import type { Container, Probe } from '../../engine/runtime/container.ts';
-import type { Micros, TraceEvent } from '../../protocol/events.ts';
+import type { EventOf, Micros } from '../../protocol/events.ts';
 import type { CommittedHistory } from './committed-history.ts';
 import { Violation } from './violation.ts';
 
@@ -37,9 +37,9 @@ export class HealthChecker {
     if (this.trouble) throw this.trouble;
   }
 
-  private changed({ machine = '', data }: TraceEvent): Violation | null {
+  private changed({ machine = '', data }: EventOf<'container.health'>): Violation | null {
     const { containers } = this.cluster.machine(machine)!.runtime.state;
-    const container = [...containers.values()].find(({ config }) => config.name === data?.name)!;
+    const container = [...containers.values()].find(({ config }) => config.name === data.name)!;
     const probes = (container.health.log ?? []).filter(({ startedAt }) => startedAt >= container.startedAt!);
     const isPunctual = this.history.hasTrueClocks && (this.resumed.get(machine) ?? -1) < container.startedAt!;
     const wrong = wrongVerdict(container, probes) ?? (isPunctual ? wrongPace(container, probes) : null);

@@ -1,14 +1,17 @@
-/** What a sentence is made of: an event's facts as text, and names instead of ids. */
-import type { ObjectRef, TraceEvent } from '../../protocol/events.ts';
+/** Resolves the ids in an event to the names that people use. */
+import type { EventKind, EventOf, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { nodeWithId, serviceWithId, splitRef, taskName, taskWithId } from '../state/rows.ts';
+import { shortId } from './docker-terms.ts';
+import type { Sentence } from './sentence.ts';
 
-/** Names of things by their ids, from the last picture. Events keep ids, people want names. */
+/** Looks names up by id. Each returns undefined for an object that no longer exists. */
 export interface Names {
   task(id: string): string | undefined;
   service(id: string): string | undefined;
   node(id: string): string | undefined;
-  /** The task that a container was made for. */
+  network?(id: string): string | undefined;
+  /** The name of the task that a container belongs to. */
   container?(id: string): string | undefined;
 }
 
@@ -16,10 +19,12 @@ export function namesOf(snapshot: Snapshot | null): Names {
   return {
     task: (id) => {
       const task = taskWithId(snapshot, id);
-      return task && taskName(task);
+      // Sentences name the node themselves, so a global task goes by its service's name.
+      return task && (task.slot === 0 && task.serviceName ? task.serviceName : taskName(task));
     },
     service: (id) => serviceWithId(snapshot, id)?.name,
     node: (id) => nodeWithId(snapshot, id)?.machine,
+    network: (id) => snapshot?.networks?.find((network) => network.id === id)?.name,
     container: (id) => {
       const task = snapshot?.tasks.find(({ containerId }) => containerId === id);
       return task && taskName(task);
@@ -27,61 +32,43 @@ export function namesOf(snapshot: Snapshot | null): Names {
   };
 }
 
-/** An event with its facts within easy reach. */
-export interface Facts {
-  event: TraceEvent;
-  /** A fact of `data` as text; empty when absent. */
-  text(key: string): string;
-  number(key: string): number | null;
-  list(key: string): string[];
+/** The names of the objects that an event is about. A name is empty if the event has no such object. */
+export interface Subjects {
   names: Names;
-  /** Host on which it happened. */
+  /** The host on which the event happened. */
   host: string;
-  task: string;
-  service: string;
   node: string;
+  service: string;
+  task: string;
+  network: string;
 }
 
-export function readFacts(event: TraceEvent, names: Names): Facts {
-  const data = event.data ?? {};
-  const text = (key: string) => plainText(data[key]);
-  const number = (key: string) => (typeof data[key] === 'number' ? data[key] : null);
-  const list = (key: string) => (Array.isArray(data[key]) ? data[key].map(plainText) : []);
-  const idOf = (kind: string) => objectId(event.objects, kind);
-  const nodeId = idOf('node') || text('nodeId');
-  const taskId = idOf('task');
-  const service = text('service') || (event.kind.startsWith('service.') ? text('name') : '');
-  const slot = number('slot');
-  const named = names.service(service) ?? names.service(idOf('service')) ?? service;
+/** A sentence for every kind in `Payloads`. The compiler rejects a missing kind and an unknown one. */
+export type SentenceTable<Payloads> = {
+  [Kind in keyof Payloads & EventKind]: (data: EventOf<Kind>['data'], subjects: Subjects) => Sentence;
+};
+
+/** Prefers the snapshot's names, then those in the payload, which outlive the objects, then short ids. */
+export function subjectsOf({ objects, machine, data }: TraceEvent, names: Names): Subjects {
+  const nodeId = objectId(objects, 'node');
+  const serviceId = objectId(objects, 'service');
+  const taskId = objectId(objects, 'task');
+  const networkId = objectId(objects, 'network');
+  const service = names.service(serviceId) ?? ('service' in data ? data.service : '');
+  const slot = 'slot' in data ? data.slot : 0;
+  const hostname = 'hostname' in data ? data.hostname : '';
   return {
-    event,
     names,
-    text,
-    number,
-    list,
-    host: event.machine ?? objectId(event.objects, 'machine'),
-    task: names.task(taskId) ?? (named && slot ? `${named}.${slot}` : taskId && (named || shortId(taskId))),
-    service: named || shortId(idOf('service')),
-    node:
-      text('hostname') ||
-      names.node(nodeId) ||
-      names.node(text('node')) ||
-      text('node') ||
-      objectId(event.objects, 'machine'),
+    host: machine ?? objectId(objects, 'machine'),
+    node: hostname || names.node(nodeId) || objectId(objects, 'machine') || shortId(nodeId),
+    service: service || shortId(serviceId),
+    task: names.task(taskId) ?? (service && slot ? `${service}.${slot}` : taskId && (service || shortId(taskId))),
+    network: names.network?.(networkId) ?? shortId(networkId),
   };
 }
 
-function objectId(objects: readonly ObjectRef[], kind: string): string {
+/** Returns the id of the first object of this kind, or an empty string. */
+export function objectId(objects: readonly ObjectRef[], kind: string): string {
   const ref = objects.find((object) => object.startsWith(`${kind}:`));
   return ref ? splitRef(ref).id : '';
 }
-
-export function plainText(value: unknown): string {
-  if (value === undefined || value === null) return '';
-  if (typeof value === 'string') return value;
-  if (typeof value === 'number' || typeof value === 'boolean') return String(value);
-  return JSON.stringify(value);
-}
-
-/** The part of an id that Docker's tables show. */
-export const shortId = (id: string): string => id.slice(0, 12);

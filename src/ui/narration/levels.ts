@@ -1,21 +1,16 @@
-/**
- * One sentence at three levels: for a beginner what it means, for a user what happened and what follows, for an engineer also the event's own
- * numbers.
- */
-
+/** Adapts an event's sentence to the reader: the concept for a beginner, the raw payload as well for an engineer. */
 import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { NarratorLevel } from '../state/panels.ts';
-import { plainText } from './facts.ts';
-import { type Sentence, termText } from './sentence.ts';
+import type { Sentence } from './sentence.ts';
 
 export const narratorLevels: readonly { level: NarratorLevel; about: string }[] = [
-  { level: 'beginner', about: t`what it means` },
-  { level: 'user', about: t`what happened, and what follows` },
-  { level: 'engineer', about: t`with the event’s own numbers` },
+  { level: 'beginner', about: t`Explains the concept behind each event` },
+  { level: 'user', about: t`Says what happened and what follows` },
+  { level: 'engineer', about: t`Adds each event's kind and raw fields` },
 ];
 
-/** The sentence for this reader. `plain`: the rule that the event follows, for a beginner. */
+/** `plain` is the beginner's explanation of the rule that the event follows. */
 export function atLevel<Said extends Sentence>(
   sentence: Said,
   event: TraceEvent | undefined,
@@ -23,19 +18,13 @@ export function atLevel<Said extends Sentence>(
   plain = '',
 ): Said {
   if (!event || level === 'user') return sentence;
-  if (level === 'beginner') {
-    // Terms and numbers say nothing yet.
-    return plain ? { ...sentence, lead: sentence.lead.replace(termText(event.data?.term), ''), rest: plain } : sentence;
-  }
-  const numbers = factWords(event);
-  return {
-    ...sentence,
-    rest: [sentence.rest, `[${event.kind}${numbers ? ` ${numbers}` : ''} #${event.id}]`].filter(Boolean).join(' '),
-  };
+  if (level === 'beginner') return plain ? { ...sentence, rest: plain } : sentence;
+  const raw = [event.kind, ...shortFields(event), `#${event.id}`].join(' ');
+  return { ...sentence, rest: `${sentence.rest} [${raw}]`.trim() };
 }
 
-/** `term=3 silentFor=13.42`: facts that are one word or number each. */
-function factWords({ data = {} }: TraceEvent): string {
+/** Returns up to five fields that are one word or number each: `term=3`, `silentFor=13.42`. */
+function shortFields({ data }: TraceEvent): string[] {
   return Object.entries(data)
     .filter(
       ([, value]) =>
@@ -44,6 +33,5 @@ function factWords({ data = {} }: TraceEvent): string {
         (typeof value === 'string' && /^\S{1,24}$/.test(value)),
     )
     .slice(0, 5)
-    .map(([name, value]) => `${name}=${typeof value === 'number' ? Number(value.toFixed(2)) : plainText(value)}`)
-    .join(' ');
+    .map(([name, value]) => `${name}=${typeof value === 'number' ? Number(value.toFixed(2)) : String(value)}`);
 }

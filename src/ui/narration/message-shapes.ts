@@ -5,7 +5,8 @@
  */
 import { t } from '@lingui/core/macro';
 import type { MessageView } from '../../protocol/snapshot.ts';
-import { reasonText } from './reason-text.ts';
+import { messageName } from './message-names.ts';
+import { linkFailureText } from './reasons.ts';
 
 export type MessageForm =
   | 'ballot'
@@ -37,33 +38,33 @@ export interface MessageShape {
   words: string;
 }
 
-type Row = [form: MessageForm, size: number, filled: boolean, words: string];
+type Row = [form: MessageForm, size: number, filled: boolean];
 
 const table: Record<string, Row> = {
-  'raft.vote-request': ['ballot', 15, true, t`vote request`],
-  'raft.pre-vote-request': ['ballot', 15, false, t`pre-vote request`],
-  'raft.vote-reply': ['half-disc', 17, true, t`vote`],
-  'raft.pre-vote-reply': ['half-disc', 17, false, t`pre-vote`],
-  'raft.heartbeat': ['beat', 8, false, t`heartbeat of the leader`],
-  'raft.heartbeat-reply': ['half-disc', 9, false, t`answer to the heartbeat`],
-  'raft.append': ['envelope', 20, true, t`entries`],
-  'raft.append-reply': ['half-disc', 13, true, t`answer to entries`],
-  'raft.snapshot': ['crate', 17, true, t`snapshot`],
-  'raft.snapshot-reply': ['half-disc', 13, true, t`answer to the snapshot`],
-  'raft.timeout-now': ['chevron', 13, true, t`lead now`],
-  'raft.forward': ['triangle', 14, true, t`forwarded write`],
-  'raft.forward-reply': ['half-disc', 12, true, t`answer to the forwarded write`],
-  'dispatcher.session': ['key', 11, false, t`session of an agent`],
-  'dispatcher.session-reply': ['half-disc', 10, false, t`session opened`],
-  'dispatcher.heartbeat': ['dot', 5, true, t`heartbeat of an agent`],
-  'dispatcher.heartbeat-reply': ['dot', 4, false, t`answer to an agent`],
-  'dispatcher.assignments': ['slip', 14, true, t`assignments`],
-  'dispatcher.status': ['flag', 12, true, t`status of tasks`],
-  'dispatcher.status-reply': ['half-disc', 9, false, t`status received`],
-  'control.request': ['triangle', 12, false, t`request to the leader`],
-  'control.reply': ['half-disc', 11, false, t`answer of the leader`],
-  'ca.request': ['key', 11, true, t`certificate request`],
-  'ca.reply': ['half-disc', 11, false, t`certificate`],
+  'raft.vote-request': ['ballot', 15, true],
+  'raft.pre-vote-request': ['ballot', 15, false],
+  'raft.vote-reply': ['half-disc', 17, true],
+  'raft.pre-vote-reply': ['half-disc', 17, false],
+  'raft.heartbeat': ['beat', 8, false],
+  'raft.heartbeat-reply': ['half-disc', 9, false],
+  'raft.append': ['envelope', 20, true],
+  'raft.append-reply': ['half-disc', 13, true],
+  'raft.snapshot': ['crate', 17, true],
+  'raft.snapshot-reply': ['half-disc', 13, true],
+  'raft.timeout-now': ['chevron', 13, true],
+  'raft.forward': ['triangle', 14, true],
+  'raft.forward-reply': ['half-disc', 12, true],
+  'dispatcher.session': ['key', 11, false],
+  'dispatcher.session-reply': ['half-disc', 10, false],
+  'dispatcher.heartbeat': ['dot', 5, true],
+  'dispatcher.heartbeat-reply': ['dot', 4, false],
+  'dispatcher.assignments': ['slip', 14, true],
+  'dispatcher.status': ['flag', 12, true],
+  'dispatcher.status-reply': ['half-disc', 9, false],
+  'control.request': ['triangle', 12, false],
+  'control.reply': ['half-disc', 11, false],
+  'ca.request': ['key', 11, true],
+  'ca.reply': ['half-disc', 11, false],
 };
 
 const shapes = new Map<string, MessageShape>();
@@ -85,13 +86,8 @@ export function shapeOf(message: Pick<MessageView, 'kind' | 'note' | 'ok'>): Mes
 
 function makeShape(kind: string, ok: boolean | undefined, count: string): MessageShape {
   const isReply = kind.endsWith('reply') || kind.endsWith('response');
-  const row: Row = table[kind] ?? [
-    isReply ? 'half-disc' : 'dot',
-    isReply ? 10 : 7,
-    true,
-    kind.replaceAll(/[.-]/g, ' '),
-  ];
-  const [form, size, filled, words] = row;
+  const row: Row = table[kind] ?? [isReply ? 'half-disc' : 'dot', isReply ? 10 : 7, true];
+  const [form, size, filled] = row;
   return {
     form,
     size,
@@ -100,7 +96,7 @@ function makeShape(kind: string, ok: boolean | undefined, count: string): Messag
     answer: form === 'half-disc' && ok !== undefined ? (ok ? 'yes' : 'no') : null,
     raft: kind.startsWith('raft.'),
     quiet: kind.includes('heartbeat'),
-    words,
+    words: messageName(kind),
   };
 }
 
@@ -116,6 +112,7 @@ export function messageSentence(message: MessageView): string {
   if (message.term !== undefined) parts.push(t`term ${message.term}`);
   if (shape.answer !== null) parts.push(shape.answer);
   if (message.note) parts.push(message.note);
-  if (message.dropped) parts.push(t`lost: ${reasonText(message.dropped.reason)}`);
-  return parts.join(', ');
+  const failure = message.dropped?.reasonCode;
+  if (message.dropped) parts.push(t`lost`);
+  return failure ? `${parts.join(', ')}. ${linkFailureText(failure)}` : parts.join(', ');
 }

@@ -1,127 +1,91 @@
-/**
- * The scheduler's receipt for one decision, made ready to read: what the task asked for, which filter refused which node and by which values, and
- * the order of the rest by what swarm compares: recent failures, tasks of this service, tasks in all.
- */
+/** Prepares one decision of the scheduler for display: the task's requirements, the rejected nodes, and the ranking of the rest. */
 import { t } from '@lingui/core/macro';
+import type { RankedNode, RejectedNode } from '../../protocol/event-payloads.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
-import { reasonText } from './reason-text.ts';
+import type { SchedulerFilter } from '../../protocol/reasons.ts';
+import { rejectionText, requirementText } from './reasons.ts';
 
-/** A node that may not have the task: the first filter that refused it, with both values, and those that would have, too. */
+/** A rejected node: the first filter that rejected it, the reason as a sentence, and the filters that it would also fail. */
 export interface RefusedRow {
   node: string;
-  filter: string;
+  filter: SchedulerFilter;
   words: string;
-  also: readonly string[];
-}
-
-/** A part of docker's error, and the nodes that it counts. */
-export interface Clause {
-  text: string;
-  nodes: readonly string[];
+  also: readonly SchedulerFilter[];
 }
 
 export interface DecisionText {
-  /** `5 fit · 2 refused`. */
+  /** Says how many nodes were eligible and how many were rejected. */
   summary: string;
-  /** Per filter that refused nodes: its name and how many. */
-  refusals: [string, number][];
+  /** How many nodes each filter rejected. */
+  refusals: [SchedulerFilter, number][];
   columns: string[];
-  /** The chosen node first; numbers as text. Empty when none fits. */
+  /** The eligible nodes, best first, with a cell per column. */
   rows: string[][];
-  /** Column that decided between the first and the second; null when they are equal in all. */
+  /** The column that separates the first row from the second; null if they are tied. */
   decidedBy: number | null;
-  /** What else is to be said of it. */
+  /** Says why the chosen node won. */
   note: string;
-  /** Where the task goes; null: nowhere. */
+  /** Null if no node is eligible. */
   chosen: string | null;
   tie: boolean;
-  /** What the task asks of a node. */
   demands: readonly string[];
-  /** Filters that concern it, in their order. */
-  gates: readonly string[];
+  /** The filters that apply to the task, in order. */
+  gates: readonly SchedulerFilter[];
   refused: readonly RefusedRow[];
-  /** Docker's own words when none fits. */
+  /** Docker's message if no node is eligible. */
   error: string;
-  clauses: readonly Clause[];
 }
 
-/** Fewer recent failures do not count. `swarmkit: manager/scheduler/scheduler.go maxFailures` */
+/** The scheduler ignores fewer recent failures than this. `swarmkit: manager/scheduler/scheduler.go maxFailures` */
 const MANY_FAILURES = 5;
 
-/** What swarm compares of a row: recent failures if they are many, tasks of the service, tasks in all. */
-export function comparedOf([, failures = '0', ...tasks]: readonly string[]): string[] {
-  return [Number(failures) < MANY_FAILURES ? '0' : failures, ...tasks];
+/** Returns the figures of a row that the scheduler compares. */
+export function comparedOf([, failures = '0', ...tasks]: readonly (string | number)[]): string[] {
+  return [Number(failures) < MANY_FAILURES ? 0 : failures, ...tasks].map(String);
 }
 
-/** The receipt of a `scheduler.decision` or a `scheduler.unfit`; null when it has nothing to show. */
-export function readDecision(event: TraceEvent, service = t`its service`): DecisionText | null {
-  const data = event.data ?? {};
-  const isUnfit = event.kind === 'scheduler.unfit';
-  if (!isUnfit && (event.kind !== 'scheduler.decision' || !Array.isArray(data.ranking))) return null;
-  const rows = Array.isArray(data.ranking) ? data.ranking.filter(Array.isArray).map((row) => row.map(String)) : [];
-  const refused = readRefused(data.refused);
-  const refusals = readRefusals(data.filters);
-  const refusedCount = isUnfit ? refused.length : refusals.reduce((sum, [, count]) => sum + count, 0);
-  const candidates = isUnfit ? 0 : typeof data.candidates === 'number' ? data.candidates : rows.length;
-  const [first, second] = rows;
-  const decidedBy = first && second ? decidingColumn(comparedOf(first), comparedOf(second)) : undefined;
-  const error = typeof data.explanation === 'string' ? data.explanation : '';
-  const fit = `${candidates === 0 ? t`none` : candidates} ${candidates === 1 ? t`fits` : candidates === 0 ? t`fits` : t`fit`}`;
+/** Returns null for other kinds of event, and for a decision whose details were not traced. */
+export function readDecision(event: TraceEvent, service?: string): DecisionText | null {
+  if (event.kind !== 'scheduler.unfit' && (event.kind !== 'scheduler.decision' || !event.data.ranking)) return null;
+  const decision = event.kind === 'scheduler.decision' ? event.data : null;
+  const { refused = [], requirements = [], gates = [] } = event.data;
+  const ranking = decision?.ranking ?? [];
+  const refusals = Object.entries(decision?.filters ?? {}) as [SchedulerFilter, number][];
+  const eligible = decision?.candidates ?? 0;
+  const rejected = decision ? refusals.reduce((sum, [, count]) => sum + count, 0) : refused.length;
+  const decidedBy = decidingColumn(ranking);
   return {
-    summary: refusedCount > 0 ? t`${fit} · ${refusedCount} refused` : fit,
+    summary: rejected > 0 ? t`Eligible nodes: ${eligible}. Rejected: ${rejected}.` : t`Eligible nodes: ${eligible}.`,
     refusals,
-    columns: [t`node`, t`failures`, t`${service} here`, t`all tasks`],
-    rows,
-    decidedBy: decidedBy ?? null,
-    note: data.tie === true ? t`A tie goes to chance.` : '',
-    chosen: isUnfit ? null : String(data.node ?? first?.[0] ?? ''),
-    tie: data.tie === true,
-    demands: texts(data.demands),
-    gates: texts(data.gates),
-    refused,
-    error,
-    clauses: clausesOf(error, refused),
+    columns: [t`Node`, t`Recent failures`, service ? t`Tasks of ${service}` : t`Tasks of the service`, t`All tasks`],
+    rows: ranking.map((row) => row.map(String)),
+    decidedBy,
+    note: decision && ranking.length > 1 ? verdict(decision.node, ranking, decidedBy) : '',
+    chosen: decision?.node ?? null,
+    tie: decision?.tie ?? false,
+    demands: requirements.map(requirementText),
+    gates,
+    refused: refused.map(refusedRow),
+    error: event.kind === 'scheduler.unfit' ? event.data.explanation : '',
   };
 }
 
-const decidingColumn = (first: readonly string[], second: readonly string[]) =>
-  [1, 2, 3].find((column) => first[column - 1] !== second[column - 1]);
-
-const texts = (value: unknown): string[] => (Array.isArray(value) ? value.map(String) : []);
-
-function readRefusals(filters: unknown): [string, number][] {
-  if (typeof filters !== 'object' || filters === null) return [];
-  return Object.entries(filters).filter((entry): entry is [string, number] => typeof entry[1] === 'number');
+function decidingColumn([first, second]: readonly RankedNode[]): number | null {
+  if (!first || !second) return null;
+  const others = comparedOf(second);
+  return comparedOf(first).findIndex((figure, index) => figure !== others[index]) + 1 || null;
 }
 
-function readRefused(value: unknown): RefusedRow[] {
-  if (!Array.isArray(value)) return [];
-  return value.filter(Array.isArray).map(([node, filter, words, also]) => ({
-    node: String(node),
-    filter: String(filter),
-    words: reasonText(String(words)),
-    also: Array.isArray(also) ? also.map((one) => String(Array.isArray(one) ? one[0] : one)) : [],
-  }));
+function verdict(node: string, ranking: readonly RankedNode[], decidedBy: number | null): string {
+  if (ranking[0]?.[0] !== node)
+    return t`The scheduler chose ${node} to spread the tasks evenly over the whole batch or placement preference.`;
+  if (decidedBy === 1) return t`${node} had the fewest recent failures.`;
+  if (decidedBy === 2) return t`${node} had the fewest tasks of this service.`;
+  return decidedBy === 3
+    ? t`${node} had the fewest tasks in total.`
+    : t`The best nodes were tied, and ${node} was picked at random.`;
 }
 
-/** How docker's error begins to speak of each filter. */
-const clauseWords: Readonly<Record<string, RegExp>> = {
-  ready: /not available for new tasks/,
-  resources: /^insufficient resources/,
-  plugins: /^missing plugin/,
-  constraints: /^scheduling constraints not satisfied/,
-  platform: /^unsupported platform/,
-  'host-ports': /^host-mode port already in use/,
-  'max-replicas': /^max replicas per node limit/,
-  volumes: /^cannot fulfill requested CSI/,
-};
-
-/** The parts of `no suitable node (a on 3 nodes; b on 1 node)`, each with the nodes it counts. */
-export function clausesOf(error: string, refused: readonly RefusedRow[]): Clause[] {
-  const inner = /^no suitable node \((.*)\)$/.exec(error)?.[1] ?? error;
-  if (inner === '') return [];
-  return inner.split('; ').map((text) => {
-    const filter = Object.keys(clauseWords).find((name) => clauseWords[name]?.test(text));
-    return { text, nodes: refused.filter((row) => row.filter === filter).map(({ node }) => node) };
-  });
+function refusedRow([node, filter, , also, [rejection]]: RejectedNode): RefusedRow {
+  return { node, filter, words: rejection ? rejectionText(rejection) : '', also: also.map(([name]) => name) };
 }

@@ -1,37 +1,28 @@
-/** The rule that an event follows, where to read it, and what is simplified of it here. */
+/** Shows the rule that an event follows, its source, and how the simulation differs. */
 import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../protocol/events.ts';
 import { useWatched } from '../state/watched.ts';
 import { ruleOf } from './rules.ts';
 
 export function RuleLine({ event }: { event: Pick<TraceEvent, 'kind'> }) {
-  const rule = ruleOf(event);
+  const found = ruleOf(event);
   const watched = useWatched();
-  if (!rule) return null;
+  if (!found) return null;
+  const { rule, source, url, simplified } = found;
   return (
-    <div className="mt-4 border-t border-line pt-[9px] text-caption text-t2">
-      <p>
-        <b>{t`Real rule.`}</b> {rule.rule}
-      </p>
-      <p className="mt-1">
-        <b>{t`Source:`}</b>{' '}
-        {rule.url ? (
-          <a
-            href={rule.url}
-            target="_blank"
-            rel="noreferrer"
-            className="text-t1 underline decoration-line2 underline-offset-2 hover:decoration-t1"
-          >
-            {rule.source}
-          </a>
-        ) : (
-          rule.source
-        )}
-      </p>
-      {!watched && (
-        <p className="mt-1">
-          <b>{t`Simplified:`}</b> {rule.simplified || t`nothing that could be seen.`}
-        </p>
+    <div className="mt-4 rounded-card bg-raise px-3 py-2.5 text-small text-t2">
+      <p className="font-semibold text-t1">{t`How Swarm works`}</p>
+      <p className="mt-0.5">{rule}</p>
+      {simplified && !watched && <p className="mt-1">{t`Simplified: ${simplified}`}</p>}
+      {url && (
+        <a
+          href={url}
+          target="_blank"
+          rel="noreferrer"
+          className="inline-flex min-h-6 items-center text-caption underline underline-offset-2 wrap-anywhere hover:text-t1 max-[720px]:min-h-11"
+        >
+          {t`Source: ${source}`}
+        </a>
       )}
     </div>
   );

@@ -1,21 +1,17 @@
-/**
- * The rule behind an event: what Swarm does and why, in a sentence; where that stands in its source; and what is simplified here. Also what a
- * beginner is told in place of numbers.
- */
+/** The rule behind each kind of event: what Swarm does, where its source says so, and how the simulation differs. */
 import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../protocol/events.ts';
 
 export interface Rule {
-  /** Kinds of events it is about, by how they begin. */
+  /** Prefixes of the event kinds that it explains. */
   kinds: readonly string[];
-  /** The rule, as it is followed. */
   rule: string;
-  /** Where it is followed from: a name, and where to read it. */
+  /** The name and address of the source. Both are empty for the simulated hardware. */
   source: string;
   url: string;
-  /** What is not as there; empty: nothing that one could see. */
+  /** How the simulation differs from real Docker here. Empty if users cannot tell. */
   simplified: string;
-  /** What it means, for who meets it for the first time. */
+  /** The concept, for a beginner. */
   plain: string;
 }
 
@@ -26,212 +22,205 @@ const swarmkit = (path: string) => ({
 const moby = (path: string) => ({ source: `moby ${path}`, url: `https://github.com/moby/moby/blob/master/${path}` });
 const paper = (section: string) => ({ source: `Raft ${section}`, url: 'https://raft.github.io/raft.pdf' });
 
-/** In the order in which they are asked: the first that fits. */
+/** The first rule that matches applies. */
 export const rules: readonly Rule[] = [
   {
-    kinds: ['raft.election', 'raft.state'],
-    rule: t`A manager that has heard no leader for 10 to 19 ticks of a second asks the others for their votes.`,
+    kinds: ['raft.election'],
+    rule: t`A follower that hears from no leader within its election timeout (random, 10 to 19 s by default) becomes a candidate and requests votes.`,
     ...paper('5.2'),
     simplified: '',
-    plain: t`Managers choose one of them to lead. Who hears nothing of a leader for long enough asks for votes.`,
+    plain: t`The managers elect one leader. A manager that stops hearing from the leader starts a new election.`,
   },
   {
     kinds: ['raft.vote'],
-    rule: t`A manager votes once per term, and only for one whose log is at least as new as its own.`,
+    rule: t`A manager votes once per term, and only for a candidate whose log is at least as up to date as its own.`,
     ...paper('5.2, 5.4.1'),
     simplified: '',
-    plain: t`Each manager has one vote, and gives it to nobody who knows less than itself.`,
+    plain: t`Each manager has one vote per election. It never votes for a manager that has missed changes.`,
   },
   {
     kinds: ['raft.stepped-down'],
-    rule: t`A leader that has not heard of a majority within an election timeout steps down (CheckQuorum).`,
+    rule: t`A leader steps down when it sees a newer term, or when it hears from no majority within an election timeout (CheckQuorum).`,
     source: 'etcd raft raft.go',
     url: 'https://github.com/etcd-io/raft/blob/main/raft.go',
     simplified: '',
-    plain: t`A leader that can no longer reach most managers stops leading, so that there are never two.`,
+    plain: t`A leader that cannot reach a majority of the managers steps down.`,
   },
   {
     kinds: ['raft.leader', 'manager.leader'],
-    rule: t`Who has the votes of a majority leads; the scheduler, the orchestrators and the dispatcher run there only.`,
+    rule: t`The candidate with the votes of a majority becomes the leader. Only the leader runs the scheduler, the orchestrators and the dispatcher.`,
     ...swarmkit('manager/manager.go'),
     simplified: '',
-    plain: t`The leader alone decides what runs where. The others copy what it writes down.`,
+    plain: t`The leader alone decides what runs where. The other managers replicate its decisions.`,
   },
   {
     kinds: ['raft.snapshot'],
-    rule: t`After so many entries (10,000) a manager puts its state into a snapshot and keeps only the last 500 of them; who lacks older ones gets the snapshot.`,
+    rule: t`Every 10,000 entries by default, a manager takes a snapshot and keeps only the last 500 entries. A follower that needs older ones receives the snapshot.`,
     ...swarmkit('manager/state/raft/storage.go'),
     simplified: '',
-    plain: t`The list of changes would grow for ever. Now and then its sum is written down, and the old part is dropped.`,
+    plain: t`The Raft log would grow forever, so managers save the current state and discard old entries.`,
   },
   {
     kinds: ['raft.', 'store.commit'],
-    rule: t`A change counts when a majority of the managers have it in their logs.`,
+    rule: t`A change is committed once a majority of the managers have it in their logs.`,
     ...paper('5.3'),
-    simplified: t`An append is bounded by its number of entries, not by 64 KiB.`,
-    plain: t`Every change is written down by most managers before it counts.`,
+    simplified: t`AppendEntries is limited by its number of entries, not to 64 KiB.`,
+    plain: t`A change takes effect only after a majority of the managers have stored it.`,
   },
   {
     kinds: ['scheduler.'],
-    rule: t`Nodes that pass all filters are ordered by recent failures, tasks of the service, tasks in all; chance decides the rest.`,
+    rule: t`The scheduler filters the nodes, then ranks them by recent failures, tasks of this service and total tasks. Ties are broken at random.`,
     ...swarmkit('manager/scheduler/scheduler.go'),
-    simplified: t`No cluster volumes exist, so their filter refuses all nodes.`,
-    plain: t`Swarm puts a task where it fits and where the fewest of its kind are.`,
+    simplified: t`There are no cluster volumes, so their filter rejects every node.`,
+    plain: t`Swarm places a task on an eligible node that has the fewest tasks of that service.`,
   },
   {
     kinds: ['node.silent', 'node.state'],
-    rule: t`A node that has missed three heartbeats of five seconds is Down; its tasks are replaced.`,
+    rule: t`The leader marks a node Down after 3 heartbeat periods without a heartbeat (15 s by default). After an election, the new leader waits 6 periods (30 s). It then reschedules the node's tasks.`,
     ...swarmkit('manager/dispatcher/dispatcher.go'),
-    simplified: t`An agent gets its assignments with its session, not by a second stream.`,
-    plain: t`Every machine says every few seconds that it is alive. One that is silent for too long counts as dead.`,
+    simplified: t`An agent receives its assignments over its session, not over a second stream.`,
+    plain: t`Every node sends the leader a heartbeat every few seconds. A node that stays silent is marked Down.`,
   },
   {
     kinds: ['swarm.locked', 'swarm.unlock', 'manager.unlock-key'],
-    rule: t`With autolock, what a manager has on its disk is encrypted with a key that lies in no file: after a restart somebody must give it.`,
+    rule: t`With autolock, a manager's keys are encrypted with an unlock key that is not stored on disk. You must enter it after every restart.`,
     ...swarmkit('manager/encryption/encryption.go'),
-    simplified: t`Nothing is encrypted; a locked disk is not read.`,
-    plain: t`A stolen disk is of no use without the key. So is a manager that has been restarted.`,
+    simplified: t`Nothing is encrypted; a locked manager just does not read its disk.`,
+    plain: t`Autolock protects a stolen disk. The price is that a restarted manager waits for the key.`,
   },
   {
     kinds: ['ca.', 'certificate.', 'node.certificate', 'swarm.expired'],
-    rule: t`A node renews its certificate between half and four fifths of its life. A new root is in force once every node has a certificate by it.`,
+    rule: t`A node renews its certificate after 50 to 80 percent of its validity period. A root CA rotation completes once every node has a certificate from the new root.`,
     ...swarmkit('ca/reconciler.go'),
-    simplified: t`Certificates have their issuer, role and dates; nothing is signed.`,
-    plain: t`Each machine has a passport that says who it is and what it may do. Passports run out and are renewed.`,
+    simplified: t`Certificates have an issuer, a role and dates, but no signature.`,
+    plain: t`Each node has a TLS certificate that proves its identity and role. Swarm renews it automatically.`,
   },
   {
     kinds: ['cluster.'],
-    rule: t`The settings of the swarm are one replicated object; each manager follows it.`,
+    rule: t`The swarm's settings are one replicated object that every manager follows.`,
     ...swarmkit('manager/controlapi/cluster.go'),
     simplified: '',
-    plain: t`The swarm has a few settings of its own, the same for all.`,
+    plain: t`Some settings apply to the whole swarm.`,
   },
   {
     kinds: ['secret.', 'config.'],
-    rule: t`A secret or config is sent only to nodes that have a task which refers to it, and is dropped there with the last one.`,
+    rule: t`A secret or config is sent only to nodes with a task that uses it. A node discards it with the last such task.`,
     ...swarmkit('manager/dispatcher/assignments.go'),
     simplified: '',
-    plain: t`Passwords and settings are kept by the managers. A machine gets them only while it needs them.`,
+    plain: t`The managers store secrets and configs. A node has them only while its tasks need them.`,
   },
   {
     kinds: ['manager.failed'],
-    rule: t`A manager that cannot write to its log can promise nothing: it stops, and is started again later.`,
+    rule: t`A manager that cannot write its Raft log stops, and is restarted later.`,
     ...swarmkit('node/node.go'),
     simplified: '',
-    plain: t`A manager must write down what it agrees to. When its disk is full, it stops taking part.`,
+    plain: t`A manager must store every change on disk. With a full disk it cannot take part.`,
   },
   {
     kinds: ['container.health'],
-    rule: t`A task with a health check is Starting until the check has passed; after so many failures in a row its container is stopped.`,
+    rule: t`A task with a health check stays Starting until the check passes. After too many consecutive failures, its container is stopped.`,
     ...moby('daemon/health.go'),
     simplified: '',
-    plain: t`A program that runs may still not work. A check asks it now and then, and it is replaced when it does not answer.`,
+    plain: t`A health check tests whether a running container really works. Swarm replaces one that does not.`,
   },
   {
     kinds: ['node.role', 'manager.'],
-    rule: t`A role is changed by a new certificate; a manager leaves Raft before it becomes a worker.`,
+    rule: t`A role change takes effect with a new certificate. A demoted manager first leaves the Raft group.`,
     ...swarmkit('manager/role_manager.go'),
-    simplified: t`A certificate is its role and its dates; nothing is signed.`,
-    plain: t`Managers decide, workers only run tasks. A machine can be made one or the other.`,
+    simplified: t`Certificates have an issuer, a role and dates, but no signature.`,
+    plain: t`Managers make decisions and can run tasks. Workers only run tasks.`,
   },
   {
-    kinds: ['node.availability', 'node.'],
-    rule: t`A drained node gets no tasks and loses those it has; a paused one keeps them.`,
+    kinds: ['task.allocated', 'network.allocated', 'node.attached', 'service.allocated', 'allocator.'],
+    rule: t`Each service, task and node takes the next free address of a network's subnet. A task stays New until it has all its addresses.`,
+    ...swarmkit('manager/allocator/network.go'),
+    simplified: t`Only IPv4 is simulated.`,
+    plain: t`Everything on a network needs its own IP address from the network's subnet.`,
+  },
+  {
+    kinds: ['node.availability', 'node.updated'],
+    rule: t`A drained node gets no new tasks and loses those it has. A paused node keeps its tasks.`,
     ...swarmkit('manager/orchestrator/replicated/tasks.go'),
     simplified: '',
-    plain: t`A machine can be emptied before it is worked on: its tasks move elsewhere.`,
+    plain: t`Drain a node before maintenance, and Swarm reschedules its tasks on other nodes.`,
   },
   {
-    kinds: ['service.update', 'service.rolled'],
-    rule: t`An update replaces so many tasks at a time, watches each for the monitor period, and pauses or rolls back on failure.`,
+    kinds: ['service.update.', 'service.update-status', 'service.rolled'],
+    rule: t`A rolling update replaces a few tasks at a time and monitors each new one. On failure it pauses, continues or rolls back, as configured.`,
     ...swarmkit('manager/orchestrator/update/updater.go'),
     simplified: '',
-    plain: t`New tasks take the place of old ones a few at a time, so that the service goes on.`,
+    plain: t`New tasks replace old ones a few at a time, so the service stays available.`,
   },
   {
     kinds: ['task.created', 'task.desired', 'service.'],
-    rule: t`A slot that has no task wanted to run gets a new one; a failed task is replaced after the restart delay.`,
+    rule: t`The orchestrator creates a task for every slot that has none. It replaces a failed task after the restart delay.`,
     ...swarmkit('manager/orchestrator/replicated/slot.go'),
     simplified: '',
-    plain: t`Swarm compares what is wanted with what is, and makes what is missing.`,
+    plain: t`Swarm compares the desired state with the current state and corrects the difference.`,
   },
   {
     kinds: ['task.reaped', 'task.removed'],
-    rule: t`Each slot keeps its last five ended tasks; older ones are removed.`,
+    rule: t`Each slot keeps a limited task history (5 tasks by default). Older tasks are deleted.`,
     ...swarmkit('manager/orchestrator/taskreaper/task_reaper.go'),
     simplified: '',
-    plain: t`Tasks that ended long ago are removed from the list.`,
-  },
-  {
-    kinds: ['task.allocated', 'network.allocated', 'node.attached', 'service.allocated'],
-    rule: t`Each network has a pool of addresses; services, tasks and nodes get the next that is free.`,
-    ...swarmkit('manager/allocator/network.go'),
-    simplified: t`IPv4 only.`,
-    plain: t`Everything that talks in a network gets an address of its own.`,
+    plain: t`Swarm deletes the records of old tasks.`,
   },
   {
     kinds: ['container.', 'image.'],
-    rule: t`A container is a process of one machine. What becomes of it is reported to the managers only if it belongs to a task.`,
+    rule: t`A container is a process on one host. The managers learn its state only if it belongs to a task.`,
     ...moby('daemon/start.go'),
-    simplified: t`Containers run small programs; they take no processor time and no memory.`,
-    plain: t`A container is a program that runs on one machine, shut off from the others there.`,
+    simplified: t`Containers run small stand-in programs that use no CPU or memory.`,
+    plain: t`A container is an isolated process on one node.`,
   },
   {
     kinds: ['task.', 'agent.'],
-    rule: t`States of a task only go forward; the agent reports each to the dispatcher.`,
+    rule: t`A task's state only moves forward. The agent reports each state to the dispatcher.`,
     source: 'swarmkit design/task_model.md',
     url: 'https://github.com/moby/swarmkit/blob/master/design/task_model.md',
-    simplified: t`Containers run small programs; they take no processor time and no memory.`,
-    plain: t`A task is one container that is to run somewhere. It is made, prepared, started, and ends for good.`,
+    simplified: t`Containers run small stand-in programs that use no CPU or memory.`,
+    plain: t`A task is one container of a service. It never moves or restarts: Swarm replaces it with a new task.`,
   },
   {
     kinds: ['packet.', 'input.connection', 'endpoint.', 'load.'],
-    rule: t`A published port is open on every node; IPVS there gives each connection to the next task in turn.`,
+    rule: t`Routing mesh: every node accepts a published port, and its IPVS load balancer sends each connection to the next task.`,
     ...moby('daemon/libnetwork/service_linux.go'),
-    simplified: t`TCP is one packet for a question and one for the answer; handshake and question are one.`,
-    plain: t`Any machine takes a request and hands it to a task, wherever that runs.`,
+    simplified: t`A TCP exchange is one request packet and one response packet, without a separate handshake.`,
+    plain: t`Any node accepts a request and forwards it to a task, wherever that task runs.`,
   },
   {
     kinds: ['gossip.', 'network.'],
-    rule: t`Nodes tell each other of members and endpoints by gossip; who answers no probe is suspected, then failed.`,
+    rule: t`Nodes exchange membership and endpoints by gossip. A node that answers no probe is marked suspect, then failed.`,
     source: 'memberlist state.go',
     url: 'https://github.com/hashicorp/memberlist/blob/master/state.go',
-    simplified: t`There is no awareness score; node events of memberlist and NetworkDB are one.`,
-    plain: t`Machines pass on news about each other, each to a few others, until all know.`,
+    simplified: t`There is no awareness score, and memberlist and NetworkDB share their node events.`,
+    plain: t`Each node passes news to a few others, until all of them know it. This is called gossip.`,
   },
   {
     kinds: ['net.dropped'],
-    rule: t`What is sent over a cut is lost; TCP sends it again until it gives up.`,
-    source: t`simulated network`,
+    rule: t`A message on a broken link is lost. TCP retransmits it until it gives up.`,
+    source: '',
     url: '',
-    simplified: t`TCP is a message that keeps its order and is sent again when lost; there are no segments or windows.`,
-    plain: t`A message was lost on its way. Whoever sent it tries again, or gives up.`,
+    simplified: t`TCP is simulated as ordered messages with retransmission, without segments or windows.`,
+    plain: t`A message was lost. Its sender retries or gives up.`,
   },
   {
     kinds: ['input.fault', 'machine.', 'daemon.', 'disk.'],
-    rule: t`A machine without power loses what is not on its disk; the others notice only that it is silent.`,
-    source: t`simulated machine`,
+    rule: t`Nothing tells the other nodes about a fault. They detect it only when messages stop arriving.`,
+    source: '',
     url: '',
     simplified: '',
-    plain: t`You have made something go wrong. Nobody is told: they find out.`,
+    plain: t`Nothing tells the other nodes about a fault. They detect it only when messages stop arriving.`,
   },
   {
     kinds: ['input.request', 'request.refused'],
-    rule: t`A command is requests of the Engine API to one daemon; a change goes on to the leader.`,
+    rule: t`A docker command sends Engine API requests to one daemon. A manager forwards changes to the leader.`,
     ...moby('daemon/server/router/swarm/cluster_routes.go'),
     simplified: '',
-    plain: t`A command asks one machine; if it changes the swarm, the leader does it.`,
+    plain: t`A docker command talks to one node. If it changes the swarm, the leader carries it out.`,
   },
 ];
 
-const found = new Map<string, Rule | null>();
-
-/** The rule that an event follows; null where none is written down. */
+/** Returns the rule that an event follows, or null if there is none. */
 export function ruleOf({ kind }: Pick<TraceEvent, 'kind'>): Rule | null {
-  let rule = found.get(kind);
-  if (rule === undefined) {
-    rule = rules.find(({ kinds }) => kinds.some((begin) => kind === begin || kind.startsWith(begin))) ?? null;
-    found.set(kind, rule);
-  }
-  return rule;
+  return rules.find(({ kinds }) => kinds.some((prefix) => kind.startsWith(prefix))) ?? null;
 }

@@ -1,5 +1,5 @@
 /** Virtual times and rates as people read them: `0:56.62`, `1:02:03.4`, `×0.02`, `1/1000`. */
-import { t } from '@lingui/core/macro';
+import { plural } from '@lingui/core/macro';
 import type { Micros } from '../../protocol/events.ts';
 
 /** Minutes, seconds and as many decimals as asked for; hours when there are any. */
@@ -40,5 +40,6 @@ export function spanText(span: Micros): string {
   if (minutes < 60) return `${minutes} min ${Math.floor(seconds % 60)} s`;
   const hours = Math.floor(minutes / 60);
   if (hours < 48) return `${hours} h ${minutes % 60} min`;
-  return t`${Math.floor(hours / 24)} days${hours % 24 > 0 ? ` ${hours % 24} h` : ''}`;
+  const days = Math.floor(hours / 24);
+  return plural(days, { one: '# day', other: '# days' }) + (hours % 24 > 0 ? ` ${hours % 24} h` : '');
 }

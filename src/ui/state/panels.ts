@@ -79,7 +79,7 @@ export const usePanels = create<PanelState>()((set) => ({
   readerMode: false,
   terminalHeight: null,
   inspectorWidth: null,
-  inspectorTab: 'why',
+  inspectorTab: 'facts',
   dialog: null,
   lesson: null,
   makingLesson: false,

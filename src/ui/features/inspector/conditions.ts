@@ -1,153 +1,135 @@
 /**
- * What an event owes not to the event that made it happen but to how things stood: a message is lost because a cable had been cut, a vote is
- * refused because of another vote. The chain of causes does not pass through that; this finds the event behind it.
+ * Finds the events behind a precondition. A message is lost because a link was cut earlier, and a vote is refused because of an
+ * earlier vote, but neither is the event's direct cause.
  */
-import type { TraceEvent } from '../../../protocol/events.ts';
+import type { EventId, EventOf, TraceEvent } from '../../../protocol/events.ts';
+import type { Fault, FaultKind } from '../../../protocol/faults.ts';
+import type { DropDetail } from '../../../protocol/hop-rules.ts';
+import { objectId } from '../../narration/facts.ts';
 
 type Events = readonly TraceEvent[];
 
-/** Faults that hinder, and what ends each. */
-const mendedBy: Readonly<Record<string, readonly string[]>> = {
+/** The faults that impair a node, each with the inputs that end it. */
+const endedBy: Partial<Record<FaultKind, readonly FaultKind[]>> = {
   'power-off': ['power-on'],
   'daemon-stop': ['daemon-start', 'daemon-restart', 'power-on'],
   'daemon-restart': [],
   'daemon-pause': ['daemon-resume', 'power-on'],
   'cable-cut': ['cable-mend'],
-  'link-cut': ['link-mend'],
-  'link-clog': ['link-unclog'],
-  'link-quality': [],
+  'link-cut': ['link-mend', 'links-mend'],
+  'link-clog': ['link-unclog', 'links-mend'],
+  'link-quality': ['links-mend'],
+  partition: ['links-mend'],
   'port-close': ['port-open'],
   'disk-slow': ['disk-mend'],
   'disk-full': ['disk-mend'],
   'disk-lost': [],
 };
 
-/** The newest fault of these machines that was in force before an event; `between`: only faults of the way from one to the other count. */
-export function faultBehind(events: Events, machines: readonly string[], before: number): TraceEvent | null {
-  const mended = new Set<string>();
-  for (let index = events.length - 1; index >= 0; index--) {
-    const event = events[index] as TraceEvent;
-    if (event.id >= before || event.kind !== 'input.fault') continue;
-    const { kind, machine, from, to } = (event.data ?? {}) as Record<string, unknown>;
-    const isOfPair = typeof from === 'string' && typeof to === 'string';
-    const isOf = isOfPair
-      ? machines.includes(from) && (machines.length < 2 || machines.includes(to as string))
-      : machines.includes(String(machine ?? event.machine ?? ''));
-    if (!isOf) continue;
-    const place = isOfPair ? `${from}>${String(to)}` : String(machine ?? event.machine);
-    const ends = mendedBy[String(kind)];
-    if (ends === undefined) {
-      mended.add(`${place} ${String(kind)}`);
-      continue;
-    }
-    if (!ends.some((end) => mended.has(`${place} ${end}`))) return event;
-  }
-  return null;
+const hostsOf = (fault: Fault): readonly string[] =>
+  'machines' in fault ? fault.machines : 'from' in fault ? [fault.from, fault.to] : [fault.machine];
+
+/** With two nodes given, a link fault counts only if it lies between them. */
+function affects(fault: Fault, nodes: readonly string[]): boolean {
+  if ('from' in fault) return nodes.includes(fault.from) && (nodes.length < 2 || nodes.includes(fault.to));
+  return hostsOf(fault).some((host) => nodes.includes(host));
 }
 
-/** The events behind how things stood when this one happened. */
+function ends(repair: Fault, fault: Fault): boolean {
+  if (!endedBy[fault.kind]?.includes(repair.kind)) return false;
+  if (repair.kind === 'links-mend') return hostsOf(fault).some((host) => repair.machines.includes(host));
+  return hostsOf(repair).join() === hostsOf(fault).join();
+}
+
+/** Returns the newest fault of these nodes that was still in force before the event with id `before`. */
+export function faultBehind(events: Events, nodes: readonly string[], before: EventId): TraceEvent | undefined {
+  const later: Fault[] = [];
+  return events.findLast((event) => {
+    if (event.id >= before || event.kind !== 'input.fault') return false;
+    const fault = event.data;
+    if (endedBy[fault.kind] && affects(fault, nodes) && !later.some((repair) => ends(repair, fault))) return true;
+    later.push(fault);
+    return false;
+  });
+}
+
 export function conditionsOf(event: TraceEvent, events: Events): TraceEvent[] {
-  const { kind, data = {} } = event;
-  switch (kind) {
+  return candidates(event, events).filter((one) => one !== undefined);
+}
+
+function candidates(event: TraceEvent, events: Events): (TraceEvent | undefined)[] {
+  const { id, machine = '' } = event;
+  switch (event.kind) {
     case 'net.dropped':
-      return some(faultBehind(events, [event.machine ?? '', String(data.to ?? '')].filter(Boolean), event.id));
+      return [faultBehind(events, [machine, event.data.to], id)];
     case 'raft.vote':
-      return data.granted === false ? refusalConditions(event, events) : [];
-    case 'raft.election.started':
-      return electionConditions(event, events);
+      return refusalConditions(event, events);
+    case 'raft.election.started': {
+      const { lastLeader } = event.data;
+      return lastLeader ? [faultBehind(events, [lastLeader], id) ?? faultBehind(events, [machine], id)] : [];
+    }
     case 'packet.failed':
-      return packetConditions(event, events);
+      return [packetCondition(event, events)];
     case 'swarm.locked':
-      return some(
+      return [
         events.findLast(
-          (one) =>
-            one.id < event.id &&
-            one.kind === 'manager.unlock-key' &&
-            one.machine === event.machine &&
-            one.data?.locks === true,
+          (one) => one.id < id && one.kind === 'manager.unlock-key' && one.machine === machine && one.data.locks,
         ),
-      );
+      ];
     case 'manager.failed':
     case 'node.silent':
-      return some(faultBehind(events, [machineOf(event)], event.id));
+      return [faultBehind(events, [objectId(event.objects, 'machine')], id)];
     default:
       return [];
   }
 }
 
-const some = (event: TraceEvent | null | undefined): TraceEvent[] => (event ? [event] : []);
-
-const machineOf = ({ data, objects, machine }: TraceEvent): string =>
-  objects.find((ref) => ref.startsWith('machine:'))?.slice('machine:'.length) ??
-  String(data?.hostname ?? machine ?? '');
-
-/** The vote that had been given to another; the entry that the candidate lacks. */
-function refusalConditions(event: TraceEvent, events: Events): TraceEvent[] {
-  const { voter, term, reason, candidate } = (event.data ?? {}) as Record<string, unknown>;
-  const before = (fits: (one: TraceEvent) => boolean) => events.findLast((one) => one.id < event.id && fits(one));
-  if (String(reason).startsWith('already voted'))
-    return some(
+/** Finds the vote that went to another candidate, or the entry that the candidate lacks and the fault that made it miss it. */
+function refusalConditions({ id, data }: EventOf<'raft.vote'>, events: Events): (TraceEvent | undefined)[] {
+  const { voter, term, candidate, reasonCode: refusal } = data;
+  const before = (matches: (one: TraceEvent) => boolean) => events.findLast((one) => one.id < id && matches(one));
+  if (refusal?.code === 'already-voted')
+    return [
       before(
-        ({ kind, data }) =>
-          kind === 'raft.vote' && data?.granted === true && data.voter === voter && data.term === term,
+        (one) => one.kind === 'raft.vote' && one.data.granted && one.data.voter === voter && one.data.term === term,
       ),
-    );
-  const last = /< \((\d+),(\d+)\)/.exec(String(reason));
-  if (!last) return [];
+    ];
+  if (refusal?.code !== 'log-behind') return [];
   return [
-    ...some(before(({ kind, data }) => kind === 'store.commit' && data?.index === Number(last[2]))),
-    ...some(faultBehind(events, [String(candidate)], event.id) ?? lastFaultOf(events, String(candidate), event.id)),
+    before((one) => one.kind === 'store.commit' && one.data.index === refusal.voter.index),
+    faultBehind(events, [candidate], id) ??
+      before(
+        (one) => one.kind === 'input.fault' && endedBy[one.data.kind] !== undefined && affects(one.data, [candidate]),
+      ),
   ];
 }
 
-/** The newest thing that was done to a machine, mended or not. */
-function lastFaultOf(events: Events, machine: string, before: number): TraceEvent | null {
-  return (
-    events.findLast(
-      ({ id, kind, data }) =>
-        id < before && kind === 'input.fault' && data?.machine === machine && mendedBy[String(data.kind)] !== undefined,
-    ) ?? null
-  );
-}
+const nodesIn = (detail: DropDetail | undefined): string[] =>
+  !detail ? [] : 'node' in detail ? [detail.node] : 'from' in detail ? [detail.from, detail.to] : [];
 
-/** Why the leader before was not heard of. */
-function electionConditions(event: TraceEvent, events: Events): TraceEvent[] {
-  const leader = event.data?.lastLeader;
-  if (typeof leader !== 'string' || leader === '') return [];
-  return some(faultBehind(events, [leader], event.id) ?? faultBehind(events, [event.machine ?? ''], event.id));
-}
-
-/** Where the packet was dropped, and what was wrong there. */
-function packetConditions(event: TraceEvent, events: Events): TraceEvent[] {
-  const { where, detail, why, reason } = (event.data ?? {}) as Record<string, unknown>;
-  const words = `${String(detail ?? '')} ${String(why ?? '')} ${String(reason ?? '')}`;
-  const named = [...new Set([...words.matchAll(/\b(node\d+)\b/g)].map((match) => match[1] as string))];
-  const [place = ''] = String(where ?? '').split(' ');
-  if (/port not published/.test(words))
-    return some(
-      events.findLast(
-        ({ id, kind }) =>
-          id < event.id && (kind === 'service.created' || kind === 'service.updated' || kind === 'service.removed'),
-      ),
+function packetCondition(
+  { id, data: { why, where = '', detailCode } }: EventOf<'packet.failed'>,
+  events: Events,
+): TraceEvent | undefined {
+  if (why === 'no backend') return lastLossOfBackend(events, id);
+  if (why === 'port not published')
+    return events.findLast(
+      (one) =>
+        one.id < id &&
+        (one.kind === 'service.created' || one.kind === 'service.updated' || one.kind === 'service.removed'),
     );
-  if (/no backend/.test(words)) return some(lastLossOfBackend(events, event.id));
-  for (const machines of [named, [place]].filter((list) => list[0])) {
-    const fault = faultBehind(events, machines, event.id);
-    if (fault) return [fault];
-  }
-  const target = /^(\w[\w-]*)/.exec(String(event.data?.target ?? ''))?.[1];
-  return some(target ? faultBehind(events, [target], event.id) : null);
+  return faultBehind(events, nodesIn(detailCode), id) ?? faultBehind(events, where.split(' ', 1), id);
 }
 
-/** What took the last backend away. */
-export function lastLossOfBackend(events: Events, before: number, service?: string): TraceEvent | undefined {
+/** Returns the newest event that can have taken a running task away, of one service or of any. */
+export function lastLossOfBackend(events: Events, before: EventId, service?: string): TraceEvent | undefined {
   return events.findLast(
     ({ id, kind, data, objects }) =>
       id < before &&
-      (service === undefined || objects.includes(`service:${service}`)) &&
       (kind === 'scheduler.unfit' ||
         kind === 'service.updated' ||
         kind === 'task.desired' ||
-        (kind === 'task.state' && (data?.state === 'failed' || data?.state === 'rejected'))),
+        (kind === 'task.state' && (data.state === 'failed' || data.state === 'rejected'))) &&
+      (service === undefined || objects.includes(`service:${service}`)),
   );
 }

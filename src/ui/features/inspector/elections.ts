@@ -1,77 +1,83 @@
-/** The receipt of an election: of every manager, how it voted in a term, why not, and when. */
+/** Reconstructs one election from its events: how each manager voted, and why. */
 import { t } from '@lingui/core/macro';
-import type { Micros, TraceEvent } from '../../../protocol/events.ts';
+import { type EventOf, isKind, type TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { reasonText } from '../../narration/reason-text.ts';
+import { linkFailureText, voteRefusalText } from '../../narration/reasons.ts';
+import { majorityOf } from '../../narration/sentences/raft.ts';
 
 export interface Ballot {
   voter: string;
   candidate: string;
-  answer: 'yes' | 'no' | 'no answer';
+  answer: 'yes' | 'no' | 'none';
   reason: string;
-  at: Micros | null;
 }
 
 export interface Election {
   term: number;
   candidates: readonly string[];
-  /** Who won; null: nobody. */
   winner: string | null;
-  /** Votes needed. */
+  /** The size of the Raft group at the time, and its majority. */
+  members: number;
   needed: number;
   ballots: readonly Ballot[];
 }
 
-/** The election that an event belongs to; null when it belongs to none that is remembered. */
-export function electionOf(event: TraceEvent, events: readonly TraceEvent[], { quorum }: Snapshot): Election | null {
-  const term = event.data?.term;
-  if (typeof term !== 'number' || !/^raft\.(election|vote|leader)|^manager\.leader\.started/.test(event.kind))
-    return null;
-  const ofTerm = events.filter(({ kind, data }) => kind.startsWith('raft.') && data?.term === term);
-  const candidates = [
-    ...new Set(ofTerm.flatMap(({ kind, machine }) => (kind === 'raft.election.started' && machine ? [machine] : []))),
+export type ElectionEvent = EventOf<'raft.election.started' | 'raft.vote' | 'raft.leader'>;
+
+/** Returns null if the start of the election has left the log. */
+export function electionOf(event: ElectionEvent, all: readonly TraceEvent[], { quorum }: Snapshot): Election | null {
+  const { term } = event.data;
+  const events = ofSameSwarm(all, event);
+  const ofTerm = events
+    .filter(isKind('raft.election.started', 'raft.vote', 'raft.vote.asked', 'raft.leader'))
+    .filter(({ data }) => data.term === term);
+  const starts = ofTerm.filter(isKind('raft.election.started'));
+  const [first] = starts;
+  if (!first) return null;
+  const { members } = first.data;
+  const candidates = [...new Set(starts.map(({ machine = '' }) => machine))];
+  const next = events.find(({ kind, data }) => kind === 'raft.election.started' && data.term > term);
+  const lost = events
+    .filter(isKind('net.dropped'))
+    .filter(
+      ({ id, data }) =>
+        id > first.id - members && id < (next?.id ?? Number.POSITIVE_INFINITY) && data.message.startsWith('raft.vote'),
+    );
+  // Today's members stand in for silent ones only if the group still has the size that it had.
+  const current = quorum?.members.length === members ? quorum.members.map(({ machine }) => machine) : [];
+  const voters = [
+    ...new Set([...current, ...ofTerm.map(({ machine = '' }) => machine), ...lost.map(({ data }) => data.to)]),
   ];
-  if (candidates.length === 0) return null;
-  const won = ofTerm.find(
-    ({ kind, data, machine }) =>
-      kind === 'raft.leader' && (data?.leader === machine || (Array.isArray(data?.votes) && data.votes.length > 0)),
-  );
-  const members = quorum?.members.map(({ machine }) => machine) ?? [];
-  const ballots = candidates.flatMap((candidate) =>
-    members.map((voter): Ballot => {
-      if (voter === candidate) return { voter, candidate, answer: 'yes', reason: t`its own`, at: null };
-      const vote = ofTerm.findLast(
-        ({ kind, data }) => kind === 'raft.vote' && data?.voter === voter && data.candidate === candidate,
-      );
-      if (!vote)
-        return { voter, candidate, answer: 'no answer', reason: whyLost(events, candidate, voter, ofTerm), at: null };
-      const granted = vote.data?.granted === true;
-      return {
-        voter,
-        candidate,
-        answer: granted ? 'yes' : 'no',
-        reason: reasonText(String(vote.data?.reason ?? '')),
-        at: vote.at,
-      };
-    }),
-  );
-  return { term, candidates, winner: won?.machine ?? null, needed: quorum?.needed ?? 0, ballots };
+  const votes = ofTerm.filter(isKind('raft.vote'));
+  const ballot = (candidate: string, voter: string): Pick<Ballot, 'answer' | 'reason'> => {
+    if (voter === candidate) return { answer: 'yes', reason: t`A candidate votes for itself.` };
+    const vote = votes.findLast(({ data }) => data.voter === voter && data.candidate === candidate)?.data;
+    if (vote)
+      return { answer: vote.granted ? 'yes' : 'no', reason: vote.reasonCode ? voteRefusalText(vote.reasonCode) : '' };
+    const loss = lost.find(
+      ({ machine: from, data: { to } }) => (from === candidate && to === voter) || (from === voter && to === candidate),
+    );
+    return { answer: 'none', reason: loss ? linkFailureText(loss.data.reasonCode) : '' };
+  };
+  return {
+    term,
+    candidates,
+    winner: ofTerm.find(isKind('raft.leader'))?.machine ?? null,
+    members,
+    needed: majorityOf(members),
+    ballots: candidates.flatMap((candidate) =>
+      voters.map((voter) => ({ voter, candidate, ...ballot(candidate, voter) })),
+    ),
+  };
 }
 
-/** What became of the question. */
-function whyLost(
-  events: readonly TraceEvent[],
-  candidate: string,
-  voter: string,
-  ofTerm: readonly TraceEvent[],
-): string {
-  const from = ofTerm[0]?.id ?? 0;
-  const lost = events.find(
-    ({ id, kind, machine, data }) =>
-      id >= from &&
-      kind === 'net.dropped' &&
-      /^raft\.(pre-?)?vote/.test(String(data?.message)) &&
-      ((machine === candidate && data?.to === voter) || (machine === voter && data?.to === candidate)),
+/** A new swarm counts its terms from the start again, so its elections must not mix with those of an earlier one. */
+function ofSameSwarm(events: readonly TraceEvent[], event: ElectionEvent): readonly TraceEvent[] {
+  const hosts = [event.machine, event.kind === 'raft.vote' ? event.data.voter : undefined];
+  const entries = events.filter(
+    ({ kind, machine }) => (kind === 'swarm.init' || kind === 'swarm.join') && hosts.includes(machine),
   );
-  return lost ? reasonText(String(lost.data?.reason ?? t`lost on the way`)) : t`none has come`;
+  const from = entries.findLast(({ id }) => id < event.id)?.id ?? 0;
+  const to = entries.find(({ id }) => id > event.id)?.id ?? Number.POSITIVE_INFINITY;
+  return events.filter(({ id }) => id > from && id < to);
 }

@@ -1,113 +1,140 @@
-/** The live list of events, newest on top, with a filter of words and one of lanes. Scrolled away from the top it stands still. */
+/** The event log, newest first. It stands still while it is scrolled away from the top. */
 import { t } from '@lingui/core/macro';
 import { type KeyboardEvent, memo, useCallback, useEffect, useRef, useState } from 'react';
-import type { EventLane, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import { i18n } from '#i18n';
+import type { EventLane } from '../../../protocol/events.ts';
+import { Menu } from '../../components/menu.tsx';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { namesOf } from '../../narration/facts.ts';
 import { laneNames } from '../../narration/lane-names.ts';
-import { laneOf } from '../../narration/lanes.ts';
-import { sentenceText } from '../../narration/sentences.ts';
+import { say } from '../../narration/sentence.ts';
+import { endpointNewsText } from '../../narration/sentences/network.ts';
+import { sentenceOf, sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { EVENT_CAP } from '../../state/event-log.ts';
 import { useMedia, useThrottled } from '../../state/hooks.ts';
 import { usePanels } from '../../state/panels.ts';
 import { eventsShown, subscribeToEvents, useWorld } from '../../state/world.ts';
-import { type EventRow, filterEvents, lanesToChoose, shownAtTop, shownEvents } from './filter-events.ts';
+import { type EventFilter, type EventRow, filterEvents, MOST_ROWS } from './filter-events.ts';
 
-const refreshMs = 250;
+const REFRESH_MS = 250;
+/** More rows than fit, and cheap to lay out four times a second. The rest is added on scrolling. */
+const FIRST_ROWS = 48;
+const lanes: readonly (EventLane | 'all')[] = [
+  'all',
+  'you',
+  'raft',
+  'nodes',
+  'scheduling',
+  'tasks',
+  'runtime',
+  'network',
+];
 
+/** The log with its heading and filters. */
 export function LiveEvents() {
   const text = usePanels((state) => state.eventText);
   const lane = usePanels((state) => state.eventLane);
   const set = usePanels((state) => state.set);
   return (
     <div className="flex min-h-0 flex-1 flex-col max-[720px]:min-h-fit max-[720px]:flex-none">
-      <h2 className="px-5 pt-4 max-[720px]:pt-0 text-heading font-[650]">{t`Events`}</h2>
-      <p className="px-5 text-small text-t2">{t`Select a machine or a task to see why it is as it is.`}</p>
-      <div className="flex gap-2 px-5 pt-3 pb-2">
+      <h2 className="px-4 pt-4 text-heading font-[650] max-[720px]:pt-0">{t`Events`}</h2>
+      <p className="px-4 text-small text-t2">{t`Select an event to see why it happened.`}</p>
+      <div className="flex gap-2 px-4 pt-2.5 pb-1">
         <input
           type="search"
           value={text}
           onChange={(event) => set({ eventText: event.target.value })}
-          placeholder={t`Filter: node3, running, vote`}
-          aria-label={t`Filter events by words`}
-          className="h-8 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 text-small placeholder:text-t3"
+          placeholder={t`Search: node3, vote`}
+          aria-label={t`Search events`}
+          className="h-8 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 text-body placeholder:text-t3 max-[720px]:h-11"
         />
-        <select
-          value={lane}
-          onChange={(event) => set({ eventLane: event.target.value as EventLane | 'all' })}
-          aria-label={t`Filter events by lane`}
-          className="h-8 rounded-control border border-line2 bg-stage px-2 text-small"
+        <Menu
+          sections={[
+            {
+              selection: 'single',
+              items: lanes.map((one) => ({
+                label: laneNames[one],
+                checked: one === lane,
+                onAction: () => set({ eventLane: one }),
+              })),
+            },
+          ]}
         >
-          {lanesToChoose.map((choice) => (
-            <option key={choice} value={choice}>
-              {laneNames[choice]}
-            </option>
-          ))}
-        </select>
+          {laneNames[lane]}
+        </Menu>
       </div>
       <EventList text={text} lane={lane} />
     </div>
   );
 }
 
-/** Events that satisfy the filters; those about `objects` only, if given. */
-export function EventList(props: { text?: string; lane?: EventLane | 'all'; objects?: readonly ObjectRef[] }) {
-  const { text = '', lane = 'all', objects } = props;
+/** The list alone, for a flex column. Without props it shows every key event. */
+export function EventList({ text = '', lane = 'all', objects }: Partial<Omit<EventFilter, 'showsRoutine'>>) {
   const key = objects?.join(' ');
-  const list = useRef<HTMLElement>(null);
-  const standing = useRef<EventRow[] | null>(null);
-  // A phone scrolls the whole sheet.
-  const isNarrow = useMedia('(max-width: 720px)');
-  // Only who scrolls needs what is further down.
-  const [most, setMost] = useState(shownAtTop);
+  const region = useRef<HTMLElement>(null);
+  const shown = useRef<{ rows: EventRow[]; by: unknown } | null>(null);
+  const [showsRoutine, setShowsRoutine] = useState(false);
+  // A phone scrolls the whole sheet, so the region itself never scrolls.
+  const isPhone = useMedia('(max-width: 720px)');
+  const [hasScrolled, setHasScrolled] = useState(false);
   useEffect(() => {
-    const region = list.current;
-    const onScroll = () => {
-      if (region && region.scrollTop > 4) setMost(shownEvents);
-    };
-    region?.addEventListener('scroll', onScroll, { passive: true });
-    return () => region?.removeEventListener('scroll', onScroll);
+    const element = region.current;
+    const onScroll = () => setHasScrolled(true);
+    element?.addEventListener('scroll', onScroll, { passive: true, once: true });
+    return () => element?.removeEventListener('scroll', onScroll);
   }, []);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for `objects`, which is a new array each time.
-  const read = useCallback(() => {
-    const isScrolled = list.current !== null && list.current.scrollTop > 4;
-    if (isScrolled && standing.current && standing.current.length !== shownAtTop) return standing.current;
-    const names = namesOf(useWorld.getState().snapshot);
-    standing.current = filterEvents(
-      eventsShown(useWorld.getState()),
-      { text, lane, objects },
+  const most = isPhone || hasScrolled ? MOST_ROWS : FIRST_ROWS;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` identifies `objects`, which is a new array on every render.
+  const read = useCallback((): EventRow[] => {
+    const isScrolled = (region.current?.scrollTop ?? 0) > 4;
+    if (isScrolled && shown.current?.by === read) return shown.current.rows;
+    const state = useWorld.getState();
+    const names = namesOf(state.snapshot);
+    const rows = filterEvents(
+      eventsShown(state),
+      { text, lane, objects, showsRoutine },
       (event) => sentenceText(event, names),
-      isNarrow ? shownEvents : most,
+      most,
     );
-    return standing.current;
-  }, [text, lane, key, most, isNarrow]);
-  const events = useThrottled(subscribeToEvents, read, refreshMs);
-  const dropped = useWorld((state) => state.events.dropped);
+    shown.current = { rows, by: read };
+    return rows;
+  }, [text, lane, key, most, showsRoutine]);
+  const rows = useThrottled(subscribeToEvents, read, REFRESH_MS);
+  const capacity = EVENT_CAP.toLocaleString(i18n.locale);
   return (
-    <ScrollRegion
-      ref={list}
-      className="min-h-0 flex-1 overflow-y-auto contain-strict max-[720px]:overflow-visible max-[720px]:contain-none"
-      name={t`List of events, newest first`}
-    >
-      {/* One stop of the Tab key, however many rows: arrows go from row to row. */}
-      <ol data-own-arrows onKeyDown={moveInList}>
-        {events.map(({ event, times }, index) => (
-          <Row key={event.id} event={event} times={times} isStop={index === 0} />
-        ))}
-      </ol>
-      {events.length === 0 && <p className="px-5 py-3 text-t2">{t`No event fits.`}</p>}
-      {events.length >= shownEvents && (
-        <p className="px-5 py-3 text-caption text-t3">
-          {t`The`} {shownEvents} {t`newest that fit. The page keeps`} {EVENT_CAP.toLocaleString(t`en`)} {t`events`}
-          {dropped > 0 ? t`; ${dropped.toLocaleString(t`en`)} older ones have gone` : ''}.
-        </p>
-      )}
-    </ScrollRegion>
+    <>
+      <label className="mx-4 flex min-h-7 items-center gap-2 self-start text-small text-t2 max-[720px]:min-h-11">
+        <input
+          type="checkbox"
+          checked={showsRoutine || text.trim() !== ''}
+          disabled={text.trim() !== ''}
+          onChange={(event) => setShowsRoutine(event.target.checked)}
+          className="size-4 accent-accent"
+        />
+        {t`Show routine steps`}
+      </label>
+      <ScrollRegion
+        ref={region}
+        className="min-h-0 flex-1 overflow-y-auto contain-strict max-[720px]:overflow-visible max-[720px]:contain-none"
+        name={t`List of events, newest first`}
+      >
+        {/* The list is one Tab stop; the arrow keys move between its rows. */}
+        <ol data-own-arrows onKeyDown={moveFocus}>
+          {rows.map(({ event, times }, index) => (
+            <Row key={event.id} event={event} times={times} isTabStop={index === 0} />
+          ))}
+        </ol>
+        {rows.length === 0 && <p className="px-4 py-3 text-t2">{t`No matching events.`}</p>}
+        {rows.length >= MOST_ROWS && (
+          <p className="px-4 py-3 text-caption text-t3">{t`Search to find older events. The log keeps the last ${capacity}.`}</p>
+        )}
+      </ScrollRegion>
+    </>
   );
 }
 
-function moveInList(event: KeyboardEvent<HTMLOListElement>): void {
+function moveFocus(event: KeyboardEvent<HTMLOListElement>): void {
   const rows = [...event.currentTarget.querySelectorAll('button')];
   const at = rows.indexOf(document.activeElement as HTMLButtonElement);
   const next = { ArrowDown: at + 1, ArrowUp: Math.max(0, at - 1), Home: 0, End: rows.length - 1 }[event.key];
@@ -116,27 +143,38 @@ function moveInList(event: KeyboardEvent<HTMLOListElement>): void {
   rows[next]?.focus();
 }
 
-const Row = memo(function Row({ event, times, isStop }: { event: TraceEvent; times: number; isStop: boolean }) {
-  const text = sentenceText(event, namesOf(useWorld.getState().snapshot));
-  const lane = laneOf(event.kind);
+const Row = memo(function Row({ event, times, isTabStop }: EventRow & { isTabStop: boolean }) {
+  const { select, setHover, snapshot } = useWorld.getState();
+  const news = event.kind === 'gossip.endpoint' && !event.data.own ? event.data : null;
+  const { lead, rest } = news
+    ? say(endpointNewsText(news, event.machine ?? '', times))
+    : sentenceOf(event, namesOf(snapshot));
+  const isInput = event.kind.startsWith('input.');
+  const highlight = () => setHover(event.objects[0] ?? null);
+  const unhighlight = () => setHover(null);
+  const open = () => {
+    unhighlight();
+    select(`event:${event.id}`);
+  };
   return (
     <li>
       <button
         type="button"
-        tabIndex={isStop ? 0 : -1}
-        onClick={() => useWorld.getState().select(`event:${event.id}`)}
-        onMouseEnter={() => useWorld.getState().setHover(event.objects[0] ?? null)}
-        onMouseLeave={() => useWorld.getState().setHover(null)}
-        onFocus={() => useWorld.getState().setHover(event.objects[0] ?? null)}
-        onBlur={() => useWorld.getState().setHover(null)}
-        title={event.kind}
-        className="flex w-full gap-3 px-5 py-[3px] text-left text-small hover:bg-raise"
+        tabIndex={isTabStop ? 0 : -1}
+        onClick={open}
+        onMouseEnter={highlight}
+        onMouseLeave={unhighlight}
+        onFocus={highlight}
+        onBlur={unhighlight}
+        className="flex min-h-6 w-full items-baseline gap-3 px-4 py-[3px] text-left text-small -outline-offset-2 hover:bg-raise max-[720px]:min-h-11"
       >
-        <time className="w-[64px] flex-none text-right text-caption leading-[18px] text-t3">{timeText(event.at)}</time>
-        <span className={`min-w-0 break-words ${lane === 'you' ? 'font-[650] text-t1' : 'text-t2'}`}>
-          {lane === 'you' && <span aria-hidden="true">◆ </span>}
-          {text}
-          {times > 1 && <span className="ml-2 font-mono text-caption text-t3">×{times}</span>}
+        <time className="min-w-11 flex-none text-caption text-t3">{timeText(event.at, 1)}</time>
+        <span className="min-w-0 wrap-anywhere">
+          <span className={isInput ? 'font-[650] text-accent' : ''}>{lead}</span>{' '}
+          <span className="text-t2">{rest}</span>
+          {times > 1 && !news && (
+            <span className="ml-1 font-mono text-caption whitespace-nowrap text-t3">×{times}</span>
+          )}
         </span>
       </button>
     </li>

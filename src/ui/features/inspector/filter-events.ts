@@ -1,80 +1,69 @@
-/** The filters of the list of events. */
+/** Filters the event log and folds its repetitions into rows. */
 import type { EventLane, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import { isKeyEvent } from '../../narration/key-events.ts';
 import { laneOf } from '../../narration/lanes.ts';
 
-/** Most events a list shows ... */
-export const shownEvents = 200;
-/** ... and while nobody has scrolled: more than fit, and cheap to lay out four times a second. */
-export const shownAtTop = 48;
-
-export const lanesToChoose: readonly (EventLane | 'all')[] = [
-  'all',
-  'you',
-  'raft',
-  'nodes',
-  'scheduling',
-  'tasks',
-  'runtime',
-  'network',
-];
+/** The most rows that a list shows. */
+export const MOST_ROWS = 200;
 
 export interface EventFilter {
-  /** All of these words must stand in the sentence, the kind or the machine's name; letter case does not matter. */
+  /** Each word must occur in the sentence, the kind or the host name, in any case. */
   text: string;
   lane: EventLane | 'all';
   objects?: readonly ObjectRef[];
+  /** Also lists routine steps, such as log commits, gossip and the connections that containers open. A search always does. */
+  showsRoutine?: boolean;
 }
 
-/** A row of the list: an event, and how many before it (among its neighbours) said just the same. */
+/** The newest of `times` events that say the same. */
 export interface EventRow {
   event: TraceEvent;
   times: number;
 }
 
-/** Lost messages and the like repeat; a sentence is not told again within so many rows. */
-const repeatsWithin = 24;
+/** A repetition folds into a row that is at most this many rows above it. */
+const FOLD_DISTANCE = 24;
 
-/** The newest events that fit, newest first; repetitions are counted, not shown. */
+/** Returns the newest matching events, newest first. */
 export function filterEvents(
   list: readonly TraceEvent[],
   filter: EventFilter,
   textOf: (event: TraceEvent) => string,
-  most = shownEvents,
+  most = MOST_ROWS,
 ): EventRow[] {
-  const words = filter.text
-    .toLowerCase()
-    .split(/\s+/)
-    .filter((word) => word !== '');
-  // Of every room that a packet passes the hop ledger tells; a list of all that happens would be of nothing else.
-  const isRoomOfMany = words.length === 0 && filter.lane === 'all' && !filter.objects;
-  const found: EventRow[] = [];
-  const lastRow = new Map<string, number>();
-  for (let index = list.length - 1; index >= 0 && found.length < most; index--) {
+  const { lane, objects } = filter;
+  const words = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
+  const showsRoutine = filter.showsRoutine || words.length > 0;
+  const rows: EventRow[] = [];
+  const rowIndex = new Map<string, number>();
+  for (let index = list.length - 1; index >= 0 && rows.length < most; index--) {
     const event = list[index] as TraceEvent;
-    if (filter.lane !== 'all' && laneOf(event.kind) !== filter.lane) continue;
-    if (filter.objects && !event.objects.some((ref) => filter.objects?.includes(ref))) continue;
-    if (isRoomOfMany && isPassing(event)) continue;
+    if (lane !== 'all' && laneOf(event.kind) !== lane) continue;
+    if (objects && !event.objects.some((ref) => objects.includes(ref))) continue;
+    if (!showsRoutine && isRoutine(event, lane)) continue;
     const sentence = textOf(event);
     if (words.length > 0) {
       const text = `${sentence} ${event.kind} ${event.machine ?? ''}`.toLowerCase();
       if (!words.every((word) => text.includes(word))) continue;
     }
-    const told = foldKey(event, sentence);
-    const before = lastRow.get(told);
-    if (before !== undefined && found.length - before <= repeatsWithin) {
-      (found[before] as EventRow).times += 1;
-      continue;
-    }
-    lastRow.set(told, found.length);
-    found.push({ event, times: 1 });
+    const key = foldKey(event, sentence);
+    const earlier = rowIndex.get(key);
+    // Each of the user's actions keeps its own row.
+    if (earlier !== undefined && rows.length - earlier <= FOLD_DISTANCE && event.kind !== 'input.fault')
+      (rows[earlier] as EventRow).times += 1;
+    else rowIndex.set(key, rows.push({ event, times: 1 }) - 1);
   }
-  return found;
+  return rows;
 }
 
-const isPassing = ({ kind, data }: TraceEvent): boolean => kind === 'packet.hop' && data?.result !== 'dropped';
+/** Traffic never pauses, so outside the Network category only failed requests count as news. */
+function isRoutine(event: TraceEvent, lane: EventFilter['lane']): boolean {
+  if (lane === 'network') return event.kind === 'packet.hop' && !isKeyEvent(event);
+  return !isKeyEvent(event) || (event.kind.startsWith('packet.') && event.kind !== 'packet.failed');
+}
 
-/** What is the same again: the sentence; of gossip also what every node hears of one thing. */
+/** Gossip tells every node the same news, which is one row. */
 function foldKey({ kind, data }: TraceEvent, sentence: string): string {
-  if (!kind.startsWith('gossip.') || data?.own === true) return sentence;
-  return [kind, data?.machine, data?.name, data?.what, data?.address].join(' ');
+  if (kind === 'gossip.endpoint' && !data.own) return [kind, data.name, data.what, data.address].join(' ');
+  return 'before' in data && kind !== 'packet.hop' ? `${kind} ${data.machine}` : sentence;
 }

@@ -1,214 +1,159 @@
-/** The panel at the side: the selected thing, or the live list of events when nothing is selected. */
+/** The inspector of the selected object: its state, its actions, and the tabs Details, Why, Events and JSON. */
 import { t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { ArrowLeft, History, X } from 'lucide-react';
+import { useState } from 'react';
+import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { ActionButtons } from '../../actions/action-buttons.tsx';
-import { MachineGlyph, TaskGlyph } from '../../components/glyphs.tsx';
-import { IconButton } from '../../components/icon-button.tsx';
+import { lookAt } from '../../actions/time-control.ts';
+import { Button } from '../../components/button.tsx';
 import { TabList } from '../../components/tabs.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
-import { namesOf } from '../../narration/facts.ts';
-import { quorumVerdict } from '../../narration/headline.ts';
-import { sentenceText } from '../../narration/sentences.ts';
-import { timeText } from '../../narration/time-text.ts';
+import { networkColour } from '../../look/network-colour.ts';
 import { type InspectorTab, usePanels } from '../../state/panels.ts';
-import { taskName } from '../../state/rows.ts';
-import { countWords } from '../../state/service-count.ts';
 import { useWorld } from '../../state/world.ts';
-import { monogramsOf } from '../../views/canvas/monograms.ts';
+import { Details } from './details.tsx';
 import { EventList, LiveEvents } from './event-list.tsx';
-import { Facts } from './facts.tsx';
 import { JsonView } from './json-view.tsx';
-import { Moments } from './moments.tsx';
 import { RequestInspector } from './request-inspector.tsx';
-import { type Inspected, inspect, machineStateText, objectsOf, taskStateText } from './subject.ts';
-import { Why } from './why.tsx';
+import { type Inspected, inspect, jsonRequest, objectsOf } from './subject.ts';
+import { summaryOf } from './summary.ts';
+import { useQuestions } from './use-questions.ts';
+import { useSlowSnapshot } from './use-snapshot.ts';
+import { QuestionList, Why } from './why.tsx';
 
 export default function Inspector() {
   const selection = useWorld((state) => state.selection);
-  const inspected = useInspected();
   if (selection?.startsWith('flow:')) return <RequestInspector />;
-  if (!selection || !inspected) return <LiveEvents />;
+  return selection ? <ObjectInspector selection={selection} /> : <LiveEvents />;
+}
+
+function ObjectInspector({ selection }: { selection: ObjectRef }) {
+  const snapshot = useSlowSnapshot();
+  if (!snapshot) return null;
+  const inspected = inspect(snapshot, useWorld.getState().events.list, selection);
   return (
     <div
       className="flex min-h-0 flex-1 flex-col max-[720px]:min-h-fit max-[720px]:flex-none"
       data-selection={selection}
     >
-      <Heading inspected={inspected} />
-      {inspected.kind !== 'gone' && (
-        <>
-          <ActionButtons reference={selection} />
-          <Moments inspected={inspected} />
-          <Tabs key={inspected.kind} inspected={inspected} />
-        </>
+      <Heading snapshot={snapshot} inspected={inspected} />
+      {inspected.kind === 'event' ? (
+        <TimeButtons event={inspected.event} />
+      ) : (
+        <ActionButtons reference={selection} className="px-4 pt-2.5" />
+      )}
+      {inspected.kind === 'gone' ? (
+        <EventList objects={objectsOf(inspected)} />
+      ) : (
+        <Tabs key={selection} snapshot={snapshot} inspected={inspected} />
       )}
     </div>
   );
 }
 
-/** The selected thing's rows; a new object only when one of its rows is new. */
-function useInspected(): Inspected | null {
-  const selection = useWorld((state) => state.selection);
-  // Rows are immutable, so what identifies the thing now is the row itself.
-  useWorld((state) => {
-    if (!selection || !state.snapshot) return null;
-    const found = inspect(state.snapshot, state.events.list, selection);
-    switch (found.kind) {
-      case 'machine':
-        return found.node ? rowPair(found.machine, found.node) : found.machine;
-      case 'task':
-        return found.task;
-      case 'service':
-        return found.service;
-      case 'container':
-        return found.container;
-      case 'event':
-        return found.event;
-      case 'swarm':
-        return found.cluster ? rowPair(found.quorum, found.cluster) : found.quorum;
-      default:
-        return found.what;
-    }
-  });
-  const { snapshot, events } = useWorld.getState();
-  return selection && snapshot ? inspect(snapshot, events.list, selection) : null;
-}
-
-/** One object that stands for two rows, the same as long as both are. */
-const pairs = new WeakMap<object, { other: object; pair: object }>();
-function rowPair(row: object, other: object): object {
-  const known = pairs.get(row);
-  if (known?.other === other) return known.pair;
-  const pair = {};
-  pairs.set(row, { other, pair });
-  return pair;
-}
-
-const tabs: readonly { id: InspectorTab; label: string }[] = [
-  { id: 'why', label: t`Why` },
-  { id: 'facts', label: t`Facts` },
-  { id: 'events', label: t`Events` },
-  { id: 'json', label: t`JSON` },
-];
-
-function Tabs({ inspected }: { inspected: Inspected }) {
-  const tab = usePanels((state) => state.inspectorTab);
-  const offered = inspected.kind === 'event' ? tabs.filter(({ id }) => id === 'why' || id === 'facts') : tabs;
-  const active = offered.some(({ id }) => id === tab) ? tab : 'why';
+function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
+  const { type, title, status, isFailing } = summaryOf(snapshot, inspected);
+  const isOverLog = usePanels((state) => state.eventsOpen);
   return (
-    <>
-      <TabList
-        name={t`About it`}
-        controls="inspector-tab"
-        className="mt-3 flex gap-[18px] border-b border-line px-5"
-        tabs={offered}
-        active={active}
-        onChange={(id) => usePanels.getState().set({ inspectorTab: id })}
-        tabClass={(isActive) =>
-          `pt-[6px] pb-2 text-body max-[720px]:min-h-11 ${
-            isActive ? 'font-[650] text-t1 shadow-[inset_0_-2px_0_var(--t1)]' : 'text-t2 hover:text-t1'
-          }`
-        }
-      />
-      <div
-        id="inspector-tab"
-        role="tabpanel"
-        aria-labelledby={`inspector-tab-tab-${active}`}
-        tabIndex={active === 'events' ? undefined : 0}
-        className={`flex min-h-0 flex-1 flex-col max-[720px]:min-h-fit max-[720px]:flex-none max-[720px]:overflow-visible ${active === 'events' ? 'pt-2' : 'block overflow-y-auto px-5 py-[14px]'}`}
-      >
-        {active === 'why' && <Why inspected={inspected} />}
-        {active === 'facts' && <Facts inspected={inspected} />}
-        {active === 'events' && <EventList objects={objectsOf(inspected)} />}
-        {active === 'json' && <JsonView inspected={inspected} />}
-      </div>
-    </>
-  );
-}
-
-function Heading({ inspected }: { inspected: Inspected }) {
-  const { glyph, title, id, state } = headingOf(
-    inspected,
-    useWorld((world) => world.theme),
-  );
-  return (
-    <div className="flex items-start gap-3 px-5 pt-4 max-[720px]:px-[14px] max-[720px]:pt-0">
-      {glyph}
+    <div className="flex items-start gap-2 px-4 pt-3 max-[720px]:pt-0">
       <div className="min-w-0 flex-1">
-        <h2 className="flex flex-wrap items-baseline gap-x-2 text-heading font-[650]">
+        <p className="text-caption text-t3">{type}</p>
+        <h2
+          id="inspector-title"
+          tabIndex={-1}
+          className={`flex items-center gap-2 font-[650] outline-none wrap-anywhere ${inspected.kind === 'event' ? 'text-large' : 'text-heading'}`}
+        >
+          <Swatch snapshot={snapshot} inspected={inspected} />
           {title}
-          {id && <span className="font-mono text-caption font-normal text-t3">{id}</span>}
         </h2>
-        <p className="text-body text-t2">{state}</p>
+        {status && <p className={`text-body wrap-anywhere ${isFailing ? 'text-danger' : 'text-t2'}`}>{status}</p>}
       </div>
-      <IconButton
-        icon={X}
-        name={t`Select nothing`}
+      <Button
+        variant="quiet"
+        icon={isOverLog ? ArrowLeft : X}
+        aria-label={isOverLog ? t`Back to the event log` : t`Close the inspector`}
         shortcut="Escape"
         onClick={() => useWorld.getState().select(null)}
-        className="-mt-1 -mr-2 size-8 max-[720px]:size-11 max-[720px]:-mt-2"
+        className="-mr-1"
       />
     </div>
   );
 }
 
-/** The service's letters in the squares of the stage. */
-function letters(serviceId: string | null): string {
-  const services = useWorld.getState().snapshot?.services ?? [];
-  return (serviceId && monogramsOf(services).get(serviceId)) || '?';
+/** Repeats the colour that the views give a service or a network. */
+function Swatch({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
+  const theme = useWorld((state) => state.theme);
+  if (inspected.kind === 'network') {
+    const { network } = inspected;
+    const position = network.ingress
+      ? 'ingress'
+      : (snapshot.networks ?? []).filter(({ ingress }) => !ingress).indexOf(network);
+    return <span className="h-1 w-5 flex-none rounded-full" style={{ background: networkColour(position, theme) }} />;
+  }
+  if (!('service' in inspected) || !inspected.service) return null;
+  const { fill, edge } = serviceIdentity(inspected.service.hueIndex, theme);
+  return <span className="size-3.5 flex-none rounded-[3px] border" style={{ background: fill, borderColor: edge }} />;
 }
 
-function headingOf(
-  inspected: Inspected,
-  theme: 'dark' | 'light',
-): { glyph?: ReactNode; title: string; id?: string; state: string } {
-  switch (inspected.kind) {
-    case 'machine': {
-      const { machine, node } = inspected;
-      return {
-        glyph: <MachineGlyph manager={machine.role === 'manager'} leader={machine.isLeader} dead={!machine.power} />,
-        title: machine.name,
-        id: node?.id.slice(0, 12),
-        state: machineStateText(machine, node),
-      };
-    }
-    case 'task': {
-      const { task, service } = inspected;
-      const hue = serviceIdentity(service?.hueIndex ?? 0, theme);
-      const hollow = task.state !== 'running';
-      return {
-        glyph: (
-          <TaskGlyph {...hue} text={`${letters(task.serviceId)}${task.slot > 0 ? task.slot : ''}`} hollow={hollow} />
-        ),
-        title: task.slot > 0 ? `${taskName(task)}${task.machine ? t` on ${task.machine}` : ''}` : taskName(task),
-        id: task.id.slice(0, 12),
-        state: taskStateText(task),
-      };
-    }
-    case 'service': {
-      const { service } = inspected;
-      const hue = serviceIdentity(service.hueIndex, theme);
-      return {
-        glyph: <TaskGlyph {...hue} text={letters(service.id)} />,
-        title: service.name,
-        id: service.id.slice(0, 12),
-        state: countWords(service),
-      };
-    }
-    case 'container':
-      return {
-        title: inspected.container.name,
-        id: inspected.container.id.slice(0, 12),
-        state: t`${inspected.container.state} on ${inspected.machine.name}`,
-      };
-    case 'swarm':
-      return { title: t`The swarm`, state: quorumVerdict(inspected.quorum) };
-    case 'event':
-      return {
-        title: sentenceText(inspected.event, namesOf(useWorld.getState().snapshot)),
-        state: t`${inspected.event.kind} at ${timeText(inspected.event.at, 4)}`,
-      };
-    default:
-      return { title: inspected.what, state: t`It is gone. The events still tell of it.` };
-  }
+function TimeButtons({ event: { id } }: { event: TraceEvent }) {
+  return (
+    <fieldset className="flex flex-wrap gap-2 px-4 pt-2.5" aria-label={t`Time travel`}>
+      <Button icon={History} onClick={() => void lookAt({ event: id })}>{t`Go to this event`}</Button>
+      <Button onClick={() => void lookAt({ before: id })}>{t`Just before it`}</Button>
+    </fieldset>
+  );
+}
+
+const labels: Record<InspectorTab, string> = { facts: t`Details`, why: t`Why`, events: t`Events`, json: 'JSON' };
+const objectTabs: readonly InspectorTab[] = ['facts', 'why', 'events', 'json'];
+const eventTabs: readonly InspectorTab[] = ['why', 'facts'];
+
+function Tabs({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
+  // Objects share one remembered tab. An event always opens on Why.
+  const isEvent = inspected.kind === 'event';
+  const objectTab = usePanels((state) => state.inspectorTab);
+  const [eventTab, setEventTab] = useState<InspectorTab>('why');
+  const active = isEvent ? eventTab : objectTab;
+  const open = (tab: InspectorTab) => (isEvent ? setEventTab(tab) : usePanels.getState().set({ inspectorTab: tab }));
+  const known = useQuestions(inspected, active === 'facts' || active === 'why');
+  const [asked, setAsked] = useState('');
+  const ask = (question: string) => {
+    setAsked(question);
+    open('why');
+    document.getElementById('inspector-tab-tab-why')?.focus();
+  };
+  return (
+    <>
+      <TabList
+        name={t`Inspector tabs`}
+        controls="inspector-tab"
+        className="mt-2 flex gap-1 border-b border-line px-2"
+        tabs={(isEvent ? eventTabs : objectTabs).map((id) => ({ id, label: labels[id] }))}
+        active={active}
+        onChange={open}
+        tabClass={(isActive) =>
+          `px-2 py-2 text-body max-[720px]:min-h-11 ${isActive ? 'font-[650] text-t1 shadow-[inset_0_-2px_0_var(--accent)]' : 'text-t2 hover:text-t1'}`
+        }
+      />
+      <div
+        key={`${active} ${asked}`}
+        id="inspector-tab"
+        role="tabpanel"
+        aria-labelledby={`inspector-tab-tab-${active}`}
+        tabIndex={active === 'events' ? undefined : 0}
+        className={`min-h-0 flex-1 max-[720px]:min-h-fit max-[720px]:flex-none max-[720px]:overflow-visible ${active === 'events' ? 'flex flex-col pt-2' : 'overflow-y-auto px-4 py-3'}`}
+      >
+        {active === 'facts' && (
+          <Details snapshot={snapshot} inspected={inspected}>
+            {!isEvent && <QuestionList name={t`Questions`} questions={known.questions} onAsk={ask} previewsFirst />}
+          </Details>
+        )}
+        {active === 'why' && <Why inspected={inspected} known={known} asked={asked} onAsk={ask} />}
+        {active === 'events' &&
+          (inspected.kind === 'swarm' ? <EventList lane="raft" /> : <EventList objects={objectsOf(inspected)} />)}
+        {active === 'json' && <JsonView request={jsonRequest(snapshot, inspected)} />}
+      </div>
+    </>
+  );
 }

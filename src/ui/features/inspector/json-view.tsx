@@ -1,78 +1,59 @@
-/** The Engine API's JSON of the selected thing, asked of a daemon like anybody's; with the request it stands for. */
+/** The JSON tab: the Engine API's response for the selected object, with the request that returned it. */
 import { t } from '@lingui/core/macro';
-import { Check, Copy } from 'lucide-react';
+import { Copy, RefreshCw } from 'lucide-react';
 import { useEffect, useState } from 'react';
+import { Button } from '../../components/button.tsx';
 import { copyText } from '../../components/copy-text.ts';
-import { IconButton } from '../../components/icon-button.tsx';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { call } from '../../state/worker-client.ts';
-import { useWorld } from '../../state/world.ts';
-import { type Inspected, jsonRequest } from './subject.ts';
+import type { JsonRequest } from './subject.ts';
 
-interface Answer {
-  status: number;
-  text: string;
+export function JsonView({ request }: { request: JsonRequest }) {
+  return 'unavailable' in request ? <p className="text-t2">{request.unavailable}</p> : <Response {...request} />;
 }
 
-export function JsonView({ inspected }: { inspected: Inspected }) {
-  const asked = useWorld((state) => (state.snapshot ? askText(jsonRequest(state.snapshot, inspected)) : ''));
-  const [answer, setAnswer] = useState<Answer | null>(null);
-  const [again, setAgain] = useState(0);
-  const [copied, setCopied] = useState('');
-  const [host = '', path = ''] = asked.startsWith('/') || !asked.includes(' ') ? [] : asked.split(' ');
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `again` asks once more.
+function Response({ host, path }: { host: string; path: string }) {
+  const [text, setText] = useState<string | null>(null);
+  const [note, setNote] = useState('');
+  const [refreshes, setRefreshes] = useState(0);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a change of `refreshes` repeats the request.
   useEffect(() => {
-    let current = true;
-    setCopied('');
-    if (!path.startsWith('/')) {
-      setAnswer(null);
-      return;
-    }
-    const show = (status: number, text: string) => {
-      if (current) setAnswer({ status, text });
+    let isCurrent = true;
+    const show = (body: string, message: string) => {
+      if (!isCurrent) return;
+      setText(body);
+      setNote(message);
     };
     call<'request'>({ call: 'request', host, request: { method: 'GET', path } }).then(
-      ({ response }) => show(response.status, JSON.stringify(response.body, null, 2)),
-      (error: Error) => show(0, error.message),
+      ({ response: { status, body } }) =>
+        show(JSON.stringify(body, null, 2), status === 200 ? '' : t`HTTP status: ${status}.`),
+      (error: Error) => show(error.message, t`No response`),
     );
     return () => {
-      current = false;
+      isCurrent = false;
     };
-  }, [host, path, again]);
-  if (!path.startsWith('/')) return <p className="text-t2">{asked}</p>;
+  }, [host, path, refreshes]);
   return (
     <>
-      <div className="flex items-center gap-2 pb-2">
-        <code className="min-w-0 flex-1 truncate text-caption text-t2" title={t`GET ${path} on ${host}`}>
-          GET {path}
-        </code>
-        <button
-          type="button"
-          onClick={() => setAgain(again + 1)}
-          className="h-8 px-2 text-small text-t2 underline underline-offset-2 hover:text-t1"
-        >
-          {t`Ask again`}
-        </button>
-        <IconButton
-          icon={copied === 'Copied' ? Check : Copy}
-          name={copied || t`Copy the JSON`}
-          onClick={() => void copyText(answer?.text ?? '').then(setCopied)}
+      <div className="flex items-center gap-1">
+        <code className="min-w-0 flex-1 text-caption text-t2 wrap-anywhere">GET {path}</code>
+        <Button variant="quiet" icon={RefreshCw} aria-label={t`Refresh`} onClick={() => setRefreshes(refreshes + 1)} />
+        <Button
+          variant="quiet"
+          icon={Copy}
+          aria-label={t`Copy the JSON`}
+          onClick={() => void copyText(text ?? '').then(setNote)}
         />
       </div>
-      {answer && answer.status !== 200 && (
-        <p className="pb-2">{answer.status > 0 ? t`Status ${answer.status}` : t`No answer`}</p>
-      )}
+      <p role="status" className="pb-1 text-small">
+        {note}
+      </p>
       <ScrollRegion
-        name={t`JSON of ${path}, asked of ${host}`}
-        className="overflow-auto border border-line bg-stage p-3 text-caption select-text"
+        name={t`JSON response of ${host}`}
+        className="overflow-auto rounded-control border border-line bg-stage p-3 text-caption select-text"
       >
-        <pre>{answer?.text ?? t`Asking …`}</pre>
+        <pre>{text ?? t`Loading…`}</pre>
       </ScrollRegion>
     </>
   );
-}
-
-/** `HOST PATH`, or the reason why nobody can be asked. One string, so that the store's pictures do not ask again and again. */
-function askText(request: { host: string; path: string } | { none: string }): string {
-  return 'none' in request ? request.none : `${request.host} ${request.path}`;
 }

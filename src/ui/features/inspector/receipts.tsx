@@ -1,97 +1,74 @@
-/** Receipts beside a chain of causes: of an election who voted for whom and why not, of an update what was done slot by slot. */
-import { t } from '@lingui/core/macro';
+/** The votes of an election and the slots of a rolling update, as tables. */
+import { plural, t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
-import { ScrollRegion } from '../../components/scroll-region.tsx';
-import { RuleLine } from '../../narration/rule-line.tsx';
-import { spanText, timeText } from '../../narration/time-text.ts';
+import { taskStateText } from '../../narration/docker-terms.ts';
+import { spanText } from '../../narration/time-text.ts';
 import { eventsShown, useWorld } from '../../state/world.ts';
-import { electionOf } from './elections.ts';
+import { type Ballot, type ElectionEvent, electionOf } from './elections.ts';
+import { Evidence, Table } from './evidence.tsx';
+import { ObjectLink } from './object-link.tsx';
 import { updateOf } from './updates.ts';
 
-const cell = 'px-[6px] py-px text-left align-top';
+const answers: Record<Ballot['answer'], string> = { yes: t`Yes`, no: t`No`, none: t`No reply` };
 
-/** Nothing for an event of no election. */
-export function ElectionReceipt({ event }: { event: TraceEvent }) {
+export function ElectionReceipt({ event }: { event: ElectionEvent }) {
   const state = useWorld.getState();
   const election = state.snapshot && electionOf(event, eventsShown(state), state.snapshot);
   if (!election) return null;
-  const { term, winner, needed, ballots, candidates } = election;
+  const { term, winner, needed, members, ballots, candidates } = election;
+  const majority = plural(members, {
+    one: `A majority is ${needed} of # vote.`,
+    other: `A majority is ${needed} of # votes.`,
+  });
   return (
-    <section aria-label={t`The election`} className="mt-4 border-t border-line pt-3">
-      <div className="flex items-baseline justify-between">
-        <h4 className="text-lens font-[650]">
-          {t`Election of term`} {term}
-        </h4>
-        <span className="text-caption text-t3">
-          {winner ? t`${winner} won` : t`nobody won`} · {needed} {t`votes needed`}
-        </span>
-      </div>
-      <ScrollRegion name={t`Votes`} className="mt-1 overflow-x-auto">
-        <table className="w-full border-collapse text-small">
-          <thead>
-            <tr className="text-caption text-t3">
-              {[t`voter`, ...(candidates.length > 1 ? [t`for`] : []), t`answer`, t`because`, t`at`].map((column) => (
-                <th key={column} scope="col" className={`${cell} font-normal`}>
-                  {column}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {ballots.map(({ voter, candidate, answer, reason, at }) => (
-              <tr key={`${voter} ${candidate}`} className="leading-5 text-t2">
-                <td className={cell}>{voter}</td>
-                {candidates.length > 1 && <td className={cell}>{candidate}</td>}
-                <td className={`${cell} font-[650] whitespace-nowrap text-t1`}>{answer}</td>
-                <td className={cell}>{reason}</td>
-                <td className={`${cell} font-mono`}>{at === null ? '' : timeText(at, 3)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </ScrollRegion>
-      <RuleLine event={event} />
-    </section>
+    <Evidence
+      title={t`Election in term ${term}`}
+      note={`${majority} ${winner ? t`${winner} won.` : t`No candidate has won.`}`}
+    >
+      {candidates.map((candidate) => (
+        <Table
+          key={candidate}
+          name={t`Votes for ${candidate}`}
+          columns={[t`Voter`, t`Vote for ${candidate}`]}
+          rows={ballots
+            .filter((ballot) => ballot.candidate === candidate)
+            .map(({ voter, answer, reason }) => ({
+              key: voter,
+              cells: [
+                voter,
+                <span key="vote">
+                  <b className={`font-[650] ${answer === 'yes' ? 'text-t1' : 'text-danger'}`}>{answers[answer]}.</b>{' '}
+                  {reason}
+                </span>,
+              ],
+            }))}
+        />
+      ))}
+    </Evidence>
   );
 }
 
-/** Nothing for a service that has not been updated. */
-export function UpdateReceipt({ service, own }: { service: ServiceView; own: readonly TraceEvent[] }) {
-  const slots = updateOf(service, own);
+export function UpdateReceipt({ service: { name }, own }: { service: ServiceView; own: readonly TraceEvent[] }) {
+  const slots = updateOf(own);
   if (slots.length === 0) return null;
   return (
-    <section aria-label={t`The update`} className="mt-4 border-t border-line pt-3">
-      <div className="flex items-baseline justify-between">
-        <h4 className="text-lens font-[650]">{t`Last update`}</h4>
-        <span className="text-caption text-t3">{service.updateStatus?.state.replaceAll('_', ' ')}</span>
-      </div>
-      <ScrollRegion name={t`Slots updated`} className="mt-1 overflow-x-auto">
-        <table className="w-full border-collapse text-small">
-          <thead>
-            <tr className="text-caption text-t3">
-              {[t`slot`, t`new task`, t`on`, t`runs after`, t`is`].map((column) => (
-                <th key={column} scope="col" className={`${cell} font-normal`}>
-                  {column}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {slots.map((slot) => (
-              <tr key={`${slot.slot} ${slot.created}`} className="leading-5 text-t2">
-                <td className={cell}>
-                  {service.name}.{slot.slot}
-                </td>
-                <td className={`${cell} font-mono`}>{timeText(slot.created, 2)}</td>
-                <td className={cell}>{slot.machine}</td>
-                <td className={cell}>{slot.running === null ? t`never yet` : spanText(slot.running - slot.created)}</td>
-                <td className={cell}>{slot.state}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </ScrollRegion>
-    </section>
+    <Evidence title={t`Last rolling update`}>
+      <Table
+        name={t`New tasks`}
+        columns={[t`New task`, t`Node`, t`Startup time`, t`State`]}
+        rows={slots.map(({ task, slot, machine, created, running, state }) => ({
+          key: task,
+          cells: [
+            <ObjectLink key="task" to={`task:${task}`}>
+              {slot > 0 ? `${name}.${slot}` : name}
+            </ObjectLink>,
+            machine,
+            running === null ? '–' : spanText(running - created),
+            taskStateText(state),
+          ],
+        }))}
+      />
+    </Evidence>
   );
 }

@@ -1,45 +1,35 @@
-/** The receipt of an update: slot by slot, what went, what came, when, and how long the slot was without a running task. */
-import type { Micros, TraceEvent } from '../../../protocol/events.ts';
-import type { ServiceView } from '../../../protocol/snapshot.ts';
+/** Reconstructs a service's last rolling update from its events, slot by slot. */
+import { isKind, type Micros, type TraceEvent } from '../../../protocol/events.ts';
+import type { TaskStateName } from '../../../protocol/snapshot.ts';
+import { objectId } from '../../narration/facts.ts';
 
+/** The new task of one slot. */
 export interface UpdatedSlot {
+  task: string;
   slot: number;
-  /** When its new task was created, ran, and where. */
   created: Micros;
+  /** When it began to run; null if it has not. */
   running: Micros | null;
   machine: string;
-  state: string;
-  /** When the old one was told to go. */
-  told: Micros | null;
+  state: TaskStateName;
 }
 
-/** The slots that the last update has touched, in the order in which it did; empty when none is remembered. */
-export function updateOf(service: ServiceView, own: readonly TraceEvent[]): UpdatedSlot[] {
-  const began = own.findLast(({ kind }) => kind === 'service.update.started' || kind === 'service.update.rolled-back');
-  if (!began) return [];
-  const slots = new Map<string, UpdatedSlot & { task: string }>();
-  for (const event of own) {
-    if (event.id < began.id) continue;
-    const task = event.objects.find((ref) => ref.startsWith('task:')) ?? '';
-    const slot = Number(event.data?.slot ?? 0);
-    if (event.kind === 'task.created' && event.objects.includes(`service:${service.id}`))
-      slots.set(`${slot} ${task}`, {
-        task,
-        slot,
-        created: event.at,
-        running: null,
-        machine: '',
-        state: 'new',
-        told: null,
-      });
-    const known = slots.get(`${slot} ${task}`);
-    if (event.kind === 'task.state' && known) {
-      known.state = String(event.data?.state);
-      known.machine = String(event.data?.hostname ?? known.machine);
-      if (known.state === 'running') known.running ??= event.at;
+/** Returns the slots in the order in which the update reached them. `own` holds the service's events. */
+export function updateOf(own: readonly TraceEvent[]): UpdatedSlot[] {
+  const start = own.findLast(isKind('service.update.started', 'service.update.rolled-back'));
+  if (!start) return [];
+  const slots = new Map<string, UpdatedSlot>();
+  for (const { id, at, kind, data, objects } of own) {
+    if (id < start.id) continue;
+    const task = objectId(objects, 'task');
+    const known = slots.get(task);
+    if (kind === 'task.created' && (data.reasonCode?.code === 'update' || data.reasonCode?.code === 'rollback'))
+      slots.set(task, { task, slot: data.slot, created: at, running: null, machine: '', state: 'new' });
+    else if (kind === 'task.state' && known) {
+      known.state = data.state;
+      known.machine = data.hostname ?? known.machine;
+      if (data.state === 'running') known.running ??= at;
     }
-    if (event.kind === 'task.desired' && event.data?.to === 'shutdown' && !known)
-      for (const other of slots.values()) if (other.slot === slot && other.told === null) other.told = event.at;
   }
   return [...slots.values()];
 }

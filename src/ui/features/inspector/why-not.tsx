@@ -1,93 +1,57 @@
-/** `Why not on this machine?`: the scheduler's reason, and the smallest change that would bring the task there, tried on a copy of the world. */
+/** Answers "Why not on that node?" with the scheduler's reason, and with the smallest change that worked on a copy of the cluster. */
 import { t } from '@lingui/core/macro';
-import { useId, useState } from 'react';
-import type { Fault } from '../../../protocol/faults.ts';
+import { useState } from 'react';
 import type { Fit, TriedChange } from '../../../protocol/fit.ts';
-import { commandHost } from '../../actions/actions.ts';
-import { reasonText } from '../../narration/reason-text.ts';
-import { usePanels } from '../../state/panels.ts';
+import { perform } from '../../actions/effects.ts';
+import { Button } from '../../components/button.tsx';
+import { Menu } from '../../components/menu.tsx';
+import { dockerErrorText, rejectionText } from '../../narration/reasons.ts';
 import { taskWithId } from '../../state/rows.ts';
-import { typeCommand } from '../../state/terminal-sessions.ts';
-import { call, causeFault } from '../../state/worker-client.ts';
+import { call } from '../../state/worker-client.ts';
 import { useWorld } from '../../state/world.ts';
 
-export function WhyNot({ task, preferred }: { task: string; preferred?: string | undefined }) {
-  const here = useWorld((state) => taskWithId(state.snapshot, task)?.machine ?? null);
-  const names = useWorld((state) => state.snapshot?.nodes.map(({ machine }) => machine).join(' ') ?? '');
-  const [fit, setFit] = useState<Fit | 'trying' | null>(null);
-  const id = useId();
-  const others = [...new Set(names.split(' '))].filter((name) => name !== '' && name !== here);
-  const [chosen, setChosen] = useState(preferred);
-  const machine = chosen && others.includes(chosen) ? chosen : others[0];
-  if (!machine) return null;
-  const find = async () => {
-    setFit('trying');
-    setFit((await call<'make-fit'>({ call: 'make-fit', task, machine })).fit);
+export function WhyNot({ task }: { task: string }) {
+  /** The result, or a status message. */
+  const [outcome, setOutcome] = useState<Fit | string>('');
+  const { snapshot } = useWorld.getState();
+  const here = taskWithId(snapshot, task)?.machine;
+  const others = [...new Set(snapshot?.nodes.map(({ machine }) => machine))].filter((name) => name !== here);
+  if (others.length === 0) return null;
+  const test = (machine: string) => {
+    setOutcome(t`Testing changes on a copy of the cluster…`);
+    call<'make-fit'>({ call: 'make-fit', task, machine }).then(
+      ({ fit }) => setOutcome(fit ?? t`The task or the node no longer exists.`),
+      (error: Error) => setOutcome(dockerErrorText(error.message)),
+    );
   };
   return (
-    <div className="mt-3 border-t border-line pt-3">
-      <div className="flex flex-wrap items-center gap-2 text-small">
-        <label htmlFor={id}>{t`Why not on`}</label>
-        <select
-          id={id}
-          value={machine}
-          onChange={(event) => {
-            setChosen(event.target.value);
-            setFit(null);
-          }}
-          className="h-8 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
-        >
-          {others.map((name) => (
-            <option key={name}>{name}</option>
-          ))}
-        </select>
-        <button
-          type="button"
-          disabled={fit === 'trying'}
-          onClick={() => void find()}
-          className="h-8 rounded-control border border-line2 px-3 hover:bg-raise max-[720px]:h-11"
-        >
-          {t`What would change that?`}
-        </button>
-      </div>
-      <div role="status" className="mt-2 text-body">
-        {fit === 'trying' ? t`It is tried on a copy of the world.` : fit && <FitWords fit={fit} />}
+    <div className="mt-3">
+      <Menu
+        sections={[{ items: others.map((node) => ({ label: t`Why not on ${node}?`, onAction: () => test(node) })) }]}
+      >
+        {here ? t`Why not another node?` : t`What would fix this?`}
+      </Menu>
+      <div role="status" className="mt-2 text-body wrap-anywhere">
+        {typeof outcome === 'string' ? outcome : <FitResult fit={outcome} />}
       </div>
     </div>
   );
 }
 
-function FitWords({ fit }: { fit: Fit }) {
-  const { refusal, changes, machine, task, isHere } = fit;
-  if (isHere)
-    return (
-      <p>
-        {task} {t`is there.`}
-      </p>
-    );
+function FitResult({ fit }: { fit: Fit }) {
+  const { rejections, changes, machine: node, task, isHere } = fit;
+  if (isHere) return <p>{t`${task} is already on ${node}.`}</p>;
+  const isEligible = rejections.length === 0;
   return (
     <>
       <p>
-        {refusal ? (
-          <>
-            <b className="font-[650]">
-              {machine} {t`may not have it:`}
-            </b>{' '}
-            {reasonText(refusal.words)}
-            {refusal.also.map(([, words]) => t`, and ${reasonText(words)}`)}.
-          </>
-        ) : (
-          <>
-            <b className="font-[650]">
-              {t`It fits on`} {machine}
-              {';'}
-            </b>{' '}
-            {t`swarm preferred another, and does not move healthy tasks.`}
-          </>
-        )}
+        <b className="font-[650]">{isEligible ? t`${node} is eligible.` : t`${node} is not eligible.`}</b>{' '}
+        {isEligible
+          ? t`The scheduler preferred another node, and it does not move running tasks.`
+          : rejections.map(rejectionText).join(' ')}
       </p>
       {changes.length === 0 && (
-        <p className="mt-1 text-t2">{t`No single change of labels, sizes, ports or power helps.`}</p>
+        <p className="mt-1 text-t2">{t`No simple change to labels, reservations, ports or power would help.`}</p>
       )}
       {changes.map((change) => (
         <Change key={change.words} change={change} fit={fit} />
@@ -96,48 +60,33 @@ function FitWords({ fit }: { fit: Fit }) {
   );
 }
 
-const resultWords = ({ result, machine, seconds }: TriedChange, { task, machine: wanted }: Fit): string => {
-  if (result === 'here') return t`Tried on a copy: ${task} goes to ${wanted}, after ${seconds.toFixed(1)} s.`;
-  if (result === 'fits')
-    return t`Tried on a copy: it fits on ${wanted} then, and swarm prefers ${{ machine: String(machine) }}.`;
-  return t`Tried on a copy: ${machine ? t`it goes to ${machine}` : t`it stays where it is`}.`;
-};
+function resultText({ result, machine: chosen, seconds }: TriedChange, { task, machine: node }: Fit): string {
+  const time = seconds.toFixed(1);
+  if (!chosen) return t`In a test, ${task} was not rescheduled.`;
+  if (result === 'here') return t`In a test, ${task} was assigned to ${node} after ${time} s.`;
+  return result === 'fits'
+    ? t`In a test, ${node} became eligible, but the scheduler chose ${chosen}.`
+    : t`In a test, ${task} was assigned to ${chosen}.`;
+}
 
 function Change({ change, fit }: { change: TriedChange; fit: Fit }) {
   return (
-    <div className="mt-2 border-l-2 border-line2 pl-3">
-      <p>
-        {change.words.replace(/^./, (letter) => letter.toUpperCase())}. {resultWords(change, fit)}
-      </p>
-      {change.steps.map((step) => (
-        <p key={step} className="font-mono text-small break-words text-t2">
-          {step}
+    <div className="mt-2 rounded-card border border-line bg-stage px-3 py-2">
+      <p className="font-semibold">{change.words}</p>
+      {change.commands.map((command) => (
+        <p key={command} className="font-mono text-caption text-t2 select-text">
+          {command}
         </p>
       ))}
+      <p className="mt-1 text-small text-t2">{resultText(change, fit)}</p>
       {change.result !== 'not' && (
-        <button
-          type="button"
-          onClick={() => void carryOut(change.steps)}
-          className="mt-1 h-8 rounded-control border border-line2 px-3 text-small hover:bg-raise max-[720px]:h-11"
-        >
-          {t`Do it`}
-        </button>
+        <Button variant="primary" className="mt-2" onClick={() => void apply(change)}>{t`Apply`}</Button>
       )}
     </div>
   );
 }
 
-/** Commands are typed into a manager's terminal, faults are caused. */
-async function carryOut(steps: readonly string[]): Promise<void> {
-  for (const step of steps) {
-    const { snapshot } = useWorld.getState();
-    const host = snapshot && commandHost(snapshot, usePanels.getState().terminalHost);
-    if (step.startsWith('docker ') && host) {
-      usePanels.getState().set({ terminalHost: host });
-      typeCommand(host, step);
-    } else {
-      const [kind, machine] = step.split(' ');
-      await causeFault({ kind, machine } as Fault);
-    }
-  }
+async function apply({ faults, commands }: TriedChange): Promise<void> {
+  for (const fault of faults) await perform({ type: 'fault', fault });
+  for (const command of commands) await perform({ type: 'command', host: null, command });
 }

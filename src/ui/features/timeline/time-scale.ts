@@ -3,7 +3,7 @@
  * squeezed time.
  */
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
-import { isTold } from '../../narration/sentences.ts';
+import { isKeyEvent } from '../../narration/key-events.ts';
 
 /** A stretch that is squeezed to `kept`. */
 export interface Fold {
@@ -37,7 +37,7 @@ export function foldedScale(events: readonly TraceEvent[], latest: Micros, span:
     if (at - before > span * QUIET_SHARE) folds.push({ from: before + edge, to: at - edge, kept: span * KEPT_SHARE });
     before = Math.max(before, at);
   };
-  for (const event of events) if (isTold(event)) gapTo(event.at);
+  for (const event of events) if (isKeyEvent(event)) gapTo(event.at);
   gapTo(latest);
   return scaleOf(folds);
 }

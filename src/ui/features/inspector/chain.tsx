@@ -1,0 +1,74 @@
+/** Draws a chain of causes, oldest first. A step's time goes to that moment, and its text selects the event. */
+import { plural, t } from '@lingui/core/macro';
+import { useState } from 'react';
+import type { EventId, TraceEvent } from '../../../protocol/events.ts';
+import { lookAt } from '../../actions/time-control.ts';
+import { Button } from '../../components/button.tsx';
+import { namesOf } from '../../narration/facts.ts';
+import { isKeyEvent } from '../../narration/key-events.ts';
+import { sentenceOf } from '../../narration/sentences.ts';
+import { timeText } from '../../narration/time-text.ts';
+import { useWatched } from '../../state/watched.ts';
+import { useWorld } from '../../state/world.ts';
+import { withoutSmallSteps } from './why-chain.ts';
+
+export function Chain({ chain, ends }: { chain: readonly TraceEvent[]; ends: ReadonlySet<EventId> }) {
+  const [showsAll, setShowsAll] = useState(false);
+  const watched = useWatched();
+  const keySteps = withoutSmallSteps(chain, (event) => ends.has(event.id) || isKeyEvent(event));
+  const steps = showsAll ? chain : keySteps;
+  const hidden = chain.length - keySteps.length;
+  return (
+    <>
+      <ol aria-label={t`Chain of causes`} className="mt-2">
+        {steps.map((event, index) => (
+          <Step key={event.id} event={event} isLast={index === steps.length - 1} />
+        ))}
+      </ol>
+      {watched && chain[0]?.cause === 0 && (
+        <p className="mt-1 text-small text-t3">{t`A real swarm does not report any earlier cause.`}</p>
+      )}
+      {hidden > 0 && (
+        <Button variant="quiet" size="small" onClick={() => setShowsAll(!showsAll)} className="ml-[68px]">
+          {showsAll
+            ? t`Hide routine steps`
+            : plural(hidden, { one: 'Show # routine step', other: 'Show # routine steps' })}
+        </Button>
+      )}
+    </>
+  );
+}
+
+function Step({ event, isLast }: { event: TraceEvent; isLast: boolean }) {
+  const { lead, rest } = sentenceOf(event, namesOf(useWorld.getState().snapshot));
+  const time = timeText(event.at, 1);
+  const isInput = event.kind.startsWith('input.');
+  const mark = isInput
+    ? 'rotate-45 border-accent bg-accent'
+    : `rounded-full ${isLast ? 'border-t1 bg-t1' : 'border-t3 bg-chrome'}`;
+  return (
+    <li className="grid grid-cols-[minmax(56px,auto)_20px_minmax(0,1fr)] items-start">
+      <Button
+        variant="quiet"
+        size="small"
+        aria-label={t`Go to ${time}`}
+        tooltip={t`Go to ${time}`}
+        onClick={() => void lookAt({ event: event.id })}
+        className="px-1! font-mono text-caption!"
+      >
+        {time}
+      </Button>
+      <span aria-hidden="true" className="relative self-stretch">
+        {!isLast && <span className="absolute top-3 -bottom-3 left-[7.5px] w-px bg-line2" />}
+        <span className={`absolute top-2 left-1 size-2 border-[1.5px] ${mark}`} />
+      </span>
+      <button
+        type="button"
+        onClick={() => useWorld.getState().select(`event:${event.id}`)}
+        className="min-h-6 pt-0.5 pb-1.5 text-left text-body underline-offset-2 wrap-anywhere hover:underline max-[720px]:min-h-11"
+      >
+        <span className={isInput || isLast ? 'font-[650]' : ''}>{lead}</span> <span className="text-t2">{rest}</span>
+      </button>
+    </li>
+  );
+}

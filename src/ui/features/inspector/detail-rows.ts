@@ -1,0 +1,363 @@
+/** The rows of the Details tab. `main` is what a newcomer needs; `more` opens on demand. Rows without a value are not shown. */
+import { plural, t } from '@lingui/core/macro';
+import type { Micros, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import type {
+  ClusterView,
+  ContainerView,
+  MachineView,
+  NodeView,
+  QuorumView,
+  ServiceView,
+  Snapshot,
+  SwarmNetworkView,
+  TaskView,
+} from '../../../protocol/snapshot.ts';
+import { settingRows } from '../../narration/cluster-settings.ts';
+import {
+  errorText,
+  nodeStateText,
+  shortContainerName,
+  shortId,
+  shortImageName,
+  taskStateText,
+  withoutPrefixLength,
+} from '../../narration/docker-terms.ts';
+import { spanText, timeText } from '../../narration/time-text.ts';
+import { containerOfTask, refName, taskName, taskWithId } from '../../state/rows.ts';
+import type { Inspected } from './subject.ts';
+
+export interface DetailValue {
+  text: string;
+  /** The object that a click selects. */
+  ref?: ObjectRef;
+}
+
+export interface DetailRow {
+  name: string;
+  values: readonly DetailValue[];
+  style?: 'mono' | 'error';
+}
+
+export interface DetailRows {
+  main: DetailRow[];
+  more: DetailRow[];
+}
+
+/** Longer lists end with a count. */
+const MOST_VALUES = 24;
+
+type Text = string | false | null | undefined;
+const row = (name: string, ...texts: Text[]): DetailRow => ({
+  name,
+  values: texts.flatMap((text) => (text ? [{ text }] : [])),
+});
+const mono = (name: string, ...texts: Text[]): DetailRow => ({ ...row(name, ...texts), style: 'mono' });
+const pairs = (labels: Readonly<Record<string, string>> = {}): string[] =>
+  Object.entries(labels).map(([key, value]) => `${key}=${value}`);
+const nodeLink = (name: string): DetailValue => ({ text: name, ref: `machine:${name}` });
+const taskLink = (task: TaskView): DetailValue => ({ text: taskName(task), ref: `task:${task.id}` });
+const time = (at: Micros | null): Text => at !== null && timeText(at);
+const isCurrent = ({ desiredState }: TaskView): boolean =>
+  desiredState === 'running' || desiredState === 'ready' || desiredState === 'complete';
+
+function links(name: string, values: readonly DetailValue[]): DetailRow {
+  const count = values.length - MOST_VALUES;
+  return { name, values: count > 0 ? [...values.slice(0, MOST_VALUES), { text: t`and ${count} more` }] : values };
+}
+
+export function detailRowsOf(snapshot: Snapshot, inspected: Inspected): DetailRows {
+  const { main, more } = allRows(snapshot, inspected);
+  const isSet = ({ values }: DetailRow) => values.length > 0;
+  return { main: main.filter(isSet), more: more.filter(isSet) };
+}
+
+function allRows(snapshot: Snapshot, inspected: Inspected): DetailRows {
+  switch (inspected.kind) {
+    case 'machine':
+      return nodeRows(snapshot, inspected.machine, inspected.node);
+    case 'task':
+      return taskRows(snapshot, inspected.task);
+    case 'service':
+      return serviceRows(snapshot, inspected.service);
+    case 'network':
+      return networkRows(snapshot, inspected.network);
+    case 'container':
+      return containerRows(snapshot, inspected.machine, inspected.container);
+    case 'swarm':
+      return { main: quorumRows(inspected.quorum), more: inspected.cluster ? clusterRows(inspected.cluster) : [] };
+    case 'event':
+      return { main: eventRows(snapshot, inspected.event), more: [] };
+    case 'gone':
+      return { main: [], more: [] };
+  }
+}
+
+const raftRoles = { follower: t`Follower`, candidate: t`Candidate`, leader: t`Leader` };
+const reachabilities = { unknown: 'Unknown', unreachable: 'Unreachable', reachable: 'Reachable' };
+
+function nodeRows({ now, tasks }: Snapshot, machine: MachineView, node: NodeView | undefined): DetailRows {
+  const { raft, cpus } = machine;
+  const memory = Math.round(machine.memoryBytes / 2 ** 20);
+  const standalone = machine.containers.filter(({ taskId }) => taskId === null);
+  return {
+    main: [
+      mono(t`IP address`, machine.address),
+      row(t`Availability`, node && nodeStateText(node.availability)),
+      row(t`Raft role`, raft && raftRoleText(raftRoles[raft.role], raft.term)),
+      row(t`Role change`, node?.becomes && (node.becomes === 'manager' ? t`Being promoted` : t`Being demoted`)),
+      links(t`Tasks`, tasks.filter((task) => task.machine === machine.name && isCurrent(task)).map(taskLink)),
+      links(
+        t`Containers`,
+        standalone.map(({ id, name }) => ({ text: name, ref: `container:${id}` })),
+      ),
+      mono(t`Labels`, ...pairs(node?.labels)),
+    ],
+    more: [
+      mono(t`Node ID`, node?.id),
+      row(t`Status`, node && nodeStateText(node.state)),
+      row(t`Message`, node?.message),
+      row(
+        t`Manager status`,
+        node?.manager && (node.manager.leader ? 'Leader' : reachabilities[node.manager.reachability]),
+      ),
+      row(t`Resources`, plural(cpus, { one: `# CPU, ${memory} MiB`, other: `# CPUs, ${memory} MiB` })),
+      ...(machine.known === 'node' ? [] : hostRows(machine)),
+      links(t`Session with`, machine.sessionWith ? [nodeLink(machine.sessionWith)] : []),
+      row(t`Certificate`, node?.certificate && certificateText(node.certificate, now)),
+      mono(t`Engine labels`, ...pairs(node?.engineLabels)),
+      mono(t`Generic resources`, ...(node?.genericResources ?? []).map(({ kind, value }) => `${kind}=${value}`)),
+      row(t`Commit index`, raft && String(raft.commitIndex)),
+      row(t`Last applied`, raft && String(raft.lastApplied)),
+      row(t`Log entries`, raft && `${raft.firstIndex}–${raft.lastIndex}`),
+      links(t`Raft members`, (raft?.members ?? []).map(nodeLink)),
+      row(t`Secrets`, machine.secrets?.join(', ')),
+      row(t`Configs`, machine.configs?.join(', ')),
+    ],
+  };
+}
+
+const raftRoleText = (role: string, term: number): string => t`${role}, term ${term}`;
+
+/** The rows that a watched swarm's managers cannot report. */
+function hostRows({ power, downSince, daemon, cable, swarm, containers, volumes = [] }: MachineView): DetailRow[] {
+  const since = timeText(downSince ?? 0);
+  const volumeTexts = volumes
+    .filter(({ anonymous }) => !anonymous)
+    .map(({ name, empty, containers: mountedBy }) => {
+      const users = containers
+        .filter(({ id, state }) => state === 'running' && mountedBy.includes(id))
+        .map((one) => shortContainerName(one.name))
+        .join(', ');
+      if (users) return empty ? t`${name} (empty, used by ${users})` : t`${name} (has data, used by ${users})`;
+      return empty ? t`${name} (empty, unused)` : t`${name} (has data, unused)`;
+    });
+  return [
+    row(t`Power`, power ? t`On` : t`Off since ${since}`),
+    row(t`Docker daemon`, daemon),
+    row(t`Network`, cable ? t`Connected` : t`Disconnected`),
+    row(t`Swarm state`, swarm),
+    row(t`All containers`, String(containers.length)),
+    row(t`Local volumes`, ...volumeTexts),
+  ];
+}
+
+function certificateText({ expiresAt, renewing }: NonNullable<NodeView['certificate']>, now: Micros): string {
+  const span = spanText(Math.abs(expiresAt - now));
+  if (expiresAt <= now) return t`Expired ${span} ago`;
+  return renewing ? t`Expires in ${span}; renewal requested` : t`Expires in ${span}`;
+}
+
+function addressesRow({ network }: Snapshot, containerId: string | null): DetailRow {
+  const interfaces = network?.endpoints.find(({ container }) => container === containerId)?.interfaces ?? [];
+  return row(
+    t`IP addresses`,
+    ...interfaces
+      .filter(({ kind }) => kind !== 'gateway')
+      .map(({ address, networkName }) => `${withoutPrefixLength(address)} (${networkName})`),
+  );
+}
+
+function taskRows(snapshot: Snapshot, task: TaskView): DetailRows {
+  const container = containerOfTask(snapshot, task);
+  const successor = taskWithId(snapshot, task.successor);
+  const hasExited = task.exitCode !== null && container?.state !== 'running' && task.state !== 'running';
+  return {
+    main: [
+      { ...row(t`Error`, errorText(task.err)), style: 'error' },
+      links(t`Service`, task.serviceId ? [{ text: task.serviceName, ref: `service:${task.serviceId}` }] : []),
+      links(t`Node`, task.machine ? [nodeLink(task.machine)] : [{ text: t`Not assigned` }]),
+      mono(t`Image`, shortImageName(task.image)),
+      addressesRow(snapshot, task.containerId),
+      row(t`Health`, container?.health),
+      row(t`Exit code`, hasExited && String(task.exitCode)),
+      links(t`Replaced by`, successor ? [taskLink(successor)] : []),
+    ],
+    more: [
+      mono(t`Task ID`, task.id),
+      row(t`Current state`, taskStateText(task.state)),
+      row(t`Desired state`, taskStateText(task.desiredState)),
+      row(t`Message`, task.message),
+      row(t`Slot`, task.slot > 0 && String(task.slot)),
+      links(
+        t`Container`,
+        task.containerId ? [{ text: shortId(task.containerId), ref: container && `container:${container.id}` }] : [],
+      ),
+      row(t`Container state`, container?.state),
+      row(t`Created`, time(task.createdAt)),
+      row(t`Last change`, time(task.since)),
+      mono(t`Pinned image`, task.image !== shortImageName(task.image) && task.image),
+    ],
+  };
+}
+
+/** A service that publishes a port through the routing mesh is on the ingress network without naming it. */
+const isAttached = ({ networks = [], ports }: ServiceView, { id, ingress }: SwarmNetworkView): boolean =>
+  networks.some((one) => one.id === id) || (ingress && ports.some(({ mode }) => mode === 'ingress'));
+
+function serviceRows({ tasks, networks = [], network }: Snapshot, service: ServiceView): DetailRows {
+  const { left, updateStatus } = service;
+  const virtualIps = (network?.balancers ?? [])
+    .filter((one) => one.service === service.id)
+    .map(({ virtualIp }) => virtualIp);
+  return {
+    main: [
+      mono(t`Image`, shortImageName(service.image)),
+      row(t`Mode`, service.mode),
+      mono(
+        t`Ports`,
+        ...service.ports.map(({ published, target, protocol, mode }) => `${published}→${target}/${protocol} (${mode})`),
+      ),
+      links(
+        t`Networks`,
+        networks
+          .filter((one) => isAttached(service, one))
+          .map(({ id, name }) => ({ text: name, ref: `network:${id}` })),
+      ),
+      links(
+        t`Tasks`,
+        tasks
+          .filter((task) => task.serviceId === service.id && isCurrent(task))
+          .sort((a, b) => a.slot - b.slot)
+          .map(taskLink),
+      ),
+      row(
+        t`Not restarted`,
+        left ? plural(left, { one: '# task (restart policy)', other: '# tasks (restart policy)' }) : null,
+      ),
+      row(t`Update`, updateStatus?.message || updateStatus?.state),
+    ],
+    more: [
+      mono(t`Service ID`, service.id),
+      row(t`Stack`, service.stack),
+      mono(t`Virtual IPs`, ...new Set(virtualIps)),
+      mono(t`Mounts`, ...(service.mounts ?? []).map(({ type, source, target }) => `${source || type}:${target}`)),
+      mono(t`Labels`, ...pairs(service.labels)),
+      mono(t`Pinned image`, service.image !== shortImageName(service.image) && service.image),
+    ],
+  };
+}
+
+function networkRows({ services, network: view }: Snapshot, network: SwarmNetworkView): DetailRows {
+  const overlays = view?.overlays.filter((one) => one.network === network.id) ?? [];
+  const [overlay] = overlays;
+  const endpoints = (view?.endpoints ?? []).flatMap(({ container, task, name, interfaces }): DetailValue[] => {
+    const address = interfaces.find((one) => one.network === network.id)?.address;
+    return address
+      ? [
+          {
+            text: `${shortContainerName(name)} (${withoutPrefixLength(address)})`,
+            ref: task ? `task:${task}` : `container:${container}`,
+          },
+        ]
+      : [];
+  });
+  const yesNo = (is: boolean) => (is ? t`Yes` : t`No`);
+  return {
+    main: [
+      mono(t`Subnet`, network.subnet),
+      links(
+        t`Services`,
+        services
+          .filter((service) => isAttached(service, network))
+          .map(({ id, name }) => ({ text: name, ref: `service:${id}` })),
+      ),
+      links(
+        t`Nodes`,
+        overlays.map(({ machine }) => nodeLink(machine)),
+      ),
+      links(
+        t`Containers`,
+        endpoints.sort((a, b) => a.text.localeCompare(b.text, 'en', { numeric: true })),
+      ),
+    ],
+    more: [
+      mono(t`Network ID`, network.id),
+      row(t`Driver`, network.driver),
+      row(t`Stack`, network.stack),
+      row(t`Internal`, yesNo(network.internal)),
+      row(t`Encrypted`, overlay && yesNo(overlay.encrypted)),
+      row(t`VXLAN ID (VNI)`, overlay && String(overlay.vni)),
+      row('MTU', overlay && String(overlay.mtu)),
+    ],
+  };
+}
+
+function containerRows(snapshot: Snapshot, machine: MachineView, container: ContainerView): DetailRows {
+  const task = taskWithId(snapshot, container.taskId);
+  return {
+    main: [
+      mono(t`Image`, shortImageName(container.image)),
+      links(t`Node`, [nodeLink(machine.name)]),
+      links(t`Task`, task ? [taskLink(task)] : container.taskId ? [] : [{ text: t`None; Swarm does not manage it` }]),
+      addressesRow(snapshot, container.id),
+      row(t`Health`, container.health),
+      row(t`Exit code`, container.state === 'exited' && String(container.exitCode)),
+    ],
+    more: [
+      mono(t`Container ID`, container.id),
+      row(t`Started`, time(container.startedAt)),
+      row(t`Finished`, time(container.finishedAt)),
+    ],
+  };
+}
+
+function quorumRows({ members, needed, leader, term, leaderlessSince }: QuorumView): DetailRow[] {
+  const total = members.length;
+  const nodes = (isReachable: boolean) =>
+    members.filter(({ reachable }) => reachable === isReachable).map(({ machine }) => nodeLink(machine));
+  return [
+    links(t`Leader`, leader ? [nodeLink(leader)] : []),
+    row(t`No leader since`, time(leaderlessSince)),
+    row(t`Term`, String(term)),
+    row(t`Quorum`, plural(total, { one: `${needed} of # manager`, other: `${needed} of # managers` })),
+    links(t`Reachable`, nodes(true)),
+    links(t`Unreachable`, nodes(false)),
+  ];
+}
+
+function clusterRows({ settings, rootDigest, rootRotation, addressPools, subnetSize }: ClusterView): DetailRow[] {
+  const total = rootRotation?.nodes ?? 0;
+  const done = total - (rootRotation?.left ?? 0);
+  return [
+    ...settingRows(settings).map(({ name, value }) => row(name, value)),
+    mono(t`Root CA digest`, rootDigest),
+    row(t`Root CA rotation`, rootRotation && t`Certificates renewed: ${done} of ${total}`),
+    mono(t`Address pools`, ...addressPools),
+    mono(t`Subnet size`, `/${subnetSize}`),
+  ];
+}
+
+function eventRows(snapshot: Snapshot, { id, kind, at, cause, machine, objects, data }: TraceEvent): DetailRow[] {
+  return [
+    mono(t`Event`, `#${id}`),
+    mono(t`Kind`, kind),
+    mono(t`Time`, timeText(at, 6)),
+    links(t`Cause`, cause > 0 ? [{ text: `#${cause}`, ref: `event:${cause}` }] : []),
+    links(t`Node`, machine ? [nodeLink(machine)] : []),
+    links(
+      t`Objects`,
+      objects.map((ref) => ({ text: refName(snapshot, ref), ref })),
+    ),
+    ...Object.entries(data).map(([key, value]) => mono(key, typeof value === 'string' ? value : JSON.stringify(value))),
+  ];
+}

@@ -1,0 +1,68 @@
+/** The Details tab: the main properties, the questions that Why can answer, and the remaining properties on demand. */
+import { t } from '@lingui/core/macro';
+import { History } from 'lucide-react';
+import type { ReactNode } from 'react';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { lookAt } from '../../actions/time-control.ts';
+import { Button } from '../../components/button.tsx';
+import { type DetailRow, detailRowsOf } from './detail-rows.ts';
+import { ObjectLink } from './object-link.tsx';
+import type { Inspected } from './subject.ts';
+
+export function Details({
+  snapshot,
+  inspected,
+  children,
+}: {
+  snapshot: Snapshot;
+  inspected: Inspected;
+  children?: ReactNode;
+}) {
+  const { main, more } = detailRowsOf(snapshot, inspected);
+  return (
+    <>
+      <Rows rows={main} />
+      {children}
+      {more.length > 0 && (
+        <details className="mt-3">
+          <summary className="cursor-pointer py-1 text-body text-t2 hover:text-t1 max-[720px]:py-3">
+            {inspected.kind === 'swarm' ? t`Swarm settings` : t`More details`}
+          </summary>
+          <Rows rows={more} />
+          {inspected.kind === 'task' && (
+            <Button icon={History} className="mt-2" onClick={() => void lookAt({ at: inspected.task.createdAt })}>
+              {t`Go to its creation`}
+            </Button>
+          )}
+        </details>
+      )}
+    </>
+  );
+}
+
+const styles = { mono: 'font-mono text-small', error: 'text-danger' };
+
+function Rows({ rows }: { rows: readonly DetailRow[] }) {
+  return (
+    <dl className="grid grid-cols-[104px_minmax(0,1fr)] items-baseline gap-x-3 gap-y-0.5 text-body leading-6">
+      {rows.map(({ name, values, style }) => (
+        <div key={name} className="contents">
+          <dt className="text-small leading-5 text-t3 wrap-anywhere">{name}</dt>
+          <dd
+            className={`flex flex-wrap items-baseline gap-x-3 wrap-anywhere select-text ${style ? styles[style] : ''}`}
+          >
+            {values.map(({ text, ref }) =>
+              ref ? (
+                <ObjectLink key={ref} to={ref}>
+                  {text}
+                </ObjectLink>
+              ) : (
+                <span key={text}>{text}</span>
+              ),
+            )}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

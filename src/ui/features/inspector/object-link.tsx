@@ -1,0 +1,27 @@
+/** The name of an object as a link: a click selects it, and hover or focus highlights it in the view. */
+import type { ReactNode } from 'react';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import { useWorld } from '../../state/world.ts';
+
+export function ObjectLink({ to, children }: { to: ObjectRef; children: ReactNode }) {
+  const hover = (ref: ObjectRef | null) => () => useWorld.getState().setHover(ref);
+  const select = () => {
+    useWorld.getState().setHover(null);
+    useWorld.getState().select(to);
+    // The link disappears with the selection, so the heading takes the focus.
+    document.getElementById('inspector-title')?.focus();
+  };
+  return (
+    <button
+      type="button"
+      onClick={select}
+      onMouseEnter={hover(to)}
+      onMouseLeave={hover(null)}
+      onFocus={hover(to)}
+      onBlur={hover(null)}
+      className="min-h-6 min-w-6 text-left text-t1 underline decoration-line2 underline-offset-2 wrap-anywhere hover:decoration-t1 max-[720px]:min-h-11 max-[720px]:min-w-11"
+    >
+      {children}
+    </button>
+  );
+}

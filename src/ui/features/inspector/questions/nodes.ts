@@ -1,0 +1,61 @@
+/** Questions about a node, with anything abnormal first. */
+import { t } from '@lingui/core/macro';
+import { type EventKind, type EventLane, isKind } from '../../../../protocol/events.ts';
+import type { MachineView, NodeView } from '../../../../protocol/snapshot.ts';
+import { nodeStateText, withoutPrefixLength } from '../../../narration/docker-terms.ts';
+import { laneOf } from '../../../narration/lanes.ts';
+import { asked, type Known, newestOwn, problem, type Question } from './question.ts';
+import { behind, leadership, noLeader, refusedVote } from './raft.ts';
+
+/** Tasks and networks have questions of their own. */
+const nodeLanes: readonly EventLane[] = ['you', 'raft', 'nodes'];
+
+export function nodeQuestions(machine: MachineView, row: NodeView | undefined, known: Known): Question[] {
+  const node = machine.name;
+  const state = stateQuestions(machine, row, known);
+  const attached = known.own.findLast(isKind('node.attached'));
+  const address = withoutPrefixLength(attached?.data.addresses[0] ?? '');
+  return [
+    ...(machine.role === 'manager' && machine.power ? noLeader(known) : []),
+    ...state,
+    ...behind(machine, known),
+    ...(state.length > 0
+      ? []
+      : asked(
+          known,
+          t`What happened to ${node} most recently?`,
+          newestOwn(known, ({ kind }) => nodeLanes.includes(laneOf(kind))),
+        )),
+    ...refusedVote(machine, known),
+    ...asked(
+      known,
+      t`Why does ${node} have the address ${address}?`,
+      address ? attached : undefined,
+      t`The node's load balancer uses ${address} to forward requests to tasks on an overlay network.`,
+    ),
+  ];
+}
+
+function stateQuestions(machine: MachineView, row: NodeView | undefined, known: Known): Question[] {
+  const { name: node } = machine;
+  const { own } = known;
+  const here = (kind: EventKind) => own.findLast((event) => event.kind === kind && event.machine === node);
+  const statusChange = own.findLast(({ kind, data }) => kind === 'node.state' && data.state === row?.state);
+  const availability = nodeStateText(row?.availability ?? 'active');
+  const disconnected = own.findLast(({ kind, data }) => kind === 'input.fault' && data.kind === 'cable-cut');
+  return [
+    row?.state === 'down' ? problem(known, t`Why is ${node} Down?`, statusChange) : [],
+    machine.power ? [] : asked(known, t`Why is ${node} powered off?`, here('machine.power-off')),
+    machine.cable ? [] : asked(known, t`Why is ${node} disconnected?`, disconnected),
+    row?.state === 'unknown' ? problem(known, t`Why is the status of ${node} Unknown?`, statusChange) : [],
+    machine.swarm === 'locked' ? problem(known, t`Why is ${node} locked?`, here('swarm.locked')) : [],
+    machine.swarm === 'error' ? problem(known, t`Why can ${node} not rejoin?`, here('swarm.expired')) : [],
+    machine.isLeader ? leadership(known) : [],
+    machine.raft?.role === 'candidate'
+      ? problem(known, t`Why is ${node} a candidate?`, here('raft.election.started'))
+      : [],
+    row && row.availability !== 'active'
+      ? asked(known, t`Why is ${node} set to ${availability}?`, own.findLast(isKind('node.availability')))
+      : [],
+  ].flat();
+}

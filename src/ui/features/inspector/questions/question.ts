@@ -1,0 +1,43 @@
+/** A question about an object, with the events and figures that answer it. */
+import type { TraceEvent } from '../../../../protocol/events.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { isKeyEvent } from '../../../narration/key-events.ts';
+import { conditionsOf } from '../conditions.ts';
+
+export interface Question {
+  question: string;
+  /** The event that the chain of causes ends in. */
+  event: TraceEvent;
+  /** The ends of other chains that belong to the answer. */
+  also: readonly TraceEvent[];
+  /** Sentences about the current state, which no event holds. */
+  facts: readonly string[];
+  /** Something is wrong, so Details shows the end of the answer at once. */
+  isProblem?: boolean;
+}
+
+/** The material for answers: all remembered events, and those about the object. Both are oldest first. */
+export interface Known {
+  snapshot: Snapshot;
+  events: readonly TraceEvent[];
+  own: readonly TraceEvent[];
+}
+
+/** Returns the question if there is an event that answers it. */
+export function asked(
+  { events }: Pick<Known, 'events'>,
+  question: string,
+  event: TraceEvent | undefined,
+  ...facts: string[]
+): Question[] {
+  return event ? [{ question, event, also: conditionsOf(event, events), facts }] : [];
+}
+
+export const problem = (...args: Parameters<typeof asked>): Question[] =>
+  asked(...args).map((question) => ({ ...question, isProblem: true }));
+
+/** Returns the object's newest key event that matches. */
+export const newestOwn = (
+  { own }: Known,
+  matches: (event: TraceEvent) => boolean = () => true,
+): TraceEvent | undefined => own.findLast((event) => isKeyEvent(event) && matches(event));

@@ -1,0 +1,125 @@
+/** The inspector's heading: what kind of object is selected, its name, and its state in one line. */
+import { t } from '@lingui/core/macro';
+import type { MachineView, NodeView, QuorumView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
+import { nodeStateText, shortContainerName, shortId, taskStateText } from '../../narration/docker-terms.ts';
+import { namesOf } from '../../narration/facts.ts';
+import { sentenceOf } from '../../narration/sentences.ts';
+import { timeText } from '../../narration/time-text.ts';
+import { machineNamed, splitRef, taskName } from '../../state/rows.ts';
+import { reallyRunning } from '../../state/running-count.ts';
+import type { Inspected } from './subject.ts';
+
+interface Status {
+  status: string;
+  isFailing: boolean;
+}
+
+export interface Summary extends Status {
+  type: string;
+  title: string;
+}
+
+const fine = (status: string): Status => ({ status, isFailing: false });
+const failing = (status: string): Status => ({ status, isFailing: true });
+
+export function summaryOf(snapshot: Snapshot, inspected: Inspected): Summary {
+  switch (inspected.kind) {
+    case 'machine':
+      return { type: t`Node`, title: inspected.machine.name, ...nodeStatus(inspected.machine, inspected.node) };
+    case 'task':
+      return {
+        type: t`Task`,
+        title: taskName(inspected.task),
+        ...taskStatus(inspected.task, machineNamed(snapshot, inspected.task.machine)),
+      };
+    case 'service':
+      return {
+        type: t`Service`,
+        title: inspected.service.name,
+        ...serviceStatus(inspected.service, reallyRunning(snapshot, inspected.service)),
+      };
+    case 'container': {
+      const { name: node, power } = inspected.machine;
+      const { name, state } = inspected.container;
+      return {
+        type: t`Container`,
+        title: shortContainerName(name),
+        ...(power ? fine(t`State on ${node}: ${state}`) : failing(t`${node} is powered off.`)),
+      };
+    }
+    case 'network': {
+      const { name, ingress, subnet, driver } = inspected.network;
+      const type = driver === 'overlay' ? t`Overlay network` : t`Network`;
+      if (ingress)
+        return { type, title: name, ...fine(t`Carries requests from published ports to tasks (routing mesh).`) };
+      return {
+        type,
+        title: name,
+        ...(subnet || driver !== 'overlay'
+          ? fine(t`Containers on it reach each other by name.`)
+          : failing(t`Waiting for a subnet`)),
+      };
+    }
+    case 'swarm':
+      return { type: t`Swarm`, title: t`Quorum and settings`, ...quorumStatus(inspected.quorum) };
+    case 'event': {
+      const time = timeText(inspected.event.at);
+      const { lead, rest } = sentenceOf(inspected.event, namesOf(snapshot));
+      return { type: t`Event at ${time}`, title: lead, ...fine(rest) };
+    }
+    case 'gone': {
+      const { kind, id } = splitRef(inspected.ref);
+      const isEvent = kind === 'event';
+      return {
+        type: isEvent ? t`Event` : t`Not found`,
+        title: `${kind} ${shortId(id)}`,
+        ...fine(isEvent ? t`This event is no longer in the log.` : t`It does not exist at this time.`),
+      };
+    }
+  }
+}
+
+/** Lists faults first, then the role, then what the managers report. */
+export function nodeStatus(machine: MachineView, node: NodeView | undefined): Status {
+  const faults = [
+    !machine.power && t`Powered off`,
+    machine.power && machine.daemon === 'stopped' && t`Daemon stopped`,
+    machine.troubles?.paused && t`Daemon frozen`,
+    !machine.cable && t`Disconnected`,
+    machine.swarm === 'locked' && t`Locked`,
+    machine.swarm === 'error' && t`Swarm error`,
+  ].filter((fault) => typeof fault === 'string');
+  if (!node) return { status: [...faults, t`Not in a swarm`].join(' · '), isFailing: faults.length > 0 };
+  const role = machine.isLeader ? t`Leader` : node.role === 'manager' ? t`Manager` : t`Worker`;
+  const state = faults.length > 0 && node.state === 'ready' ? t`Still listed as Ready` : nodeStateText(node.state);
+  const availability = node.availability === 'active' ? [] : [nodeStateText(node.availability)];
+  return {
+    status: [...faults, role, state, ...availability].join(' · '),
+    isFailing: faults.length > 0 || node.state === 'down',
+  };
+}
+
+export function taskStatus(task: TaskView, host: MachineView | undefined): Status {
+  const node = task.machine;
+  const [state, desired] = [taskStateText(task.state), taskStateText(task.desiredState)];
+  if (node && host && !host.power && task.state === 'running')
+    return failing(t`${node} is powered off, but the managers still list this task as Running.`);
+  const isFailing = task.state === 'failed' || task.state === 'rejected' || task.err !== '';
+  if (task.state !== task.desiredState)
+    return { status: t`Current state: ${state}. Desired state: ${desired}.`, isFailing };
+  return { status: node ? t`${state} on ${node}` : state, isFailing };
+}
+
+function serviceStatus({ running: counted, desired, completed }: ServiceView, running: number): Status {
+  if (completed !== undefined) return fine(t`Completed: ${completed} of ${desired}. Running: ${counted}.`);
+  if (running < counted) return failing(t`${running} of ${desired} running. The managers still count ${counted}.`);
+  return { status: t`${counted} of ${desired} running`, isFailing: counted < desired };
+}
+
+function quorumStatus({ members, needed, leader }: QuorumView): Status {
+  if (members.filter(({ reachable }) => reachable).length < needed)
+    return failing(t`No quorum. The swarm accepts no changes.`);
+  return leader
+    ? fine(t`${leader} is the leader.`)
+    : failing(t`No leader. The swarm accepts no changes until one is elected.`);
+}

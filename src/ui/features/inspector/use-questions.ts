@@ -1,0 +1,57 @@
+/** Fetches an object's events from the worker and derives the questions that they answer. */
+import { useCallback, useEffect, useMemo, useState } from 'react';
+import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import { isKeyEvent } from '../../narration/key-events.ts';
+import { laneOf } from '../../narration/lanes.ts';
+import { useThrottled } from '../../state/hooks.ts';
+import { fetchEvents } from '../../state/worker-client.ts';
+import { eventsShown, subscribeToEvents, useWorld } from '../../state/world.ts';
+import { type Question, questionsOf } from './questions.ts';
+import { type Inspected, objectsOf } from './subject.ts';
+
+export interface KnownQuestions {
+  /** The object's events, oldest first. */
+  own: readonly TraceEvent[];
+  questions: readonly Question[];
+  /** False until the worker has answered. */
+  isLoaded: boolean;
+}
+
+const MOST_OWN_EVENTS = 4000;
+/** How far back the page looks for news about the object. */
+const RECENT_EVENTS = 2000;
+const REFRESH_MS = 300;
+const noEvents: readonly TraceEvent[] = [];
+
+/** The caller is remounted for each selection. While `isShown` is false, nothing is fetched or derived. */
+export function useQuestions(inspected: Inspected, isShown: boolean): KnownQuestions {
+  const key = objectsOf(inspected).join(' ');
+  const objects = useMemo(() => (key ? (key.split(' ') as ObjectRef[]) : []), [key]);
+  const readNewest = useCallback(() => newestAbout(eventsShown(useWorld.getState()), objects), [objects]);
+  const newest = useThrottled(subscribeToEvents, readNewest, REFRESH_MS);
+  const [own, setOwn] = useState<readonly TraceEvent[] | null>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a change of `newest` means that the object has new events.
+  useEffect(() => {
+    if (!isShown) return;
+    let isCurrent = true;
+    void Promise.all(objects.map((object) => fetchEvents({ object, limit: MOST_OWN_EVENTS }))).then((lists) => {
+      const byId = new Map(lists.flat().map((event) => [event.id, event]));
+      if (isCurrent) setOwn([...byId.values()].sort((a, b) => a.id - b.id));
+    });
+    return () => {
+      isCurrent = false;
+    };
+  }, [objects, newest, isShown]);
+  const state = useWorld.getState();
+  const { snapshot } = state;
+  const questions =
+    isShown && own && snapshot ? questionsOf(inspected, { snapshot, events: eventsShown(state), own }) : [];
+  return { own: own ?? noEvents, questions, isLoaded: own !== null };
+}
+
+/** Returns the id of the newest key event about these objects. Without objects, any Raft event counts. */
+function newestAbout(events: readonly TraceEvent[], objects: readonly ObjectRef[]): EventId {
+  const isAbout = (event: TraceEvent) =>
+    objects.length === 0 ? laneOf(event.kind) === 'raft' : event.objects.some((ref) => objects.includes(ref));
+  return events.slice(-RECENT_EVENTS).findLast((event) => isKeyEvent(event) && isAbout(event))?.id ?? 0;
+}

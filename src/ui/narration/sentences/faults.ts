@@ -1,0 +1,114 @@
+/** Sentences for the faults that the user injects. */
+import { plural, t } from '@lingui/core/macro';
+import type { Fault } from '../../../protocol/faults.ts';
+import type { Names } from '../facts.ts';
+import { listed, type Sentence, say } from '../sentence.ts';
+import { spanText } from '../time-text.ts';
+
+/** Larger groups are counted instead of named. */
+const MOST_NAMED = 4;
+
+export function faultSentence(fault: Fault, names: Names): Sentence {
+  if ('machines' in fault) return groupSentence(fault);
+  if ('from' in fault) return linkSentence(fault);
+  const node = fault.machine;
+  switch (fault.kind) {
+    case 'power-off':
+      return say(t`You powered off ${node}.`);
+    case 'power-on':
+      return say(t`You powered on ${node}.`);
+    case 'machine-create':
+      return say(t`You created the host ${node}.`, t`It is not in a swarm yet.`);
+    case 'machine-remove':
+      return say(t`You deleted the host ${node}.`);
+    case 'daemon-stop':
+      return say(t`You stopped the Docker daemon on ${node}.`);
+    case 'daemon-start':
+      return say(t`You started the Docker daemon on ${node}.`);
+    case 'daemon-restart':
+      return say(t`You restarted the Docker daemon on ${node}.`);
+    case 'daemon-pause':
+      return say(t`You froze the Docker daemon on ${node}.`, t`Its containers keep running.`);
+    case 'daemon-resume':
+      return say(t`You resumed the Docker daemon on ${node}.`);
+    case 'cable-cut':
+      return say(t`You disconnected ${node} from the network.`);
+    case 'cable-mend':
+      return say(t`You reconnected ${node} to the network.`);
+    case 'port-close':
+    case 'port-open': {
+      const port = `${fault.port}/${fault.protocol}`;
+      return fault.kind === 'port-open'
+        ? say(t`You unblocked port ${port} on ${node}.`)
+        : say(t`You blocked port ${port} on ${node}.`, blockedPorts[port] ?? '');
+    }
+    case 'clock-rate': {
+      const { rate } = fault;
+      return say(
+        t`You set the clock of ${node} to ${rate}× speed.`,
+        t`Its heartbeats, election timeouts and delays follow that clock.`,
+      );
+    }
+    case 'clock-jump': {
+      const span = spanText(Math.abs(fault.seconds) * 1e6);
+      return say(
+        fault.seconds < 0
+          ? t`You set the clock of ${node} back by ${span}.`
+          : t`You set the clock of ${node} ahead by ${span}.`,
+        t`This changes its timestamps, but not its timers.`,
+      );
+    }
+    case 'clock-mend':
+      return say(t`You corrected the clock of ${node}.`);
+    case 'disk-slow': {
+      const { syncMs } = fault;
+      return say(
+        t`You slowed the disk of ${node} to ${syncMs} ms per write.`,
+        t`A manager acknowledges a log entry only after writing it to disk.`,
+      );
+    }
+    case 'disk-full':
+      return say(
+        t`You filled the disk of ${node}.`,
+        t`Containers keep running. A manager stops at its next log write.`,
+      );
+    case 'disk-mend':
+      return say(t`You repaired the disk of ${node}.`);
+    case 'disk-lost':
+      return say(fault.what === 'raft' ? t`You deleted the Raft data of ${node}.` : t`You wiped the disk of ${node}.`);
+    case 'container-crash': {
+      const task = names.container?.(fault.container);
+      return say(task ? t`You crashed the container of ${task}.` : t`You crashed a container on ${node}.`);
+    }
+  }
+}
+
+const blockedPorts: Readonly<Record<string, string>> = {
+  '4789/udp': t`Overlay traffic (VXLAN) from other nodes can no longer reach it.`,
+  '7946/udp': t`Gossip probes over UDP can no longer reach it.`,
+  '7946/tcp': t`Other nodes can no longer sync their gossip state with it.`,
+  '2377/tcp': t`Other nodes can no longer reach it as a manager.`,
+};
+
+function linkSentence({ kind, from, to }: Extract<Fault, { from: string }>): Sentence {
+  switch (kind) {
+    case 'link-cut':
+      return say(t`You cut the link from ${from} to ${to}.`);
+    case 'link-mend':
+      return say(t`You restored the link from ${from} to ${to}.`);
+    case 'link-quality':
+      return say(t`You changed the link quality between ${from} and ${to}.`);
+    case 'link-clog':
+      return say(t`You congested the link from ${from} to ${to}.`);
+    case 'link-unclog':
+      return say(t`You cleared the congestion from ${from} to ${to}.`);
+  }
+}
+
+function groupSentence({ kind, machines }: Extract<Fault, { machines: string[] }>): Sentence {
+  const count = machines.length;
+  const nodes = count > MOST_NAMED ? plural(count, { one: '# node', other: '# nodes' }) : listed(machines);
+  return say(
+    kind === 'partition' ? t`You partitioned ${nodes} from the rest.` : t`You restored all links of ${nodes}.`,
+  );
+}

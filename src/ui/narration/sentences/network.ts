@@ -1,0 +1,96 @@
+/** Sentences for networks, gossip and lost messages. */
+import { plural, t } from '@lingui/core/macro';
+import type { NetworkPayloads } from '../../../protocol/event-payloads.ts';
+import { shortContainerName, withoutPrefixLength } from '../docker-terms.ts';
+import type { SentenceTable } from '../facts.ts';
+import { messageName } from '../message-names.ts';
+import { linkFailureText } from '../reasons.ts';
+import { listed, say } from '../sentence.ts';
+
+/** Says that `count` nodes learned the same news about an endpoint. */
+export function endpointNewsText(
+  { what, name, address, network }: NetworkPayloads['gossip.endpoint'],
+  host: string,
+  count = 1,
+): string {
+  const task = shortContainerName(name);
+  switch (what) {
+    case 'new':
+    case 'changed':
+      return plural(count, {
+        one: `${host} learned the IP of ${task} on ${network}, ${address} (gossip).`,
+        other: `# nodes learned the IP of ${task} on ${network}, ${address} (gossip).`,
+      });
+    case 'disabled':
+      return plural(count, {
+        one: `${host} learned that ${task} takes no new connections on ${network} (gossip).`,
+        other: `# nodes learned that ${task} takes no new connections on ${network} (gossip).`,
+      });
+    case 'gone':
+      return plural(count, {
+        one: `${host} dropped the endpoint of ${task} on ${network} (gossip).`,
+        other: `# nodes dropped the endpoint of ${task} on ${network} (gossip).`,
+      });
+  }
+}
+
+export const networkSentences: SentenceTable<NetworkPayloads> = {
+  'network.created': ({ name }) => say(t`The network ${name} was created.`),
+  'network.removed': ({ name }) => say(t`The network ${name} was removed.`),
+  'network.allocated': ({ name, subnet }) =>
+    say(
+      subnet
+        ? t`The network ${name} was allocated the subnet ${subnet}.`
+        : t`The network ${name} is local to each node and needs no subnet.`,
+    ),
+  'network.present': ({ name, vni }, { host }) => say(t`${host} joined the overlay network ${name} (VNI ${vni}).`),
+  'network.absent': ({ name }, { host }) =>
+    say(t`${host} left the overlay network ${name}.`, t`No task on this node uses it any more.`),
+  'network.keys': (_, { host }) => say(t`${host} received the network encryption keys.`),
+  'node.attached': (attachment, { node }) => {
+    const count = attachment.addresses.length;
+    const addresses = listed(attachment.addresses.map(withoutPrefixLength));
+    if (count === 0) return say(t`${node} released its overlay IP addresses.`);
+    return say(
+      plural(count, {
+        one: `${node} has the overlay IP address ${addresses}.`,
+        other: `${node} has the overlay IP addresses ${addresses}.`,
+      }),
+    );
+  },
+  'attachment.created': ({ network }, { node }) =>
+    say(t`A standalone container on ${node} was attached to ${network}.`),
+  'attachment.removed': (_, { node }) =>
+    say(t`A standalone container on ${node} was detached from an overlay network.`),
+  'endpoint.enabled': ({ name }, { host }) => {
+    const task = shortContainerName(name);
+    return say(t`${task} on ${host} now accepts connections.`);
+  },
+  'endpoint.disabled': ({ name }, { host }) => {
+    const task = shortContainerName(name);
+    return say(t`${task} on ${host} no longer accepts new connections.`);
+  },
+  'gossip.member.alive': ({ machine: member }, { host }) => say(t`${host} marked ${member} as alive (gossip).`),
+  'gossip.member.suspect': ({ machine: member }, { host }) =>
+    say(t`${host} suspects that ${member} has failed (gossip).`, t`Direct and indirect probes got no reply.`),
+  'gossip.member.failed': ({ machine: member }, { host }) =>
+    say(t`${host} marked ${member} as failed (gossip).`, t`It stops sending traffic to the tasks there.`),
+  'gossip.member.left': ({ machine: member }, { host }) => say(t`${host} learned that ${member} has left (gossip).`),
+  'gossip.endpoint': (news, { host }) => {
+    if (!news.own) return say(endpointNewsText(news, host));
+    const { address, network } = news;
+    const task = shortContainerName(news.name);
+    const isUp = news.what === 'new' || news.what === 'changed';
+    return say(
+      isUp
+        ? t`${host} announced the IP of ${task} on ${network}, ${address} (gossip).`
+        : t`${host} withdrew the endpoint of ${task} on ${network} (gossip).`,
+    );
+  },
+  'gossip.unreadable': ({ from, key }, { host }) =>
+    say(t`${host} cannot decrypt gossip from ${from}.`, t`It does not have key ${key}.`),
+  'net.dropped': ({ to, reasonCode, ...lost }, { host }) => {
+    const message = messageName(lost.message);
+    return say(t`A message from ${host} to ${to} was lost (${message}).`, linkFailureText(reasonCode));
+  },
+};

@@ -1,0 +1,69 @@
+/** Sentences for hosts, daemons, node objects and agents. */
+import { t } from '@lingui/core/macro';
+import type { NodePayloads } from '../../../protocol/event-payloads.ts';
+import { nodeStateText } from '../docker-terms.ts';
+import type { SentenceTable } from '../facts.ts';
+import { sessionEndText } from '../reasons.ts';
+import { say } from '../sentence.ts';
+import { spanText } from '../time-text.ts';
+
+const availabilityEffects = {
+  active: t`The scheduler can assign tasks to it again.`,
+  pause: t`It keeps its tasks but gets no new ones.`,
+  drain: t`Its tasks are rescheduled on other nodes.`,
+};
+
+export const nodeSentences: SentenceTable<NodePayloads> = {
+  'machine.power-on': (_, { host }) => say(t`${host} is booting.`),
+  'machine.power-off': (_, { host }) => say(t`${host} lost power.`),
+  'daemon.started': (_, { host }) => say(t`The Docker daemon on ${host} started.`),
+  'daemon.stopped': (_, { host }) => say(t`The Docker daemon on ${host} stopped.`),
+  'daemon.paused': (_, { host }) => say(t`The Docker daemon on ${host} is frozen.`),
+  'daemon.resumed': (_, { host }) => say(t`The Docker daemon on ${host} resumed.`),
+  'disk.lost': ({ what }, { host }) =>
+    say(what === 'raft' ? t`${host} lost its Raft data.` : t`${host} lost everything on its disk.`),
+  'node.joined': ({ role }, { node }) =>
+    say(role === 'manager' ? t`${node} joined the swarm as a manager.` : t`${node} joined the swarm as a worker.`),
+  'node.updated': ({ availability, role }, { node }) => {
+    if (role)
+      return say(
+        role.to === 'manager'
+          ? t`The leader accepted the promotion of ${node}.`
+          : t`The leader accepted the demotion of ${node}.`,
+      );
+    if (!availability) return say(t`The leader accepted a new spec for ${node}.`);
+    const [from, to] = [nodeStateText(availability.from), nodeStateText(availability.to)];
+    return say(t`The leader accepted a new spec for ${node}.`, t`Availability: ${from} → ${to}.`);
+  },
+  'node.removed': (_, { node }) => say(t`${node} was removed from the swarm.`),
+  'node.state': ({ state, message }, { node }) => {
+    const status = nodeStateText(state);
+    if (state === 'down') return say(t`The leader marked ${node} as Down.`, message && t`Status message: ${message}.`);
+    if (state === 'unknown')
+      return say(
+        t`The status of ${node} is Unknown.`,
+        t`A new leader marks every node Unknown until the node registers with it.`,
+      );
+    return say(t`${node} is ${status}.`);
+  },
+  'node.availability': (change, { node }) => {
+    const availability = nodeStateText(change.availability);
+    return say(t`The availability of ${node} is now ${availability}.`, availabilityEffects[change.availability]);
+  },
+  'node.silent': ({ periods, period, afterElection }, { node }) => {
+    const [total, each] = [spanText(periods * period), spanText(period)];
+    return say(
+      t`No heartbeat from ${node} for about ${total}.`,
+      afterElection
+        ? t`A new leader waits twice as long as usual: ${periods} heartbeat periods of ${each}.`
+        : t`The leader waits ${periods} heartbeat periods of ${each}.`,
+    );
+  },
+  'node.role': ({ to }, { node }) =>
+    say(to === 'manager' ? t`${node} was promoted to manager.` : t`${node} was demoted to worker.`),
+  'node.role.changed': ({ role }, { host }) =>
+    say(role === 'manager' ? t`${host} now runs as a manager.` : t`${host} now runs as a worker.`),
+  'agent.session': ({ manager }, { host }) => say(t`${host} opened a session with ${manager}.`),
+  'agent.session.closed': ({ manager, reasonCode }, { host }) =>
+    say(t`${host} lost its session with ${manager}.`, sessionEndText(reasonCode)),
+};

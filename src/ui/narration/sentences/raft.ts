@@ -1,0 +1,91 @@
+/** Sentences for Raft and the manager process. */
+import { plural, t } from '@lingui/core/macro';
+import type { RaftPayloads } from '../../../protocol/event-payloads.ts';
+import { shortId } from '../docker-terms.ts';
+import type { Names, SentenceTable } from '../facts.ts';
+import { dockerErrorText, voteRefusalText } from '../reasons.ts';
+import { listed, say } from '../sentence.ts';
+import { spanText } from '../time-text.ts';
+
+/** The votes that win an election among this many managers. */
+export const majorityOf = (members: number): number => Math.floor(members / 2) + 1;
+
+const memberName = ({ nodeId, raftId }: RaftPayloads['raft.member.add'], names: Names): string =>
+  names.node(nodeId ?? '') ?? shortId(nodeId ?? raftId);
+
+export const raftSentences: SentenceTable<RaftPayloads> = {
+  'raft.election.started': ({ term, silentFor, members }, { host }) => {
+    const lead = t`${host} is a candidate in term ${term}.`;
+    if (members === 1) return say(lead, t`It is the only manager, so its own vote is a majority.`);
+    const needed = majorityOf(members);
+    const silence = spanText(silentFor * 1e6);
+    // Election timeouts are whole seconds. A shorter silence means that the leader handed over, or that this manager just started.
+    return say(
+      lead,
+      silentFor >= 1 ? t`Its election timeout expired after ${silence} of silence.` : '',
+      t`It needs ${needed} of ${members} votes.`,
+    );
+  },
+  'raft.vote.asked': ({ candidate, term, lastIndex, lastTerm }, { host }) =>
+    say(
+      t`${candidate} asked ${host} for its vote in term ${term}.`,
+      t`The candidate's log ends at index ${lastIndex} (term ${lastTerm}).`,
+    ),
+  'raft.vote': ({ voter, candidate, term, granted, reasonCode }) =>
+    granted
+      ? say(t`${voter} voted for ${candidate} in term ${term}.`)
+      : say(
+          t`${voter} refused to vote for ${candidate} in term ${term}.`,
+          reasonCode ? voteRefusalText(reasonCode) : '',
+        ),
+  'raft.leader': ({ term, votes, members }, { host }) => {
+    const [count, voters] = [votes.length, listed(votes)];
+    return say(
+      t`${host} won the election in term ${term}.`,
+      members > 1 ? t`It got ${count} of ${members} votes, from ${voters}.` : '',
+    );
+  },
+  'raft.stepped-down': ({ term, was }, { host }) =>
+    say(
+      was === 'leader' ? t`${host} stepped down as leader.` : t`${host} is no longer a candidate.`,
+      t`It is a follower in term ${term}.`,
+    ),
+  'raft.term': ({ term }, { host }) => say(t`${host} moved to term ${term}.`),
+  'raft.snapshot': ({ index }, { host }) =>
+    say(t`${host} took a Raft snapshot at index ${index}.`, t`It can now discard older log entries.`),
+  'raft.snapshot.restored': ({ index }, { host }) =>
+    say(
+      t`${host} installed a Raft snapshot at index ${index}.`,
+      t`The leader's log no longer has the entries that it missed.`,
+    ),
+  'raft.member.add': (change, { host, names }) => {
+    const member = memberName(change, names);
+    return say(t`${host} added ${member} to its list of Raft members.`);
+  },
+  'raft.member.remove': (change, { host, names }) => {
+    const member = memberName(change, names);
+    return say(t`${host} removed ${member} from its list of Raft members.`);
+  },
+  'raft.member.update': (change, { host, names }) => {
+    const member = memberName(change, names);
+    return say(t`${host} updated ${member} in its list of Raft members.`);
+  },
+  'raft.log-lost': (_, { host }) =>
+    say(t`${host} lost its Raft log.`, t`It cannot know how it voted, so it must join as a new member.`),
+  'store.commit': ({ index, changes, writer }) =>
+    say(
+      t`Raft committed log entry ${index}.`,
+      plural(changes, { one: `It holds # change (${writer}).`, other: `It holds # changes (${writer}).` }),
+    ),
+  'manager.leader.started': ({ term }, { host }) =>
+    say(
+      term === undefined ? t`${host} is the leader.` : t`${host} is the leader in term ${term}.`,
+      t`It now runs the scheduler and the orchestrators.`,
+    ),
+  'manager.leader.stopped': (_, { host }) =>
+    say(t`${host} is no longer the leader.`, t`Its scheduler and orchestrators have stopped.`),
+  'manager.started': (_, { host }) => say(t`The manager on ${host} started.`),
+  'manager.stopped': (_, { host }) => say(t`The manager on ${host} stopped.`),
+  'manager.removed': (_, { host }) => say(t`${host} is no longer a manager.`),
+  'manager.failed': ({ error }, { host }) => say(t`The manager on ${host} failed.`, dockerErrorText(error)),
+};

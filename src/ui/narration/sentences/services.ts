@@ -1,0 +1,63 @@
+/** Sentences for services and their rolling updates. */
+import { t } from '@lingui/core/macro';
+import type { ServicePayloads, SpecChanges } from '../../../protocol/event-payloads.ts';
+import { shortImageName, withoutPrefixLength } from '../docker-terms.ts';
+import type { SentenceTable } from '../facts.ts';
+import { listed, say } from '../sentence.ts';
+
+function specChanges({ replicas, image, forced }: SpecChanges): string[] {
+  const changes: string[] = [];
+  if (replicas) {
+    const { from, to } = replicas;
+    changes.push(t`Desired replicas: ${from} → ${to}.`);
+  }
+  if (image) {
+    const [from, to] = [shortImageName(image.from), shortImageName(image.to)];
+    if (from !== to) changes.push(t`Image: ${from} → ${to}.`);
+  }
+  if (forced) changes.push(t`A forced update replaces every task.`);
+  return changes;
+}
+
+export const serviceSentences: SentenceTable<ServicePayloads> = {
+  'service.created': ({ name, replicas }) =>
+    say(t`The service ${name} was created.`, replicas === undefined ? '' : t`Desired replicas: ${replicas}.`),
+  'service.updated': ({ name, ...changes }) => say(t`The service ${name} has a new spec.`, ...specChanges(changes)),
+  'service.rolled-back': ({ name, ...changes }) =>
+    say(t`The service ${name} returned to its previous spec.`, ...specChanges(changes)),
+  'service.removed': ({ name }) => say(t`The service ${name} was removed.`),
+  'service.allocated': ({ name, ...endpoint }) => {
+    const [addresses, ports] = [listed(endpoint.addresses.map(withoutPrefixLength)), listed(endpoint.ports)];
+    return say(
+      t`The allocator set up the endpoint of ${name}.`,
+      addresses && t`Virtual IP: ${addresses}.`,
+      ports && t`Published: ${ports}.`,
+    );
+  },
+  'service.update-status': ({ service, state, failedTask }, { names }) => {
+    const task = failedTask && names.task(failedTask);
+    const failure = task
+      ? t`${task} failed or exited early.`
+      : failedTask
+        ? t`One of its new tasks failed or exited early.`
+        : '';
+    switch (state) {
+      case 'updating':
+        return say(t`The rolling update of ${service} started.`);
+      case 'paused':
+        return say(t`The update of ${service} is paused.`, failure);
+      case 'completed':
+        return say(t`The update of ${service} is complete.`);
+      case 'rollback_started':
+        return say(t`The rollback of ${service} started.`, failure);
+      case 'rollback_paused':
+        return say(t`The rollback of ${service} is paused.`, failure);
+      case 'rollback_completed':
+        return say(t`The rollback of ${service} is complete.`);
+    }
+  },
+  'service.update.started': ({ name }) => say(t`The updater began to replace the tasks of ${name}.`),
+  'service.update.paused': ({ name }) => say(t`The updater stopped replacing the tasks of ${name}.`),
+  'service.update.completed': ({ name }) => say(t`The updater finished replacing the tasks of ${name}.`),
+  'service.update.rolled-back': (_, { service }) => say(t`The updater decided to roll ${service} back.`),
+};

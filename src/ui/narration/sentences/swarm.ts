@@ -1,0 +1,64 @@
+/** Sentences for membership, settings, certificates, keys, secrets and configs. */
+import { plural, t } from '@lingui/core/macro';
+import type { SwarmCredential, SwarmPayloads } from '../../../protocol/event-payloads.ts';
+import { settingChanges } from '../cluster-settings.ts';
+import type { SentenceTable } from '../facts.ts';
+import { say } from '../sentence.ts';
+
+const rotations: Record<SwarmCredential, string> = {
+  'worker token': t`The worker join token was rotated.`,
+  'manager token': t`The manager join token was rotated.`,
+  'unlock key': t`The unlock key was rotated.`,
+};
+
+export const swarmSentences: SentenceTable<SwarmPayloads> = {
+  'swarm.init': (_, { host }) => say(t`${host} initialised a swarm.`),
+  'swarm.join': (_, { host }) => say(t`${host} is joining the swarm.`),
+  'swarm.leave': (_, { host }) => say(t`${host} left the swarm.`),
+  'swarm.force-new-cluster': (_, { host }) =>
+    say(t`${host} forced a new cluster and is its only manager.`, t`Services, tasks and nodes are kept.`),
+  'swarm.locked': (_, { host }) =>
+    say(t`${host} is locked.`, t`It cannot rejoin until you run docker swarm unlock on it.`),
+  'swarm.unlock': (_, { host }) => say(t`${host} was unlocked.`),
+  'swarm.expired': (_, { host }) =>
+    say(t`The certificate of ${host} has expired.`, t`It must leave the swarm and join again.`),
+  'manager.unlock-key': ({ locks }, { host }) =>
+    locks
+      ? say(t`${host} turned autolock on.`, t`It will need the unlock key after a restart.`)
+      : say(t`${host} turned autolock off.`),
+  'cluster.updated': (data) =>
+    say(t`The swarm was updated.`, ...data.rotated.map((credential) => rotations[credential]), ...settingChanges(data)),
+  'ca.rotation.started': () => say(t`A root CA rotation started.`, t`Every node needs a new certificate.`),
+  'ca.rotation.asked': ({ nodes }) =>
+    say(
+      plural(nodes, {
+        one: 'The leader asked # node to renew its certificate.',
+        other: 'The leader asked # nodes to renew their certificates.',
+      }),
+    ),
+  'ca.rotation.completed': () => say(t`The root CA rotation is complete.`, t`Both join tokens have changed.`),
+  'certificate.due': (_, { host }) =>
+    say(t`${host} is renewing its certificate.`, t`More than half of its validity period has passed.`),
+  'certificate.root': (_, { host }) => say(t`${host} trusts the new root CA.`),
+  'node.certificate': ({ role, newRoot }, { node }) =>
+    say(
+      role === 'manager' ? t`${node} was issued a manager certificate.` : t`${node} was issued a worker certificate.`,
+      newRoot ? t`The new root CA signed it.` : '',
+    ),
+  'keys.created': () => say(t`The leader created the network encryption keys.`),
+  'keys.rotated': () => say(t`The leader rotated the network encryption keys.`),
+  'secret.created': ({ name }) =>
+    say(t`The secret ${name} was created.`, t`Only nodes with a task that uses it receive it.`),
+  'secret.updated': ({ name }) => say(t`The labels of the secret ${name} were updated.`),
+  'secret.removed': ({ name }) => say(t`The secret ${name} was removed.`),
+  'secret.delivered': ({ name }, { host }) => say(t`${host} received the secret ${name}.`),
+  'secret.withdrawn': ({ name }, { host }) =>
+    say(t`${host} discarded the secret ${name}.`, t`No task on this node uses it any more.`),
+  'config.created': ({ name }) =>
+    say(t`The config ${name} was created.`, t`Only nodes with a task that uses it receive it.`),
+  'config.updated': ({ name }) => say(t`The labels of the config ${name} were updated.`),
+  'config.removed': ({ name }) => say(t`The config ${name} was removed.`),
+  'config.delivered': ({ name }, { host }) => say(t`${host} received the config ${name}.`),
+  'config.withdrawn': ({ name }, { host }) =>
+    say(t`${host} discarded the config ${name}.`, t`No task on this node uses it any more.`),
+};

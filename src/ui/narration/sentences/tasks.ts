@@ -1,0 +1,81 @@
+/** Sentences for tasks, the allocator and the scheduler. */
+import { plural, t } from '@lingui/core/macro';
+import type { TaskPayloads } from '../../../protocol/event-payloads.ts';
+import { taskStateText, withoutPrefixLength } from '../docker-terms.ts';
+import type { SentenceTable } from '../facts.ts';
+import { allocationFailureText, dockerErrorText, taskReasonText } from '../reasons.ts';
+import { listed, say } from '../sentence.ts';
+
+export const taskSentences: SentenceTable<TaskPayloads> = {
+  'task.created': ({ reasonCode }, { task }) =>
+    say(t`The task ${task} was created.`, reasonCode ? taskReasonText(reasonCode) : ''),
+  'task.desired': ({ to, reasonCode }, { task }) => {
+    const state = taskStateText(to);
+    return say(t`The desired state of ${task} is now ${state}.`, reasonCode ? taskReasonText(reasonCode) : '');
+  },
+  'task.state': (status, { task }) => {
+    const { hostname: node, err, exitCode } = status;
+    const state = taskStateText(status.state);
+    const lead = node ? t`${task} is ${state} on ${node}.` : t`${task} is ${state}.`;
+    if (status.state === 'orphaned') return say(lead, t`Its node was removed, or has been Down for too long.`);
+    if (err) return say(lead, dockerErrorText(err));
+    const hasExited = exitCode !== null && (status.state === 'failed' || status.state === 'complete');
+    return say(lead, hasExited ? t`Exit code: ${exitCode}.` : '');
+  },
+  'task.rejected': ({ why }, { task }) => say(t`The constraint enforcer rejected ${task}.`, dockerErrorText(why)),
+  'task.left': ({ state, condition, maxAttempts }, { task }) => {
+    const isCondition =
+      condition === 'none' || (condition === 'on-failure' && state === 'complete') || maxAttempts === 0;
+    return say(
+      t`${task} will not be restarted.`,
+      isCondition
+        ? t`Its restart condition is ${condition}.`
+        : plural(maxAttempts, {
+            one: 'It has used its only restart attempt.',
+            other: 'It has used all # restart attempts.',
+          }),
+    );
+  },
+  'task.reaped': ({ reasonCode }, { task }) =>
+    say(t`The leader is deleting the record of ${task}.`, taskReasonText(reasonCode)),
+  'task.removed': (_, { task }) => say(t`The record of ${task} was deleted.`),
+  'task.allocated': (allocation, { task }) => {
+    const count = allocation.addresses.length;
+    const addresses = listed(allocation.addresses.map(withoutPrefixLength));
+    if (count === 0) return say(t`${task} needs no overlay IP address.`);
+    return say(
+      plural(count, {
+        one: `${task} was allocated the IP address ${addresses}.`,
+        other: `${task} was allocated the IP addresses ${addresses}.`,
+      }),
+    );
+  },
+  'agent.task': (status, { host, task }) => {
+    const state = taskStateText(status.state);
+    return say(t`The agent on ${host} reports ${task} as ${state}.`, dockerErrorText(status.err));
+  },
+  'allocator.waiting': ({ reasonCode }, { task, service, network, node }) => {
+    const why = allocationFailureText(reasonCode);
+    if (task) return say(t`${task} stays New: the allocator cannot give it an IP address.`, why);
+    if (service) return say(t`The allocator cannot set up the endpoint of ${service}.`, why);
+    return say(
+      network
+        ? t`The allocator cannot set up the network ${network}.`
+        : t`The allocator cannot attach ${node} to a network.`,
+      why,
+    );
+  },
+  'scheduler.decision': ({ node, candidates, preassigned, tie }, { task }) => {
+    const lead = t`The scheduler assigned ${task} to ${node}.`;
+    if (preassigned)
+      return say(lead, t`The task was created for this node, so the scheduler only applied its filters.`);
+    return say(
+      lead,
+      plural(candidates, { one: '# node was eligible.', other: '# nodes were eligible.' }),
+      tie ? t`The best ones were tied, so it picked one at random.` : '',
+    );
+  },
+  'scheduler.unfit': ({ explanation }, { task }) =>
+    say(t`No node is eligible for ${task}.`, dockerErrorText(explanation)),
+  'scheduler.dropped': (_, { task }) => say(t`The scheduler gave up on ${task}.`, t`The task is no longer needed.`),
+};

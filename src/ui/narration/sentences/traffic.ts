@@ -1,0 +1,46 @@
+/** Sentences for traced requests and load generators. */
+import { plural, t } from '@lingui/core/macro';
+import type { TrafficPayloads } from '../../../protocol/event-payloads.ts';
+import type { SentenceTable } from '../facts.ts';
+import { hopRuleText } from '../hop-rule.ts';
+import { dropDetailText, dropReasonText } from '../reasons.ts';
+import { listed, say } from '../sentence.ts';
+
+/** More targets than this are not listed. */
+const MOST_NAMED = 3;
+
+export const trafficSentences: SentenceTable<TrafficPayloads> = {
+  'packet.opened': ({ target }) => {
+    const address = target.replace(/:0$/, '');
+    return say(t`A connection to ${address} was opened.`);
+  },
+  'packet.hop': ({ ruleCode, machine: node }) => {
+    const rule = hopRuleText(ruleCode);
+    return say(node ? t`On ${node}: ${rule}` : rule);
+  },
+  'packet.answered': ({ by, status }, { names }) => {
+    const task = names.container?.(by);
+    return say(task ? t`${task} responded.` : t`The server responded.`, status > 0 ? t`HTTP status: ${status}.` : '');
+  },
+  'packet.failed': ({ why, detailCode, ...failure }) => {
+    const reason = dropReasonText(failure.reason);
+    const cause = detailCode
+      ? dropDetailText(detailCode)
+      : why && why !== failure.reason
+        ? `${dropReasonText(why)}.`
+        : '';
+    return say(t`The request failed (${reason}).`, cause);
+  },
+  'load.started': ({ perSecond, target }) => {
+    const all = target.split(' ').filter(Boolean);
+    const targets = listed(all);
+    return say(
+      plural(perSecond, {
+        one: 'Clients started to send # request per second.',
+        other: 'Clients started to send # requests per second.',
+      }),
+      all.length > 0 && all.length <= MOST_NAMED ? t`They connect to ${targets}.` : '',
+    );
+  },
+  'load.stopped': ({ sent, failed }) => say(t`The clients stopped.`, t`Requests sent: ${sent}. Failed: ${failed}.`),
+};
