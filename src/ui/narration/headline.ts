@@ -5,15 +5,13 @@ import type { QuorumView } from '../../protocol/snapshot.ts';
 
 /** Returns 0 for a routine event, and up to 6 for one that changes the whole swarm. */
 export function weightOf(event: TraceEvent): number {
-  const state = typeof event.data?.state === 'string' ? event.data.state : '';
+  const state = 'state' in event.data ? event.data.state : '';
   switch (event.kind) {
     case 'manager.leader.started':
       return 5;
     case 'input.fault':
     case 'raft.election.started':
       return 5;
-    case 'raft.state':
-      return event.data?.role === 'candidate' ? 4 : 0;
     case 'watch.lost':
     case 'watch.returned':
       return 6;
@@ -57,7 +55,6 @@ export function weightOf(event: TraceEvent): number {
     case 'certificate.due':
     case 'service.updated':
     case 'node.joined':
-    case 'node.created':
     case 'node.removed':
     case 'node.role':
     case 'node.availability':

@@ -246,5 +246,3 @@ function lostText({ from, to, outside }: Extract<HopRule, { code: 'lost' }>): st
     ? t`The packet is lost between ${node} and the client.`
     : t`The packet is lost between ${node} and the internet.`;
 }
-
-export { hopRule, isKnownRule } from './hop-rule-legacy.ts';

@@ -329,7 +329,7 @@ function drawMark(
     cross(context, x, y, 3);
   } else if (hue !== null) {
     const { fill, edge } = serviceIdentity(hue, view.theme);
-    const running = event.data?.state === 'running';
+    const running = event.kind === 'task.state' && event.data.state === 'running';
     context.fillStyle = running ? fill : stage;
     context.strokeStyle = edge;
     context.lineWidth = 1.25;

@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
-import { reasonText } from '../../narration/reason-text.ts';
+import { linkFailureText } from '../../narration/reasons.ts';
 
 export interface Losses {
   reason: string;
@@ -28,8 +28,8 @@ export function lossesIn(events: readonly TraceEvent[], from: number, now: Micro
   for (let index = Math.max(0, from - lookBack); index < events.length; index++) {
     const event = events[index] as TraceEvent;
     if (event.at > now) break;
-    if (!isLoss(event)) continue;
-    const reason = String(event.data?.reason ?? '');
+    if (event.kind !== 'net.dropped') continue;
+    const reason = linkFailureText(event.data.reasonCode);
     const known = open.get(reason);
     if (known && event.at - known.last <= pause) {
       known.last = event.at;
@@ -47,9 +47,8 @@ export const isLoss = ({ kind }: TraceEvent): boolean => kind === 'net.dropped';
 
 /** Returns the label of a stretch. */
 export function lossText(losses: Losses): string {
-  const { count } = losses;
-  const reason = reasonText(losses.reason);
-  return reason ? t`${reason}: ${count} lost` : t`${count} lost`;
+  const { count, reason } = losses;
+  return t`${reason} Messages lost: ${count}.`;
 }
 
 /** A stretch on the lane, in pixels, and how wide its words are. */
