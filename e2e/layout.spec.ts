@@ -113,6 +113,17 @@ test('the URL and the keys 1 to 5 choose the view', async ({ swarm }) => {
   }
 });
 
+test('a tooltip appears on hover and on keyboard focus, and Escape hides it', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open();
+  await button(swarm, 'Play').hover();
+  await expect(page.getByRole('tooltip')).toHaveText(/^Play/);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('tooltip')).toHaveCount(0);
+  await swarm.speedButton.press('Shift+Tab');
+  await expect(button(swarm, 'Play')).toHaveAccessibleDescription(/^Play/);
+});
+
 test('a menu whose code arrives late loses neither the click nor the keys', async ({ swarm }) => {
   const { page } = swarm;
   const letArrive = await swarm.holdBack(/\/overlays-[^/]*\.js$/);

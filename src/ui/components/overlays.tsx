@@ -1,7 +1,18 @@
 /** The open menu, popover and tooltip. React Aria positions them and handles focus, keys and dismissal. */
 import { Check } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
-import { Dialog, Header, Keyboard, Menu, MenuItem, MenuSection, Popover, Text, Tooltip } from 'react-aria-components';
+import {
+  Dialog,
+  Header,
+  Keyboard,
+  Menu,
+  MenuItem,
+  MenuSection,
+  Popover,
+  Text,
+  Tooltip,
+  TooltipTriggerStateContext,
+} from 'react-aria-components';
 import { useReplayedKeys } from './early-keys.ts';
 import type { AnchoredMenuProps, AnchoredPopoverProps, MenuItem as Item } from './overlay-props.ts';
 
@@ -107,15 +118,17 @@ export function PopoverOverlay({ anchor, title, placement = 'bottom start', onCl
 }
 
 export function TooltipOverlay(props: { id: string; anchor: Element; onClose: () => void; children: ReactNode }) {
+  // React Aria's tooltip reads its state from the context that its own trigger would provide.
+  const state = { isOpen: true, shouldSkipAnimation: true, open: () => {}, close: props.onClose };
   return (
-    <Tooltip
-      {...useAnchor(props.anchor)}
-      isOpen
-      onOpenChange={props.onClose}
-      offset={6}
-      className="pointer-events-none max-w-[min(420px,calc(100vw-24px))] rounded-control bg-inverse px-2 py-1 text-small text-on-inverse"
-    >
-      <span id={props.id}>{props.children}</span>
-    </Tooltip>
+    <TooltipTriggerStateContext value={state}>
+      <Tooltip
+        {...useAnchor(props.anchor)}
+        offset={6}
+        className="pointer-events-none max-w-[min(420px,calc(100vw-24px))] rounded-control bg-inverse px-2 py-1 text-small text-on-inverse"
+      >
+        <span id={props.id}>{props.children}</span>
+      </Tooltip>
+    </TooltipTriggerStateContext>
   );
 }
