@@ -4,7 +4,7 @@ import { type SwarmPage, test } from './swarm-page.ts';
 
 const timeline = (swarm: SwarmPage) => swarm.page.getByRole('img', { name: /^Timeline/ });
 const button = (swarm: SwarmPage, name: string | RegExp) => swarm.page.getByRole('button', { name });
-const faultRow = (swarm: SwarmPage) => swarm.inspector.getByRole('button', { name: /You killed node1/ });
+const faultRow = (swarm: SwarmPage) => swarm.inspector.getByRole('button', { name: /You powered off node1/ });
 const branches = (swarm: SwarmPage) => swarm.page.evaluate(() => window.swarmscope.branches());
 const power = async (swarm: SwarmPage) => (await swarm.snapshot()).machines.map((machine) => machine.power);
 
@@ -53,7 +53,7 @@ test('scrubbing shows each moment as it was, and the newest is one key away', as
 test('an event leads to its moment, and a task to when it was created', async ({ swarm }) => {
   const off = await loseLeader(swarm);
   await swarm.openEvents();
-  await swarm.inspector.getByRole('searchbox').fill('You killed');
+  await swarm.inspector.getByRole('searchbox').fill('You powered off');
   await faultRow(swarm).first().click();
   await button(swarm, 'Just before it').click();
   await expect.poll(async () => (await swarm.snapshot()).now).toBe(off);
@@ -100,7 +100,7 @@ test('acting in the past begins a branch, and the other one is kept', async ({ s
   expect((await swarm.snapshot()).services[0]).toMatchObject({ desired: 3, running: 3 });
   // What happened in the other branch is no event of this one.
   await swarm.openEvents();
-  await swarm.inspector.getByRole('searchbox').fill('You killed');
+  await swarm.inspector.getByRole('searchbox').fill('You powered off');
   await swarm.painted();
   await expect(faultRow(swarm)).toHaveCount(0);
 

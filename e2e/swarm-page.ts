@@ -173,7 +173,7 @@ export class SwarmPage extends PicturePage {
     await this.hostButton.click();
     await this.page.getByRole('menuitemradio', { name: host, exact: true }).click();
     const terminal = this.terminal(host);
-    await terminal.waitForPrompt();
+    await terminal.expectText(terminal.prompt);
     await expect(terminal.input).toBeFocused();
     return terminal;
   }

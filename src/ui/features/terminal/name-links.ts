@@ -76,7 +76,7 @@ function markHovered(terminal: Terminal, host: string): () => void {
   };
   const stops = [terminal.onWriteParsed(later), terminal.onScroll(later), terminal.onResize(later)];
   const forget = useWorld.subscribe((state, before) => {
-    if (state.hover !== before.hover || state.theme !== before.theme) later();
+    if (state.hover !== before.hover) later();
   });
   return () => {
     forget();
@@ -88,7 +88,7 @@ function markHovered(terminal: Terminal, host: string): () => void {
 function markName(terminal: Terminal, line: number, { from, to }: NameInLine): IDecoration[] {
   const { baseY, cursorY } = terminal.buffer.active;
   const marker = terminal.registerMarker(line - baseY - cursorY);
-  const { inverse, onInverse } = palettes[useWorld.getState().theme];
+  const { inverse, onInverse } = palettes.dark;
   const mark = terminal.registerDecoration({
     marker,
     x: from,

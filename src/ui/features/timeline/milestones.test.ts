@@ -8,10 +8,10 @@ const sides = (times, width) => placeMilestones(times.map(milestone), 100, width
 it('names the turning points of a failover and nothing else', () => {
   const events = [
     event(1, 'swarm.init', 'node1', {}),
-    event(2, 'raft.leader', 'node1', { members: 1 }),
+    event(2, 'manager.leader.started', 'node1', {}),
     event(3, 'task.state', 'node1', { state: 'running' }),
     event(4, 'input.fault', 'node1', { kind: 'power-off' }),
-    event(5, 'raft.leader', 'node2', { members: 3 }),
+    event(5, 'manager.leader.started', 'node2', {}),
     event(6, 'node.state', 'node2', { hostname: 'node3', state: 'ready' }),
     event(7, 'node.state', 'node2', { hostname: 'node1', state: 'down' }),
   ];
@@ -21,6 +21,11 @@ it('names the turning points of a failover and nothing else', () => {
     'node2 elected',
     'node1 marked Down',
   ]);
+});
+
+it('counts services that are created together', () => {
+  const events = [1, 2, 3, 30].map((id) => event(id, 'service.created', 'node1', { name: `app${id}` }));
+  expect(milestonesOf(events).map(({ label }) => label)).toEqual(['3 services created', 'app30 created']);
 });
 
 it('puts a label after its dot, or before it at the end of the track', () => {

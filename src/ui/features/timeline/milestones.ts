@@ -1,6 +1,6 @@
 /** Picks the few events that label the scrubber, and places them so that they do not overlap. */
-import { t } from '@lingui/core/macro';
-import type { EventId, Micros, TraceEvent } from '../../../protocol/events.ts';
+import { plural, t } from '@lingui/core/macro';
+import type { EventId, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
 
 export interface Milestone {
   id: EventId;
@@ -14,13 +14,12 @@ export interface PlacedMilestone extends Milestone {
   side: 'left' | 'right' | null;
 }
 
-type Facts = Readonly<Record<string, unknown>>;
 type Description = Pick<Milestone, 'label' | 'isFailure'> | null;
 
 const step = (label: string): Description => ({ label, isFailure: false });
 const failure = (label: string): Description => ({ label, isFailure: true });
 
-function describeFault(kind: unknown, node: string): Description {
+function describeFault(kind: string, node: string): Description {
   switch (kind) {
     case 'power-off':
       return failure(t`${node} killed`);
@@ -46,37 +45,55 @@ function describeFault(kind: unknown, node: string): Description {
 }
 
 function describe(event: TraceEvent): Description {
-  const facts = (event.data ?? {}) as Facts;
-  const node = String(facts.hostname ?? event.machine);
-  const service = String(facts.name);
+  const node = event.kind === 'node.state' ? event.data.hostname : (event.machine ?? '');
   switch (event.kind) {
     case 'swarm.init':
       return step(t`Swarm created`);
-    case 'service.created':
-      return step(t`${service} created`);
-    case 'service.updated':
-      return step(facts.replicas && !facts.image ? t`${service} scaled` : t`${service} updated`);
-    case 'service.rolled-back':
-      return step(t`${service} rolled back`);
-    case 'service.removed':
-      return step(t`${service} removed`);
-    case 'raft.leader':
-      // A lone manager that elects itself has just created the swarm.
-      return facts.members === 1 ? null : step(t`${node} elected`);
+    case 'manager.leader.started':
+      return step(t`${node} elected`);
     case 'node.state':
-      return facts.state === 'down' ? failure(t`${node} marked Down`) : null;
+      return event.data.state === 'down' ? failure(t`${node} marked Down`) : null;
     case 'input.fault':
-      return describeFault(facts.kind, node);
+      return describeFault(event.data.kind, node);
+    case 'service.created':
+    case 'service.updated':
+    case 'service.rolled-back':
+    case 'service.removed':
+      return step(serviceLabel(event));
     default:
       return null;
   }
 }
 
+function serviceLabel(event: EventOf<`service.${'created' | 'updated' | 'rolled-back' | 'removed'}`>): string {
+  const service = event.data.name;
+  if (event.kind === 'service.created') return t`${service} created`;
+  if (event.kind === 'service.removed') return t`${service} removed`;
+  if (event.kind === 'service.rolled-back') return t`${service} rolled back`;
+  return event.data.replicas && !event.data.image ? t`${service} scaled` : t`${service} updated`;
+}
+
+/** Events this close together can belong to one command. */
+const SAME_COMMAND: Micros = 2_000_000;
+
 export function milestonesOf(events: readonly TraceEvent[]): Milestone[] {
   const milestones: Milestone[] = [];
+  let previous: TraceEvent | undefined;
+  let services = 0;
   for (const event of events) {
     const description = describe(event);
-    if (description) milestones.push({ id: event.id, at: event.at, ...description });
+    if (!description) continue;
+    const follows = previous && event.at - previous.at < SAME_COMMAND ? previous.kind : null;
+    // The first manager's election is part of creating the swarm.
+    if (event.kind === 'manager.leader.started' && follows === 'swarm.init') continue;
+    // The services of a stack share one milestone.
+    services = event.kind === 'service.created' && follows === event.kind ? services + 1 : 1;
+    if (services > 1) {
+      milestones.pop();
+      description.label = plural(services, { one: '# service created', other: '# services created' });
+    }
+    milestones.push({ id: event.id, at: event.at, ...description });
+    previous = event;
   }
   return milestones;
 }
