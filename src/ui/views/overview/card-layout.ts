@@ -91,7 +91,7 @@ export function placeTiles(plan: CardPlan, x: number, y: number, density: Densit
   });
 }
 
-export function stateThatFits(tile: Tile, width: number, density: Density, measure: Measure): string {
+function stateThatFits(tile: Tile, width: number, density: Density, measure: Measure): string {
   const { task, taskName, taskState, killButton, tileHeight } = density;
   if (task === 'cell') return '';
   const isButtonBeside = tile.canBeKilled && killButton > tileHeight * 0.7;

@@ -1,11 +1,13 @@
 /**
- * Draws the flights outside React. Each is one small element that moves by a transform, so a frame costs no layout and no repaint. With
- * reduced motion nothing flies: a message stands in the middle of its arc, and a request shows its route with numbered steps.
+ * Draws the flights outside React. Each is one small element. Most glide by a browser animation and are only checked ten times a second;
+ * only a message in slow motion, which follows the virtual clock, is moved frame by frame. With reduced motion nothing flies: a message
+ * stands in the middle of its arc, and a request shows its route with numbered steps.
  */
+import { onBeat } from '../../state/frames.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { useWorld, type WorldState } from '../../state/world.ts';
-import { type Flight, Flights, hasArrived } from './flights.ts';
-import { type Box, type Measure, overlaps, type Point, pathOf, pointAlong } from './geometry.ts';
+import { type Flight, Flights, hasArrived, isStillUnderWay } from './flights.ts';
+import { type Box, lengthOf, type Measure, overlaps, type Point, pathOf, pointAlong } from './geometry.ts';
 import type { Layout } from './layout.ts';
 
 /** The elements of one flight, and what they show now. */
@@ -19,8 +21,6 @@ interface Drawing {
   isRinged: boolean;
 }
 
-/** A frame after a hidden tab or a stall counts for no more than this. */
-const LONGEST_FRAME_MS = 100;
 const LABEL_HEIGHT = 22;
 
 export class FlightLayer {
@@ -30,10 +30,11 @@ export class FlightLayer {
   readonly #reducedMotion: boolean;
   readonly #flights: Flights;
   readonly #drawings = new Map<Flight, Drawing>();
-  readonly #unsubscribe: () => void;
+  readonly #stops: (() => void)[];
   #layout: Layout;
   #frame = 0;
-  #drawnAt = 0;
+  #advancedAt = 0;
+  #isPlaying = false;
 
   constructor(markers: HTMLElement, trails: SVGElement, layout: Layout, measure: Measure, reducedMotion: boolean) {
     this.#markers = markers;
@@ -42,49 +43,49 @@ export class FlightLayer {
     this.#measure = measure;
     this.#reducedMotion = reducedMotion;
     this.#flights = new Flights(layout);
-    this.#unsubscribe = useWorld.subscribe((state, before) => this.#follow(state, before));
+    this.#stops = [useWorld.subscribe((state, before) => this.#follow(state, before)), onBeat(this.#tick)];
     const { snapshot } = useWorld.getState();
     if (snapshot) this.#flights.take(snapshot, 1);
-    this.#wake();
+    this.#tick();
   }
 
   setLayout(layout: Layout): void {
     if (layout === this.#layout) return;
     this.#layout = layout;
     this.#flights.setLayout(layout);
-    this.#wake();
+    this.#tick();
   }
 
   dispose(): void {
-    this.#unsubscribe();
+    for (const stop of this.#stops) stop();
     cancelAnimationFrame(this.#frame);
     this.#markers.replaceChildren();
     this.#trails.replaceChildren();
   }
 
-  #follow({ snapshot, time, worldNumber, branch }: WorldState, before: WorldState): void {
-    if (!snapshot || (snapshot === before.snapshot && time === before.time)) return;
+  #follow({ snapshot, time, worldNumber, branch, isRecorded }: WorldState, before: WorldState): void {
+    if (!snapshot || (snapshot === before.snapshot && time === before.time && isRecorded === before.isRecorded)) return;
+    this.#catchUp();
     const passed = snapshot.now - (before.snapshot?.now ?? 0);
     if (passed < 0 || worldNumber !== before.worldNumber || branch !== before.branch) this.#flights.clear();
     // While paused, time moves only in steps; the flights follow them as if they had played at normal speed.
     else if (!time.playing) this.#flights.advance(passed / 1000, snapshot.now);
     if (snapshot !== before.snapshot) this.#flights.take(snapshot, time.playing ? Math.max(1, time.rate) : 1);
-    this.#wake();
-  }
-
-  #wake(): void {
-    if (this.#frame !== 0) return;
-    this.#drawnAt = performance.now();
-    this.#frame = requestAnimationFrame(this.#tick);
-  }
-
-  readonly #tick = (wall: number): void => {
-    const { time, isRecorded } = useWorld.getState();
-    const isPlaying = time.playing && !isRecorded;
-    if (isPlaying) this.#flights.advance(Math.min(LONGEST_FRAME_MS, Math.max(0, wall - this.#drawnAt)), virtualNow());
-    this.#drawnAt = wall;
     this.#draw();
-    this.#frame = isPlaying && this.#flights.list.length > 0 ? requestAnimationFrame(this.#tick) : 0;
+  }
+
+  /** Advances the flights by the time that has been played since the last call. */
+  #catchUp(): void {
+    const wall = performance.now();
+    if (this.#isPlaying) this.#flights.advance(wall - this.#advancedAt, virtualNow());
+    this.#advancedAt = wall;
+    const { time, isRecorded } = useWorld.getState();
+    this.#isPlaying = time.playing && !isRecorded;
+  }
+
+  readonly #tick = (): void => {
+    this.#catchUp();
+    this.#draw();
   };
 
   #draw(): void {
@@ -101,6 +102,9 @@ export class FlightLayer {
       if (drawing.route !== flight.route) this.#drawRoute(flight, drawing);
       this.#drawMarker(flight, drawing, labels);
     }
+    cancelAnimationFrame(this.#frame);
+    const needsFrames = this.#isPlaying && list.some((flight) => isStillUnderWay(flight, virtualNow()));
+    if (needsFrames) this.#frame = requestAnimationFrame(this.#tick);
   }
 
   #create(flight: Flight): Drawing {
@@ -122,6 +126,7 @@ export class FlightLayer {
 
   #drawRoute({ route }: Flight, drawing: Drawing): void {
     drawing.route = route;
+    drawing.look = '';
     drawing.trail?.setAttribute('d', pathOf(route.line));
     for (const extra of drawing.extras.splice(0)) extra.remove();
     drawing.isRinged = false;
@@ -153,26 +158,33 @@ export class FlightLayer {
 
     let text = label && travelled <= route.labelledFor ? (at.leftwards ? `← ${label}` : `${label} →`) : '';
     if (isThere && failed) text = `✕ ${outcome}`.trim();
-    if (text.length > 1) {
-      const w = this.#measure(text, this.#layout.density.label, 700) + 18;
-      const x = Math.max(0, Math.min(this.#layout.width - w, at.x - w / 2));
-      const box = { x, y: at.y - LABEL_HEIGHT / 2, w, h: LABEL_HEIGHT };
+    // An even width keeps a centred text on whole pixels.
+    let width = text.length > 1 ? 2 * Math.ceil(this.#measure(text, this.#layout.density.label, 700) / 2 + 9) : 0;
+    const inside = ({ x, y }: Point): Point => ({
+      x: Math.max(width / 2, Math.min(this.#layout.width - width / 2, x)),
+      y,
+    });
+    if (width > 0) {
+      const box = { x: inside(at).x - width / 2, y: at.y - LABEL_HEIGHT / 2, w: width, h: LABEL_HEIGHT };
       // Of two labels that would cover each other, the younger one shrinks to a mark.
-      if (labels.some((other) => overlaps(other, box))) text = isThere && failed ? '✕' : '';
-      else {
-        labels.push(box);
-        at.x = x + w / 2;
-      }
+      if (labels.some((other) => overlaps(other, box))) [text, width] = [isThere && failed ? '✕' : '', 0];
+      else labels.push(box);
     }
-    const look = `${text} ${isThere}`;
+
+    const { marker } = drawing;
+    const glides = this.#isPlaying && !isThere && !isStillUnderWay(flight, virtualNow());
+    const look = `${text} ${isThere} ${glides}`;
     if (look !== drawing.look) {
       drawing.look = look;
-      drawing.marker.textContent = text;
-      drawing.marker.classList.toggle('failed', isThere && failed);
-      drawing.marker.classList.toggle('cross', text === '✕');
+      if (marker.textContent !== text) marker.textContent = text;
+      marker.style.width = width > 0 ? `${width}px` : '';
+      marker.classList.toggle('failed', isThere && failed);
+      marker.classList.toggle('cross', text === '✕');
+      for (const animation of marker.getAnimations()) animation.cancel();
+      if (glides) glide(marker, flight, inside);
     }
-    moveTo(drawing.marker, at);
-    if (isThere && route.target && !drawing.isRinged && flight.kind === 'request') this.#ring(route.target, drawing);
+    if (!glides) moveTo(marker, inside(at));
+    if (isThere && route.target && label && !drawing.isRinged) this.#ring(route.target, drawing);
   }
 
   /** Marks the task that got the request. */
@@ -191,6 +203,26 @@ export class FlightLayer {
   }
 }
 
-function moveTo(element: HTMLElement, { x, y }: Point): void {
-  element.style.transform = `translate(${x.toFixed(1)}px,${y.toFixed(1)}px) translate(-50%,-50%)`;
+/** Hands the rest of a flight's way to the browser, which animates it off the main thread. */
+function glide(
+  marker: HTMLElement,
+  { route, length, progress, end, travelMs }: Flight,
+  inside: (point: Point) => Point,
+): void {
+  const [from, to] = [progress * length, end * length];
+  if (to <= from) return;
+  const corners = route.line.map((_, index) => lengthOf(route.line.slice(0, index + 1)));
+  const keyframes = [from, ...corners.filter((distance) => distance > from && distance < to), to].map((distance) => ({
+    offset: (distance - from) / (to - from),
+    transform: translation(inside(pointAlong(route.line, distance))),
+  }));
+  marker.animate(keyframes, { duration: (end - progress) * travelMs, fill: 'forwards' });
+}
+
+function moveTo(element: HTMLElement, point: Point): void {
+  element.style.transform = translation(point);
+}
+
+function translation({ x, y }: Point): string {
+  return `translate(${Math.round(x)}px, ${Math.round(y)}px)`;
 }

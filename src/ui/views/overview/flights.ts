@@ -34,7 +34,7 @@ export interface Flight {
 }
 
 /** Least time on screen. */
-const RAFT_TRAVEL_MS = { heartbeat: 800, entries: 500, vote: 1000 } as const;
+const RAFT_TRAVEL_MS = { heartbeat: 800, entries: 500, vote: 800 } as const;
 const REQUEST_PIXELS_PER_MS = 0.75;
 const REQUEST_TRAVEL_MS = { least: 600, most: 2000 } as const;
 const REST_MS = { answered: 350, typed: 1200, failed: 1100, dropped: 450 } as const;
@@ -46,6 +46,10 @@ const MOST = { load: 5, internal: 4, typed: 6 } as const;
 const OLDEST_MS = REQUEST_TRAVEL_MS.most + REST_MS.typed;
 
 export const hasArrived = ({ progress, end }: Flight): boolean => progress >= end;
+
+/** Returns true if the real message has not arrived yet, so that the virtual clock sets the pace of its flight. */
+export const isStillUnderWay = ({ source }: Flight, now: Micros): boolean =>
+  'from' in source && trueShare(source, now) < 1;
 
 export class Flights {
   list: Flight[] = [];

@@ -4,15 +4,7 @@
  * a small cluster scrolls rather than lose them.
  */
 import { t } from '@lingui/core/macro';
-import {
-  type CardPlan,
-  type PlacedTile,
-  placeTiles,
-  planCard,
-  stateThatFits,
-  tileWidthOf,
-  WIRE_PITCH,
-} from './card-layout.ts';
+import { type CardPlan, type PlacedTile, placeTiles, planCard, tileWidthOf, WIRE_PITCH } from './card-layout.ts';
 import { chips, type Density, densities } from './density.ts';
 import type { Box, Measure, Point } from './geometry.ts';
 import type { NodeModel, OverviewModel } from './model.ts';
@@ -260,19 +252,17 @@ function portLabelOf(ports: readonly number[], characters: number): string {
 function placeTray({ pending }: OverviewModel, room: Box, measure: Measure): Tray | null {
   if (pending.length === 0) return null;
   const density = chips;
-  const title = t`Pending`;
+  const explained = t`Pending: no suitable node`;
+  const hasRoom = measure(explained, density.label, 600) + tileWidthOf(pending[0]!, density, measure) < room.w - 60;
+  const title = hasRoom && pending.some(({ unplaceable }) => unplaceable) ? explained : t`Pending`;
   const MORE_WIDTH = 44;
   const tiles: PlacedTile[] = [];
   let used = measure(title, density.label, 600) + 16;
   for (const tile of pending) {
-    // Only the first one spells out its state; the others wait for the same reason as a rule.
-    const reason = tiles.length === 0 && tile.states.length > 1 ? measure(tile.states[0]!, density.taskState, 400) : 0;
-    const w = Math.ceil(
-      tileWidthOf(tile, density, measure) + (room.w > 2 * TRAY_MIN_WIDTH || pending.length === 1 ? reason : 0),
-    );
+    const w = tileWidthOf(tile, density, measure);
     if (used + w + (tiles.length + 1 < pending.length ? MORE_WIDTH : 0) > room.w) break;
     const box = { x: used, y: room.y + 2, w, h: density.tileHeight };
-    tiles.push({ tile, box, state: stateThatFits(tile, w, density, measure), image: '' });
+    tiles.push({ tile, box, state: '', image: '' });
     used += w + density.tileGap;
   }
   const more = pending.length - tiles.length;

@@ -33,6 +33,8 @@ export interface Tile {
   facts: string[];
   /** It runs an image other than the one its service now specifies. */
   outdated: boolean;
+  /** The scheduler has found no node for it. */
+  unplaceable: boolean;
   container: string | null;
   /** Ids of the overlay networks that its container is attached to. */
   networks: readonly string[];
@@ -69,11 +71,14 @@ export function taskTile(task: TaskView, context: TaskContext): Tile {
     image: shortImage(task.image),
     facts: [task.image, task.err].filter(Boolean),
     outdated: service !== undefined && task.image !== service.image,
+    unplaceable: isUnplaceable(task),
     container: container?.id ?? null,
     networks: runs ? context.networksOf(container.id) : [],
     canBeKilled: runs,
   };
 }
+
+const isUnplaceable = ({ state, err }: TaskView): boolean => state === 'pending' && err !== '';
 
 export function slotOf(task: TaskView): string {
   return `${task.serviceId}.${task.slot > 0 ? task.slot : task.nodeId}`;
@@ -88,7 +93,8 @@ function taskState(task: TaskView, container: ContainerView | undefined, context
   const dockerState = task.state.charAt(0).toUpperCase() + task.state.slice(1);
   if (task.state === 'failed' || task.state === 'rejected') return { look: 'failed', states: [dockerState] };
   if (hasEnded(task.state)) return { look: 'ended', states: [...replaced, dockerState] };
-  if (!machine) return { look: 'pending', states: task.err ? [t`No suitable node`, dockerState] : [dockerState] };
+  if (!machine)
+    return { look: 'pending', states: isUnplaceable(task) ? [t`No suitable node`, dockerState] : [dockerState] };
   const hasExited = container?.state === 'exited' || container?.state === 'dead';
   if (hasExited && isWantedDown(task) && !nodeIsDown) return { look: 'ended', states: [...replaced, t`Stopped`] };
   if (hasExited || (!machine.power && container)) return { look: 'failed', states: [...replaced, t`Stopped`] };
@@ -147,6 +153,7 @@ export function containerTile(
     image: shortImage(container.image),
     facts: [container.image, ...(taskId === null ? [t`A standalone container: the swarm does not manage it.`] : [])],
     outdated: false,
+    unplaceable: false,
     container: id,
     networks: runs ? networksOf(id) : [],
     canBeKilled: runs,

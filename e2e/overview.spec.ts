@@ -1,0 +1,172 @@
+/** The Overview: everything is in sight at every size, and what it draws is what the engine did. */
+import { expect } from '@playwright/test';
+import { expectCleanLayout, laptopSizes, phoneSize } from './layout-checks.ts';
+import { type SwarmPage, test } from './swarm-page.ts';
+
+const picture = (swarm: SwarmPage) => swarm.stage.locator('[data-density]');
+const button = (swarm: SwarmPage, name: string) => swarm.stage.getByRole('button', { name, exact: true });
+const flights = (swarm: SwarmPage, kind: string) => swarm.stage.locator(`[data-flight="${kind}"]`);
+
+/** Advances to the instant at which the first RequestVote is on its way. */
+async function advanceToVoteRequest(swarm: SwarmPage) {
+  await swarm.page.evaluate(async () => {
+    const { time, snapshot } = window.swarmscope;
+    const { machines, now } = await snapshot();
+    const timeouts = machines.flatMap(({ power, raft }) =>
+      power && raft ? [raft.electionTimerStarted + raft.electionTimeout] : [],
+    );
+    await time.advance((Math.min(...timeouts) - now - 100) / 1e6);
+    for (let step = 0; step < 200; step++) {
+      await time.advance(0.00005);
+      if ((await snapshot()).messages.some(({ kind }) => kind === 'raft.vote-request')) return;
+    }
+    throw new Error('no manager asked for votes');
+  });
+  await swarm.painted();
+}
+
+for (const start of ['first-swarm', 'voting-app', '7+0', '10x40']) {
+  test(`every name and button of ${start} is in sight at every size`, async ({ swarm }) => {
+    await swarm.open(`./?start=${encodeURIComponent(start)}`);
+    const { machines } = await swarm.snapshot();
+    const names = [
+      ...machines.map(({ name }) => name),
+      ...(await swarm.wantedTasks()).map(({ serviceName, slot }) => `${serviceName}.${slot}`),
+    ];
+    for (const size of [...laptopSizes, phoneSize]) {
+      await swarm.page.setViewportSize(size);
+      await swarm.painted();
+      const situation = `${start} at ${size.width}x${size.height}`;
+      const labels = await picture(swarm)
+        .locator('[data-action]')
+        .evaluateAll((all) => all.map((one) => one.ariaLabel));
+      expect(labels.sort(), situation).toEqual(names.map((name) => `Kill ${name}`).sort());
+      await expectCleanLayout(picture(swarm), situation, { mayScroll: size === phoneSize });
+    }
+  });
+}
+
+test('long stack names and a dead node still fit the smallest laptop', async ({ swarm }) => {
+  await swarm.page.setViewportSize(laptopSizes[0]);
+  await swarm.open('./?start=3%2B2');
+  const services = {
+    vote: 'frontend -p 80:80 --replicas 2',
+    redis: 'frontend',
+    worker: 'frontend --network vote_backend',
+    db: 'backend',
+    result: 'backend -p 5001:80',
+  };
+  for (const network of ['frontend', 'backend'])
+    await swarm.run('node1', `docker network create -d overlay vote_${network}`);
+  for (const [name, options] of Object.entries(services))
+    await swarm.run('node1', `docker service create -d --name vote_${name} --network vote_${options} nginx`);
+  await swarm.advance(20);
+  await button(swarm, 'Kill node4').click();
+  await expect(button(swarm, 'Start node4')).toBeVisible();
+  await swarm.advance(40);
+  await expect(button(swarm, 'Kill vote_worker.1')).toBeVisible();
+  await expect(picture(swarm).locator('[data-ref^="network:"]')).toHaveText([
+    'vote_frontend',
+    'vote_backend',
+    'ingress',
+  ]);
+  await expectCleanLayout(picture(swarm), 'a stack with a dead node');
+});
+
+test('killing the leader shows timers, votes, the new leader and the replaced tasks', async ({ swarm }) => {
+  await swarm.open();
+  await expect(swarm.raftTitle).toHaveText('Raft: 3 of 3 managers, quorum 2, term 2');
+  const lost = (await swarm.tasksShown()).node1!.map((tile) => tile.split(',')[0]!);
+  await button(swarm, 'Kill node1').click();
+  await expect(swarm.card('node1')).toContainText('Powered off');
+  await swarm.advance(4);
+  expect((await swarm.tasksShown()).node1).toEqual(lost.map((name) => `${name}, Stopped`));
+  await expect(swarm.raftTitle).toContainText('no leader');
+  await expect(swarm.card('node2')).toContainText(/Election in \d+ s/);
+  await expect(swarm.stage.locator('[data-raft-link][data-broken]')).toHaveCount(2);
+
+  await advanceToVoteRequest(swarm);
+  await expect(swarm.stage.locator('[data-tone="candidate"]')).toContainText('1 of 2 votes');
+  await expect(flights(swarm, 'vote').filter({ hasText: 'RequestVote, term 3' }).first()).toBeVisible();
+
+  await swarm.advance(1);
+  await expect(swarm.card(await swarm.leader())).toContainText('Leader');
+  await expect(picture(swarm)).not.toContainText('Unknown');
+  await swarm.advance(45);
+  await expect(swarm.card('node1')).toContainText('Marked Down');
+  for (const name of lost) {
+    const { machine } = (await swarm.wantedTasks()).find(({ slot }) => `web.${slot}` === name)!;
+    expect((await swarm.tasksShown()).node1).toContain(`${name}, Replaced on ${machine}`);
+    await expect(swarm.card(machine!).getByRole('button', { name: `Kill ${name}` })).toBeVisible();
+  }
+
+  await button(swarm, 'Start node1').click();
+  await expect(button(swarm, 'Kill node1')).toBeVisible();
+  await swarm.advance(30);
+  await expect(swarm.card('node1')).toHaveText(/^node1KillManager$/);
+});
+
+test('the requests on screen are real ones, and stand still while time is paused', async ({ swarm }) => {
+  await swarm.open();
+  await swarm.advance(4.2);
+  const drawn = await flights(swarm, 'request').evaluateAll((all) =>
+    all.map(({ dataset }) => `${dataset.from} ${dataset.to}`),
+  );
+  const real = (await swarm.snapshot()).network!.requests!.map(({ entry, server }) => `${entry} ${server?.container}`);
+  expect(drawn.length).toBeGreaterThan(0);
+  expect(real).toEqual(expect.arrayContaining(drawn));
+  const before = await swarm.pixels();
+  await swarm.painted();
+  expect(await swarm.pixels()).toBe(before);
+
+  const moving = () =>
+    swarm.stage.evaluate(
+      (stage) => [...stage.querySelectorAll('[data-flight]')].flatMap((one) => one.getAnimations()).length,
+    );
+  await swarm.page.evaluate(() => window.swarmscope.time.play());
+  await expect.poll(moving).toBeGreaterThan(0);
+  await swarm.page.evaluate(() => window.swarmscope.time.pause());
+  expect(await moving()).toBe(0);
+});
+
+test('with reduced motion, a typed request shows its route in numbered steps, and a failure says why', async ({
+  swarm,
+}) => {
+  await swarm.page.emulateMedia({ reducedMotion: 'reduce' });
+  await swarm.open('./?start=3%2B2');
+  await swarm.run('node1', 'docker service create --name web -p 80:80 nginx');
+  await swarm.run('node4', 'curl -s node5/hello');
+  await swarm.painted();
+  await expect(flights(swarm, 'request')).toContainText('GET /hello');
+  await expect(flights(swarm, 'request')).toHaveAttribute('data-from', 'node5');
+  await expect(swarm.stage.locator('.overview-step')).toHaveText(['1', '2', '3']);
+  await swarm.advance(5);
+  await swarm.run('node4', 'curl -s node5:81');
+  await expect(flights(swarm, 'request')).toHaveText('✕ refused');
+});
+
+test('tasks without a node, partitions and the filter show in the picture', async ({ swarm }) => {
+  await swarm.open();
+  await swarm.run('node1', 'docker service create -d --name gpu --replicas 2 --constraint node.labels.gpu==yes nginx');
+  await swarm.page.evaluate(() => window.swarmscope.fault('partition', 'node4', 'node5'));
+  await swarm.advance(30);
+  await expect(swarm.stage.getByRole('group', { name: '2 tasks without a node' })).toContainText('no suitable node');
+  await expect(swarm.card('node5')).toContainText('Partition B');
+  expect((await swarm.tasksShown()).node5).toEqual([expect.stringMatching(/, Still running$/)]);
+  await expectCleanLayout(picture(swarm), 'a partition and pending tasks');
+
+  await swarm.stage.getByRole('button', { name: 'Filter' }).click();
+  await swarm.page.getByRole('searchbox').fill('node2');
+  await expect(swarm.stage.locator('[data-node]')).toHaveCount(1);
+});
+
+test('a blank cluster says how to begin, and a large one keeps the sidebar beside the map', async ({ swarm }) => {
+  await swarm.open('./?start=blank');
+  await expect(swarm.card('node2')).toContainText('Not in a swarm');
+  await swarm.run('node1', (await picture(swarm).locator('code').textContent())!);
+  await swarm.advance(2);
+  await expect(swarm.card('node1')).toContainText('Leader');
+  await swarm.page.evaluate(() => window.swarmscope.load('30x300'));
+  await expect(swarm.map).toBeVisible();
+  await expect(button(swarm, 'Add service')).toBeVisible();
+});
