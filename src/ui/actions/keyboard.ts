@@ -1,6 +1,6 @@
 /**
- * The page's keys. None of them acts while something that takes text has the focus (the terminal, a filter), and those without a
- * modifier can be turned off in the help.
+ * The keyboard shortcuts. None applies while a text field or the terminal has the focus, and those without a modifier can be turned
+ * off in the help.
  */
 
 import { t } from '@lingui/core/macro';
@@ -17,7 +17,7 @@ import { useWorld } from '../state/world.ts';
 import { addBookmark } from './bookmarks.ts';
 import { changeSpeed, lookAt, lookNow, stepToNextEvent, togglePlaying } from './time-control.ts';
 
-/** For the help: what is printed there and what happens is kept together. */
+/** A shortcut with its description for the help. `press` returns true if it handled the key. */
 export interface KeyBinding {
   keys: string[];
   does: string;
@@ -30,15 +30,15 @@ const always = (act: () => void) => () => {
 };
 
 export const keyBindings: readonly KeyBinding[] = [
-  { keys: [' '], does: t`Pause, play`, press: always(togglePlaying) },
+  { keys: [' '], does: t`Pause or play`, press: always(togglePlaying) },
   { keys: ['.'], does: t`Step to the next event`, press: always(() => void stepToNextEvent()) },
-  { keys: [','], does: t`Back to before the last event`, press: always(() => void lookAt('back')) },
-  { keys: ['<'], does: t`Back to before the last command or fault`, press: always(() => void lookAt('command')) },
-  { keys: ['n'], does: t`To the newest moment`, press: always(() => void lookNow()) },
+  { keys: [','], does: t`Step back one event`, press: always(() => void lookAt('back')) },
+  { keys: ['<'], does: t`Go back to before the last command or fault`, press: always(() => void lookAt('command')) },
+  { keys: ['n'], does: t`Back to now`, press: always(() => void lookNow()) },
   { keys: ['m'], does: t`Bookmark this moment`, press: always(() => void addBookmark()) },
   {
     keys: ['[', ']'],
-    does: t`Slower, faster`,
+    does: t`Slower or faster`,
     press: (key) => {
       changeSpeed(key === ']' ? 1 : -1);
       return true;
@@ -51,7 +51,7 @@ export const keyBindings: readonly KeyBinding[] = [
   })),
   {
     keys: ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'],
-    does: t`Select the machine before, after (with Shift: that one, too)`,
+    does: t`Select the previous or next node (with Shift: add it to the selection)`,
     press: (key, shift) => {
       const { snapshot, selection, picked, select, pick } = useWorld.getState();
       const next = neighbourMachine(snapshot, selection, key === 'ArrowLeft' || key === 'ArrowUp' ? -1 : 1);
@@ -73,16 +73,20 @@ export const keyBindings: readonly KeyBinding[] = [
       return selection !== null || eventsOpen || timelineOpen;
     },
   },
-  { keys: ['k'], does: t`Power off or on; on a task: kill its container`, press: () => actOnSelection('K') },
-  { keys: ['c'], does: t`Cut or mend the cable`, press: () => actOnSelection('C') },
-  { keys: ['r'], does: t`Restart the daemon`, press: () => actOnSelection('R') },
-  { keys: ['d'], does: t`Drain, activate`, press: () => actOnSelection('D') },
-  { keys: ['p'], does: t`Promote, demote`, press: () => actOnSelection('P') },
-  { keys: ['x'], does: t`Scissors: draw a line that parts the machines`, press: always(() => toggleTool('scissors')) },
-  { keys: ['l'], does: t`Lasso: draw a ring around what is to be selected`, press: always(() => toggleTool('lasso')) },
+  {
+    keys: ['k'],
+    does: t`Kill or start the selected node, or kill the selected task`,
+    press: () => actOnSelection('K'),
+  },
+  { keys: ['c'], does: t`Disconnect or reconnect the selected node`, press: () => actOnSelection('C') },
+  { keys: ['r'], does: t`Restart the selected node's daemon`, press: () => actOnSelection('R') },
+  { keys: ['d'], does: t`Drain or activate the selected node`, press: () => actOnSelection('D') },
+  { keys: ['p'], does: t`Promote or demote the selected node`, press: () => actOnSelection('P') },
+  { keys: ['x'], does: t`Partition the network`, press: always(() => toggleTool('scissors')) },
+  { keys: ['l'], does: t`Select several`, press: always(() => toggleTool('lasso')) },
   {
     keys: ['+', '-', '0'],
-    does: t`Zoom the map in, out, show it whole`,
+    does: t`Zoom the map of a large cluster in, out or to fit`,
     press: (key) => {
       const { move } = useTools.getState();
       if (key === '0') move?.showAll();
@@ -90,26 +94,26 @@ export const keyBindings: readonly KeyBinding[] = [
       return move !== null;
     },
   },
-  { keys: ['ContextMenu'], does: t`Menu of what is selected (also Shift+F10)`, press: openMenuOfSelection },
-  { keys: ['t'], does: t`To the terminal (Shift+Esc leaves it)`, press: always(focusTerminal) },
-  { keys: ['/'], does: t`Find and do anything (also Ctrl-K)`, press: always(openPalette) },
+  { keys: ['ContextMenu'], does: t`Open the context menu (also Shift+F10)`, press: openMenuOfSelection },
+  { keys: ['t'], does: t`Focus the terminal (Shift+Esc leaves it)`, press: always(focusTerminal) },
+  { keys: ['/'], does: t`Search (also Ctrl+K)`, press: always(openPalette) },
   {
     keys: ['v'],
-    does: t`Large, for a room, and back`,
+    does: t`Presentation mode`,
     press: always(() => usePanels.getState().set({ projector: !usePanels.getState().projector })),
   },
-  { keys: ['?'], does: t`This help`, press: always(() => usePanels.getState().set({ dialog: 'help' })) },
+  { keys: ['?'], does: t`Help and shortcuts`, press: always(() => usePanels.getState().set({ dialog: 'help' })) },
 ];
 
 let performing: typeof import('./perform.ts') | null = null;
 
-/** What can be done to things is fetched after the first picture. */
+/** The actions load after the first picture. */
 async function fetchActions(): Promise<NonNullable<typeof performing>> {
   performing ??= await retrying(() => import('./perform.ts'));
   return performing;
 }
 
-/** At once, so that the next key cannot overtake it. Who is faster than `fetchActions` waits for it, and means what is selected now. */
+/** Acts synchronously once the actions have loaded, so that the next key cannot overtake this one. */
 function actOnSelection(key: string): boolean {
   const { selection } = useWorld.getState();
   if (!selection) return false;
@@ -122,7 +126,7 @@ function openPalette(): void {
   usePanels.getState().set({ dialog: 'palette' });
 }
 
-/** Ctrl-K (on a Mac: Command-K) works wherever the focus is, but for a terminal or an editor, where it cuts. */
+/** Ctrl+K (Command+K on a Mac) works everywhere except in a terminal, where it cuts the line. */
 function isPaletteKey(event: KeyboardEvent): boolean {
   if (event.key.toLowerCase() !== 'k' || !(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey)
     return false;
@@ -130,7 +134,7 @@ function isPaletteKey(event: KeyboardEvent): boolean {
   return !isShell && !document.querySelector('dialog[open]');
 }
 
-/** Listens on the whole page. Returns the way to stop. */
+/** Listens on the whole page. Returns a function that stops listening. */
 export function listenToKeys(): () => void {
   const onKeyDown = (event: KeyboardEvent) => {
     if (isPaletteKey(event) && !event.defaultPrevented) {
@@ -154,7 +158,7 @@ export function listenToKeys(): () => void {
   return () => document.removeEventListener('keydown', onKeyDown);
 }
 
-/** Does the focused element need this key itself? */
+/** Returns true if the focused element needs this key itself. */
 function takesKeys(target: EventTarget | null, key: string): boolean {
   if (document.querySelector('dialog[open], [role="menu"], [data-overlay]')) return true;
   if (!(target instanceof HTMLElement)) return false;
@@ -176,7 +180,7 @@ function isScrollable(element: HTMLElement): boolean {
   return element.scrollHeight > element.clientHeight + 1 && element.tabIndex === 0;
 }
 
-/** The machine before or after the one that is selected (or that the selected task is on), around the end. */
+/** Returns the node before or after the selected one, or the selected task's, wrapping around at the ends. */
 export function neighbourMachine(
   snapshot: Snapshot | null,
   selection: ObjectRef | null,
@@ -190,7 +194,7 @@ export function neighbourMachine(
   return `machine:${machines.at(index % machines.length)?.name}`;
 }
 
-/** The host a selected thing is on. */
+/** Returns the host that an object is on. */
 export function hostOfRef(snapshot: Snapshot, ref: ObjectRef): string | null {
   const { kind, id } = splitRef(ref);
   if (kind === 'machine') return id;
@@ -200,13 +204,17 @@ export function hostOfRef(snapshot: Snapshot, ref: ObjectRef): string | null {
   return null;
 }
 
-/** For a selection made elsewhere than on the stage, whose outline opens the menu at the thing itself. */
+/** Opens the menu of the focused object, or else of the selected one, at its element if the view has one. */
 function openMenuOfSelection(): boolean {
   const { selection, openMenu } = useWorld.getState();
-  const box = document.getElementById('stage')?.getBoundingClientRect();
-  if (!selection || !box) return false;
-  openMenu(selection, box.left + box.width / 3, box.top + box.height / 3);
-  return true;
+  const focused = document.activeElement?.closest('[data-ref]');
+  const ref = (focused?.getAttribute('data-ref') as ObjectRef | undefined) ?? selection;
+  if (!ref) return false;
+  const stage = document.getElementById('stage');
+  const element = focused ?? stage?.querySelector(`[data-ref="${CSS.escape(ref)}"]:not([role=treeitem])`) ?? stage;
+  const box = element?.getBoundingClientRect();
+  if (box) openMenu(ref, box.left + box.width / 2, box.top + box.height / 2);
+  return box !== undefined;
 }
 
 /** Opens the terminal if it is folded, of the selected machine if one is selected, and puts the focus into it. */

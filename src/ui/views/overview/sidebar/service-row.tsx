@@ -17,6 +17,16 @@ interface Props {
   isCompact: boolean;
 }
 
+/** About how many characters fit under the name in a row, and on the first line of a card. */
+const ROW_CHARACTERS = 13;
+const CARD_CHARACTERS = 21;
+
+/** Shortens an image by its registry and then its tag. If it still does not fit, it is left to the tooltip. */
+function imageLabel(image: string, room: number): string {
+  const short = image.slice(image.lastIndexOf('/') + 1).replace(/:latest$/, '');
+  return [short, short.split(':')[0]!].find((label) => label.length <= room) ?? '';
+}
+
 export const ServiceRow = memo(function ServiceRow({ service, isCompact }: Props): JSX.Element {
   const { id, name, image, desired, mode } = service;
   const ref: ObjectRef = `service:${id}`;
@@ -26,7 +36,7 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact }: Props
   const { count, note, summary, isFailing } = serviceStatus(service, running);
   const { select, setHover, openMenu } = useWorld.getState();
   const size = isCompact ? 'small' : 'medium';
-  const shortImage = image.slice(image.lastIndexOf('/') + 1).replace(/:latest$/, '');
+  const shortImage = imageLabel(image, isCompact ? ROW_CHARACTERS : CARD_CHARACTERS - name.length);
   const noteColour = isFailing ? 'text-danger' : 'text-t2';
   return (
     <li
