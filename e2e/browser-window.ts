@@ -1,4 +1,4 @@
-/** The browser window of the page, as tests use it. Its requests go on with the clock, so a visit lets time pass. */
+/** Drives the Browser tab. Its requests run in virtual time, so each visit advances the clock. */
 import { expect, type Locator } from '@playwright/test';
 import type { SwarmPage } from './swarm-page.ts';
 
@@ -12,7 +12,7 @@ export class BrowserWindow {
     this.#swarm = swarm;
     const { page } = swarm;
     this.window = page.getByRole('region', { name: 'Browser', exact: true });
-    this.answer = page.getByRole('status', { name: 'Answer' });
+    this.answer = page.getByRole('status', { name: 'Response' });
     this.load = page.getByRole('region', { name: 'Load generator' });
   }
 
@@ -31,7 +31,7 @@ export class BrowserWindow {
     await this.arrive(seconds);
   }
 
-  /** Lets time pass until the page is there: a redirection asks again, when the first answer has come. */
+  /** Advances time until the page has loaded; a redirect needs a further round. */
   async arrive(seconds = 1): Promise<void> {
     for (let tries = 0; tries < 4; tries++) {
       await this.#swarm.advance(seconds);
@@ -43,7 +43,7 @@ export class BrowserWindow {
 }
 
 export async function openBrowser(swarm: SwarmPage): Promise<BrowserWindow> {
-  await swarm.page.getByRole('tablist', { name: 'Host' }).getByRole('tab', { name: 'Browser' }).click();
+  await swarm.openBrowser();
   const browser = new BrowserWindow(swarm);
   await expect(browser.window).toBeVisible();
   return browser;

@@ -5,7 +5,7 @@ import { test } from './swarm-page.ts';
 
 const run = (page: Page, command: string) => page.evaluate((line) => window.swarmscope.run('node1', line), command);
 
-test('any machine shows the page of a container; the request can be followed; without the service it is refused', async ({
+test('any node serves the page, the request can be followed, and it is refused without the service', async ({
   swarm,
 }) => {
   await swarm.open();
@@ -14,14 +14,14 @@ test('any machine shows the page of a container; the request can be followed; wi
   await expect(browser.window.getByRole('heading', { name: 'Welcome to nginx!' })).toBeVisible();
   await expect(browser.answer).toContainText(/200 · web\.\d, container [0-9a-f]{12} on node\d · [\d.]+ ms/);
   await browser.answer.getByRole('button', { name: 'Follow the request' }).click();
-  await expect(swarm.inspector).toContainText('node2');
+  await expect(swarm.page.getByRole('status', { name: 'Outcome of the request' })).toContainText('node2 received');
 
   await run(swarm.page, 'docker service rm web');
   await swarm.advance(5);
-  await browser.window.getByRole('button', { name: 'Load again' }).click();
+  await browser.window.getByRole('button', { name: 'Reload' }).click();
   await swarm.advance(1);
   await expect(browser.window.getByRole('alert')).toContainText('node2 refused to connect');
-  await expect(browser.window.getByRole('alert')).toContainText('port 80: connection refused');
+  await expect(browser.window.getByRole('alert')).toContainText('port 80: Connection refused');
   await expect(browser.window.getByRole('alert')).toContainText('ERR_CONNECTION_REFUSED');
   await browser.visit('http://nowhere/');
   await expect(browser.window.getByRole('alert')).toContainText('no such host');
@@ -35,7 +35,7 @@ test('any machine shows the page of a container; the request can be followed; wi
   await expect(browser.window.getByRole('button', { name: 'Forward' })).toHaveCount(0);
 });
 
-test('the installer of Drupal wants a database host, and goes on when it has reached one', async ({ swarm }) => {
+test('the installer of Drupal asks for a database host and continues once it reaches one', async ({ swarm }) => {
   await swarm.open();
   for (const command of [
     'docker network create -d overlay cms',
@@ -81,12 +81,12 @@ test('the shop writes an invoice only for customers and products that are there'
 
   await run(swarm.page, 'docker service scale -d customers=0');
   await swarm.advance(15);
-  await browser.press('Load again', 6);
+  await browser.press('Reload', 6);
   await expect(browser.window).not.toContainText('Grace Hopper');
   await expect(browser.window).toContainText('Abacus');
 });
 
-test('a vote is a click, and the result page hears of it over the connection it holds', async ({ swarm }) => {
+test('a vote is a click, and the result page updates over its open connection', async ({ swarm }) => {
   test.setTimeout(120_000);
   await swarm.open();
   for (const command of [
@@ -120,13 +120,13 @@ test('the load generator counts answers by container, and stops', async ({ swarm
   await swarm.open();
   const { load } = await openBrowser(swarm);
   await load.getByRole('spinbutton', { name: 'Requests per second' }).fill('60');
-  await load.getByRole('button', { name: 'Load' }).click();
+  await load.getByRole('button', { name: 'Start load' }).click();
   await expect(load.getByRole('button', { name: 'Stop' })).toBeVisible();
   await swarm.advance(5);
-  const bars = load.getByRole('list', { name: 'Answers by container' }).getByRole('listitem');
+  const bars = load.getByRole('list', { name: 'Responses by container' }).getByRole('listitem');
   await expect(bars).toHaveCount(6);
   await expect(load).toContainText(/\d+ sent, \d+ answered, 0 failed/);
   await load.getByRole('button', { name: 'Stop' }).click();
   await swarm.advance(1);
-  await expect(load.getByRole('button', { name: 'Load' })).toBeVisible();
+  await expect(load.getByRole('button', { name: 'Start load' })).toBeVisible();
 });

@@ -1,4 +1,4 @@
-/** Two worlds side by side: one clock, differences in words and on both stages, what is done is done to both. */
+/** Two clusters side by side: one clock, differences listed and marked, and actions applied to both. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Frame } from '@playwright/test';
 import type { Snapshot } from '../src/protocol/snapshot.ts';
@@ -24,7 +24,7 @@ async function both(swarm: SwarmPage): Promise<[left: Snapshot, right: Snapshot]
 
 async function find({ page }: SwarmPage, words: string): Promise<void> {
   await page.keyboard.press('Control+k');
-  await page.getByRole('combobox', { name: 'What to find or do' }).fill(words);
+  await page.getByRole('dialog', { name: 'Search' }).getByRole('combobox').fill(words);
   await page.keyboard.press('Enter');
 }
 
@@ -35,10 +35,10 @@ const line = (swarm: SwarmPage, what: string) =>
     .filter({ has: swarm.page.getByRole('rowheader', { name: what, exact: true }) })
     .getByRole('cell');
 
-test('3 against 4 managers: cut in the middle, three go on and four do not', async ({ swarm }) => {
+test('3 vs. 4 managers: in the same partition, three keep a leader and four do not', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
-  await find(swarm, 'side by side 3 against 4');
+  await find(swarm, '3 vs. 4 managers');
   await expect(panel(swarm)).toBeVisible();
   await swarm.page.evaluate(() => window.swarmscope.time.pause());
   await expect(line(swarm, 'node4')).toHaveText(['worker', 'manager']);
@@ -46,13 +46,13 @@ test('3 against 4 managers: cut in the middle, three go on and four do not', asy
   await expect.poll(() => marks(page)).toBe(1);
   await expect.poll(() => marks(frame)).toBe(1);
 
-  await panel(swarm).getByRole('button', { name: 'Cut node1 and node2 off from the rest' }).click();
+  await panel(swarm).getByRole('button', { name: 'Partition node1 and node2 from the rest' }).click();
   await swarm.advance(45);
   const [left, right] = await both(swarm);
   expect(left.now).toBe(right.now);
   expect(left.quorum!.leader).toMatch(/node[12]/);
   expect(right.quorum!.leader).toBeNull();
-  await expect(line(swarm, 'leader')).toHaveText([left.quorum!.leader!, 'none']);
+  await expect(line(swarm, 'Leader')).toHaveText([left.quorum!.leader!, 'none']);
   await expect(panel(swarm).getByRole('heading', { level: 3 })).toContainText('differences');
   // The transport, used from the other side, drives both.
   await frame.evaluate(() => window.swarmscope.time.advance(5));
@@ -61,8 +61,8 @@ test('3 against 4 managers: cut in the middle, three go on and four do not', asy
   await expect.poll(async () => (await swarm.snapshot()).now).toBeLessThan(left.now);
   await expect.poll(async () => new Set((await both(swarm)).map(({ now }) => now)).size).toBe(1);
 
-  await page.keyboard.press('2');
-  await expect.poll(() => frame.evaluate(() => document.querySelectorAll('canvas').length)).toBeGreaterThan(0);
+  await swarm.view('Network').click();
+  await expect(frame.getByRole('tab', { name: 'Hop table' })).toBeVisible();
   await panel(swarm).getByRole('button', { name: 'End the comparison' }).click();
   await expect(panel(swarm)).toBeHidden();
   expect(page.frame({ url: /beside/ })).toBeNull();
@@ -70,12 +70,12 @@ test('3 against 4 managers: cut in the middle, three go on and four do not', asy
 
 test('stop-first loses requests where start-first loses none', async ({ swarm }) => {
   await swarm.open();
-  await swarm.page.getByRole('button', { name: 'Side by side with another world' }).click();
-  await swarm.page.getByRole('button', { name: /^stop-first against start-first/ }).click();
+  await swarm.more('Compare side by side');
+  await swarm.page.getByRole('button', { name: /^stop-first vs. start-first/ }).click();
   await expect(panel(swarm)).toBeVisible();
   await swarm.page.evaluate(() => window.swarmscope.time.pause());
   await panel(swarm)
-    .getByRole('button', { name: /^10 requests per second/ })
+    .getByRole('button', { name: /^Send 10 requests per second/ })
     .click();
   await swarm.advance(3);
   await panel(swarm).getByRole('button', { name: 'Update web to nginx:1.27' }).click();
@@ -86,49 +86,49 @@ test('stop-first loses requests where start-first loses none', async ({ swarm })
   const lost = (await both(swarm)).map((side) => side.network!.loads[0]!.failed);
   expect(lost[0]).toBeGreaterThan(5);
   expect(lost[1]).toBe(0);
-  await expect(line(swarm, 'requests lost').first()).toContainText('connection refused (no backend)');
-  await expect(line(swarm, 'requests lost').last()).toContainText(/^0 of \d+/);
+  await expect(line(swarm, 'Failed requests').first()).toContainText('(No running task)');
+  await expect(line(swarm, 'Failed requests').last()).toContainText(/^0 of \d+/);
 });
 
-test('ingress answers at every door, host mode only where a task is, one each', async ({ swarm }) => {
+test('ingress answers on every node, host mode only where a task runs', async ({ swarm }) => {
   await swarm.open();
-  await find(swarm, 'side by side ingress');
+  await find(swarm, 'ingress vs. host');
   await expect(panel(swarm)).toBeVisible();
   await swarm.page.evaluate(() => window.swarmscope.time.pause());
   await panel(swarm)
-    .getByRole('button', { name: /^10 requests per second/ })
+    .getByRole('button', { name: /^Send 10 requests per second/ })
     .click();
   await panel(swarm).getByRole('button', { name: 'Scale web to 6' }).click();
   await expect.poll(async () => (await both(swarm)).map((side) => side.services[0]!.desired)).toEqual([6, 6]);
   await swarm.advance(20);
   await expect(line(swarm, 'web')).toHaveText(['6 of 6 running', '5 of 6 running']);
-  await expect(line(swarm, 'requests lost').last()).toContainText('connection refused (port not published)');
-  await expect(line(swarm, 'requests lost').first()).toContainText(/^0 of/);
+  await expect(line(swarm, 'Failed requests').last()).toContainText('(Port not published)');
+  await expect(line(swarm, 'Failed requests').first()).toContainText(/^0 of/);
 });
 
-test('what differs is marked in every lens, on both sides', async ({ swarm }) => {
+test('differences are marked in every view, on both sides', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
-  await find(swarm, 'side by side ingress');
+  await find(swarm, 'ingress vs. host');
   await expect(panel(swarm)).toBeVisible();
   await page.evaluate(() => window.swarmscope.time.pause());
   const frame = await otherSide(swarm);
-  // Every machine has a door for the mesh; in host mode those three that have a task. Each load balancer of the mesh has a wheel.
-  await page.keyboard.press('3');
-  await expect(line(swarm, 'port 80')).toHaveText(['every machine answers', /^node\d, node\d, node\d, host mode$/]);
-  await expect.poll(() => marks(page)).toBe(10);
+  // The port differs on all five nodes: ingress opens it everywhere, host mode only on the three with a task.
+  await swarm.view('Network').click();
+  await expect(line(swarm, 'Port 80')).toHaveText(['open on every node', /^node\d, node\d, node\d \(host mode\)$/]);
+  await expect.poll(() => marks(page)).toBe(5);
   await expect.poll(() => marks(frame)).toBe(3);
 
-  await panel(swarm).getByRole('checkbox', { name: 'what I do is done to both' }).uncheck();
+  await panel(swarm).getByRole('checkbox', { name: 'Apply my actions to both sides' }).uncheck();
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
   await swarm.advance(45);
   const [left] = await both(swarm);
   expect(left.quorum!.leader).not.toBe('node1');
-  // The seats of the old and of the new leader; the entries that only the left side has.
-  await page.keyboard.press('2');
+  // The old and the new leader are marked, and the entries that only the left side has.
+  await swarm.view('Raft').click();
   await expect.poll(() => marks(page)).toBe(3);
   await expect.poll(() => marks(frame)).toBe(2);
-  await page.keyboard.press('4');
+  await swarm.view('Scheduler').click();
   await expect.poll(() => marks(page)).toBeGreaterThan(0);
   await expect.poll(() => marks(frame)).toBeGreaterThan(0);
 });
@@ -141,25 +141,26 @@ test('another branch beside this one, from the tree of branches', async ({ swarm
   await swarm.advance(30);
   await page.evaluate(() => window.swarmscope.time.look(9));
   await swarm.run('node1', 'docker service scale -d web=3');
+  await swarm.openTimeline();
   await page.getByRole('button', { name: 'Branch 2 of 2' }).click();
   await page.getByRole('button', { name: 'Branch 1 beside this one' }).click();
-  await expect(panel(swarm)).toContainText('Branch 2 and branch 1');
+  await expect(panel(swarm)).toContainText('Branch 2 vs. branch 1');
   await swarm.advance(30);
-  await expect(line(swarm, 'node5')).toHaveText(['worker', 'worker, no power, down']);
+  await expect(line(swarm, 'node5')).toHaveText(['worker', 'worker, powered off, down']);
   await expect(line(swarm, 'web')).toHaveText(['3 of 3 running', '6 of 6 running']);
   const [left, right] = await both(swarm);
   expect(left.now).toBe(right.now);
-  // What is done to one of two branches is done to it alone, unless one wants otherwise.
-  await expect(panel(swarm).getByRole('checkbox', { name: 'what I do is done to both' })).not.toBeChecked();
+  // With branches, actions apply to one side by default.
+  await expect(panel(swarm).getByRole('checkbox', { name: 'Apply my actions to both sides' })).not.toBeChecked();
 });
 
-test('another seed of the same start, by the dialog', async ({ swarm }) => {
+test('the dialog compares the same scenario with another seed', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
-  await page.getByRole('button', { name: 'Side by side with another world' }).click();
+  await swarm.more('Compare side by side');
   await page.getByRole('spinbutton', { name: 'Seed' }).fill('77');
   await page.getByRole('button', { name: 'Compare', exact: true }).click();
-  await expect(panel(swarm)).toContainText('seed 41 against seed 77');
+  await expect(panel(swarm)).toContainText('seed 41 vs. seed 77');
   await page.evaluate(() => window.swarmscope.time.pause());
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
   await swarm.advance(40);
@@ -178,9 +179,9 @@ test('axe finds nothing serious in the dialog and on both sides', async ({ swarm
       .filter(({ impact }) => impact === 'serious' || impact === 'critical')
       .map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);
   };
-  await page.getByRole('button', { name: 'Side by side with another world' }).click();
+  await swarm.more('Compare side by side');
   expect(await serious()).toEqual([]);
-  await page.getByRole('button', { name: /^3 against 4 managers/ }).click();
+  await page.getByRole('button', { name: /^3 vs. 4 managers/ }).click();
   await expect(line(swarm, 'node4')).toHaveText(['worker', 'manager']);
   await otherSide(swarm);
   expect(await serious()).toEqual([]);
@@ -192,13 +193,13 @@ test.describe('on a phone', () => {
   test('one side is shown at a time, by a switch', async ({ swarm }) => {
     const { page } = swarm;
     await swarm.open();
-    await find(swarm, 'side by side 3 against 4');
+    await find(swarm, '3 vs. 4 managers');
     const right = page.getByRole('tab', { name: '4 managers' });
     await expect(right).toHaveAttribute('aria-selected', 'false');
     await expect(page.getByTitle('The other side: 4 managers')).toBeHidden();
     await right.tap();
     await expect(page.getByTitle('The other side: 4 managers')).toBeVisible();
     await page.getByRole('button', { name: 'Comparison' }).tap();
-    await expect(panel(swarm)).toContainText('4 of 4 managers: writes OK');
+    await expect(panel(swarm)).toContainText('4 of 4 managers, 3 needed');
   });
 });

@@ -1,4 +1,4 @@
-/** What the browser keeps: a tab that is killed at any moment comes back as it was, tabs have worlds of their own, broken stores do no harm. */
+/** Autosave: a killed tab is restored, each tab has its own cluster, and a damaged store does no harm. */
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { SwarmPage, test } from './swarm-page.ts';
 
@@ -15,7 +15,7 @@ const isKept = (page: Page) => page.waitForFunction(() => sessionStorage.getItem
 const pause = (page: Page) => page.evaluate(() => window.swarmscope.time.pause());
 const hashOf = (page: Page) => page.evaluate(async () => (await window.swarmscope.share()).hash);
 
-test('a tab that is killed comes back as it was, asks nothing, and can begin anew', async ({ swarm, context }) => {
+test('a killed tab is restored without a question, and can start over', async ({ swarm, context }) => {
   const { page } = swarm;
   await swarm.open('./?start=1+2');
   await isKept(page);
@@ -26,15 +26,15 @@ test('a tab that is killed comes back as it was, asks nothing, and can begin ane
   await swarm.advance(0.5);
   await swarm.run('node1', 'docker node ls');
   await page.keyboard.press('Escape');
-  await page.getByRole('tablist', { name: 'Lens' }).getByRole('tab', { name: 'Raft' }).click();
+  await swarm.view('Raft').click();
   const hash = await hashOf(page);
   await page.close();
 
   const again = await tab(context);
   expect(await hashOf(again.page)).toBe(hash);
   expect((await again.snapshot()).services.map(({ name }) => name)).toContain('api');
-  const note = again.page.getByRole('complementary', { name: 'Your world' });
-  await expect(note).toContainText('Here you were: 1 manager, 2 workers');
+  const note = again.page.getByRole('complementary', { name: 'Autosave' });
+  await expect(note).toContainText('Restored your last cluster: 1 manager, 2 workers');
   await expect(again.page.getByRole('tab', { name: 'Raft' })).toHaveAttribute('aria-selected', 'true');
   const screen = await again.openTerminal('node1');
   await screen.expectText(/Session restored/);
@@ -96,7 +96,7 @@ test('killed in the middle of commands: what was acknowledged is there', async (
   expect(acknowledged.size).toBeGreaterThanOrEqual(16);
 });
 
-test('killed while time runs: the course up to then is the same', async ({ context, page }) => {
+test('killed while time runs: the history up to then is the same', async ({ context, page }) => {
   await page.close();
   const first = await tab(context);
   await isKept(first.page);
@@ -119,7 +119,7 @@ test('killed while time runs: the course up to then is the same', async ({ conte
   expect(await hashOf(again.page)).toBe(hash);
 });
 
-test('each tab has a world of its own, and a new one offers a copy of the last', async ({ context, page }) => {
+test('each tab has its own cluster, and a new one offers a copy of the last', async ({ context, page }) => {
   await page.close();
   const first = await tab(context);
   await isKept(first.page);
@@ -128,7 +128,7 @@ test('each tab has a world of its own, and a new one offers a copy of the last',
   const second = await tab(context);
   await isKept(second.page);
   expect((await second.snapshot()).services.map(({ name }) => name)).not.toContain('mine');
-  const note = second.page.getByRole('complementary', { name: 'Your world' });
+  const note = second.page.getByRole('complementary', { name: 'Autosave' });
   await expect(note).toContainText('open in another tab');
   await second.run('node1', 'docker service create -q -d --name other nginx:1.26');
   await first.run('node1', 'docker service rm mine');
@@ -141,12 +141,12 @@ test('each tab has a world of its own, and a new one offers a copy of the last',
   expect(await hashOf(first.page)).toBe(hash);
 });
 
-test('loaded again before its new world is kept, a tab does not return to the one before', async ({ swarm }) => {
+test('a tab reloaded before its first autosave does not restore the previous cluster', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('./');
   await isKept(page);
-  await page.route(/\/keeping-[^/]*\.js$/, () => {}, { times: 1 });
-  const asked = page.waitForRequest(/\/keeping-/);
+  await page.route(/\/autosave-[^/]*\.js$/, () => {}, { times: 1 });
+  const asked = page.waitForRequest(/\/autosave-/);
   await swarm.open('./?start=1+2');
   await asked;
   await page.reload();
@@ -154,7 +154,7 @@ test('loaded again before its new world is kept, a tab does not return to the on
   expect((await swarm.snapshot()).machines).toHaveLength(3);
 });
 
-test('an address that asks for something wins; loading the same tab again goes on', async ({ swarm }) => {
+test('a URL that names a scenario wins, except on a reload', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('./');
   await isKept(page);
@@ -168,7 +168,7 @@ test('an address that asks for something wins; loading the same tab again goes o
   await page.evaluate(() => window.swarmscope.ready);
   expect(await hashOf(page)).toBe(hash);
   // The first one is still there.
-  await page.getByRole('button', { name: /seed \d+/ }).click();
+  await swarm.scenarioButton.click();
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /just now/ })
@@ -176,7 +176,7 @@ test('an address that asks for something wins; loading the same tab again goes o
   await expect.poll(async () => (await swarm.snapshot()).services.map(({ name }) => name)).toContain('api');
 });
 
-test('a lesson goes on at its step', async ({ swarm }) => {
+test('a lesson resumes at its step', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.openRunning('./?lesson=one-machine');
   await page.getByRole('button', { name: 'Show me' }).click();
@@ -189,7 +189,7 @@ test('a lesson goes on at its step', async ({ swarm }) => {
   expect((await swarm.snapshot()).machines[0]?.containers.length).toBe(1);
 });
 
-test('a broken world is set aside with words and can be downloaded', async ({ context, page }) => {
+test('a damaged autosave is reported and can be downloaded', async ({ context, page }) => {
   await page.close();
   const first = await tab(context);
   await isKept(first.page);
@@ -211,8 +211,8 @@ test('a broken world is set aside with words and can be downloaded', async ({ co
   );
   await first.page.close();
   const again = await tab(context);
-  const note = again.page.getByRole('complementary', { name: 'Your world' });
-  await expect(note).toContainText('cannot be shown');
+  const note = again.page.getByRole('complementary', { name: 'Autosave' });
+  await expect(note).toContainText('cannot be opened');
   const download = again.page.waitForEvent('download');
   await note.getByRole('button', { name: 'Download it' }).click();
   expect((await download).suggestedFilename()).toBe('swarmscope-kept.json');
@@ -220,7 +220,7 @@ test('a broken world is set aside with words and can be downloaded', async ({ co
   expect(again.complaints).toEqual([]);
 });
 
-test('what a newer version has kept is left alone', async ({ context, page }) => {
+test('the autosaves of a newer version are left alone', async ({ context, page }) => {
   await page.goto('./favicon.svg');
   await page.evaluate(
     () =>
@@ -236,7 +236,7 @@ test('what a newer version has kept is left alone', async ({ context, page }) =>
   );
   await page.close();
   const first = await tab(context);
-  await expect(first.page.getByRole('complementary', { name: 'Your world' })).toContainText('newer version');
+  await expect(first.page.getByRole('complementary', { name: 'Autosave' })).toContainText('newer version');
   await isKept(first.page);
   await pause(first.page);
   await first.run('node1', 'docker service create -q -d --name api nginx:1.26');

@@ -1,10 +1,8 @@
-/**
- * The Network lens and its hop ledger: requests that are followed through doors, wheels and wires, and what they say where they die. The voting
- * app through the browser window, with a machine that dies under it and a database that moves away from its volume.
- */
+/** The Network view at its three depths, and the voting app through the Browser tab while nodes fail. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator } from '@playwright/test';
 import { openBrowser } from './browser-window.ts';
+import { expectCleanLayout, laptopSizes, phoneSize } from './layout-checks.ts';
 import { type SwarmPage, test } from './swarm-page.ts';
 
 const votingApp = `version: "3.8"
@@ -40,47 +38,48 @@ volumes:
   db-data:
 `;
 
-/** The parts of the lens. */
+const depths = ['Client, node, task', 'VIP, DNS, VXLAN', 'Hop table'] as const;
+
 class Network {
-  readonly ledger: Locator;
+  readonly view: Locator;
+  readonly outcome: Locator;
+  readonly steps: Locator;
+  readonly table: Locator;
   readonly hops: Locator;
-  readonly current: Locator;
-  readonly flows: Locator;
+  readonly details: Locator;
+  readonly networks: Locator;
   readonly #swarm: SwarmPage;
 
   constructor(swarm: SwarmPage) {
     this.#swarm = swarm;
-    this.ledger = swarm.page.getByRole('region', { name: /^Hops of/ });
-    this.hops = this.ledger.getByRole('row');
-    this.current = this.ledger.locator('[aria-current="step"]');
-    this.flows = swarm.page.getByRole('combobox', { name: 'Flow' });
+    this.view = swarm.page.getByRole('region', { name: 'Network', exact: true });
+    this.outcome = this.view.getByRole('status', { name: 'Outcome of the request' });
+    this.steps = this.view.getByRole('list', { name: 'Steps of the request' }).locator('> li');
+    this.table = this.view.getByRole('region', { name: /^Hops of/ });
+    this.hops = this.table.getByRole('row');
+    this.details = this.view.getByRole('region', { name: 'Current hop' });
+    this.networks = this.view.getByRole('region', { name: 'Overlay networks' });
   }
 
   static async open(swarm: SwarmPage): Promise<Network> {
-    await swarm.leaveText();
-    await swarm.page.keyboard.press('3');
-    await expect(swarm.page.getByRole('img', { name: /overlay networks:/ })).toBeVisible();
-    return new Network(swarm);
+    await swarm.view('Network').click();
+    const network = new Network(swarm);
+    await expect(network.outcome).toBeVisible();
+    return network;
   }
 
-  /** The flows in the ledger's list, the newest first. */
-  async told(): Promise<string[]> {
-    await expect(this.flows).toBeVisible();
-    return this.flows.getByRole('option').allTextContents();
+  async depth(name: (typeof depths)[number]): Promise<void> {
+    await this.view.getByRole('tab', { name }).click();
   }
 
-  /** Lines of the outline under a heading. */
-  async outline(heading: string): Promise<string[]> {
-    const { page } = this.#swarm;
-    const box = page.getByRole('checkbox', { name: 'Show the network as text' });
-    if (!(await box.isChecked())) {
-      await box.focus();
-      await page.keyboard.press('Space');
-    }
-    const part = page
-      .getByRole('navigation', { name: 'Outline of the stage' })
-      .locator('section', { has: page.getByRole('heading', { name: heading, exact: true }) });
-    return part.getByRole('listitem').allTextContents();
+  async showNetworks(): Promise<void> {
+    await this.depth('VIP, DNS, VXLAN');
+    if (!(await this.networks.isVisible())) await this.view.getByRole('button', { name: 'Show all networks' }).click();
+  }
+
+  async send(address: string, seconds = 0.1): Promise<void> {
+    await this.view.getByRole('button', { name: `Send a request to ${address}`, exact: true }).click();
+    await this.#swarm.advance(seconds);
   }
 }
 
@@ -102,7 +101,7 @@ async function deployVotingApp(swarm: SwarmPage): Promise<void> {
 const machineOf = async (swarm: SwarmPage, service: string): Promise<string> =>
   (await swarm.wantedTasks(service)).find(({ state }) => state === 'running')!.machine!;
 
-test('the voting app counts clicks, survives the death of a machine, and loses its votes with the volume', async ({
+test('the voting app counts clicks, survives a node failure, and loses its votes with the volume', async ({
   swarm,
 }) => {
   test.setTimeout(180_000);
@@ -115,24 +114,24 @@ test('the voting app counts clicks, survives the death of a machine, and loses i
   await expect(browser.window).toContainText('1 vote');
   await expect(browser.window).toContainText('100.0%');
 
-  // Another voter, by terminal: the page hears of it over the connection that it holds.
+  // Another voter, by terminal: the result page updates over its open connection.
   await swarm.run('node3', 'curl -s -X POST -d vote=b localhost:5000 > /dev/null');
   await swarm.advance(4);
   await expect(browser.window).toContainText('2 votes');
 
-  // A machine dies that the database is not on: its tasks get new places, and no vote is lost.
+  // A node without the database fails: its tasks are rescheduled, and no vote is lost.
   const db = await machineOf(swarm, 'voting_db');
   const voters = (await swarm.wantedTasks('voting_vote')).map(({ machine }) => machine!);
   const victim = [...voters, 'node5', 'node4', 'node3'].find((name) => name !== db && name !== 'node1')!;
   await swarm.page.evaluate((name) => window.swarmscope.fault('power-off', name), victim);
   await swarm.advance(45);
-  const door = ['node1', 'node2', 'node3'].find((name) => name !== victim)!;
-  await swarm.run(door, 'curl -s -m 5 --retry 3 -X POST -d vote=b localhost:5000 > /dev/null');
+  const entry = ['node1', 'node2', 'node3'].find((name) => name !== victim)!;
+  await swarm.run(entry, 'curl -s -m 5 --retry 3 -X POST -d vote=b localhost:5000 > /dev/null');
   await swarm.advance(6);
-  await browser.visit(`http://${door}:5001`, 3);
+  await browser.visit(`http://${entry}:5001`, 3);
   await expect(browser.window).toContainText('3 votes');
 
-  // The database moves to a machine that has no such volume: it begins with nothing.
+  // The database moves to a node without its volume, and starts empty.
   await swarm.page.evaluate((name) => window.swarmscope.fault('power-on', name), victim);
   await swarm.advance(15);
   await swarm.run('node1', `docker node update --availability drain ${db}`);
@@ -147,175 +146,197 @@ test('the voting app counts clicks, survives the death of a machine, and loses i
   await expect(browser.window).toContainText(/No votes|0 votes/);
 });
 
-test('a name of another network is not known, and the ledger says why', async ({ swarm }) => {
-  test.setTimeout(120_000);
+test('it opens with a background request, and a request that the user sends then stays', async ({ swarm }) => {
   await swarm.open();
-  await deployVotingApp(swarm);
-  const network = await Network.open(swarm);
-  const vote = (await swarm.wantedTasks('voting_vote'))[0]!;
-  const inside = `docker exec $(docker ps -q -f name=voting_vote | head -1)`;
-  expect((await swarm.run(vote.machine!, `${inside} curl -s -m 3 db:5432`)).exit).toBe(6);
-  await swarm.painted();
-  await expect(swarm.inspector).toContainText('It goes no further: name not found.');
-  await expect(swarm.inspector).toContainText(
-    /voting_db is on voting_backend; voting_vote\.\d is on voting_frontend\. Names are known only inside a network\./,
-  );
-  await expect(network.current).toContainText('name not found');
-  await expect(network.current).toContainText('nslookup db 127.0.0.11');
-  // What it may reach, it reaches: by the virtual IP, marked, balanced.
-  await swarm.run(vote.machine!, `${inside} curl -s -m 3 redis:6379`);
-  await swarm.painted();
-  await expect(network.hops.filter({ hasText: 'IPVS' }).first()).toContainText('voting_redis.1');
-});
-
-test('with 4789/udp closed only requests to tasks on that machine time out, and the ledger says so', async ({
-  swarm,
-}) => {
-  await swarm.open();
-  const network = await Network.open(swarm);
-  const victim = (await swarm.wantedTasks('web')).find(({ machine }) => machine !== 'node1')!.machine!;
-  const remote = (await swarm.wantedTasks('web')).filter(({ machine }) => machine === victim).length;
-  await swarm.page.evaluate((name) => window.swarmscope.fault('port-close', name, 4789, 'udp'), victim);
-  const { screen } = await swarm.run(
-    'node1',
-    'for i in 1 2 3 4 5 6; do curl -s -m 4 -o /dev/null -w "%{http_code}\\n" localhost; done',
-  );
-  expect(screen.split('\n').sort()).toEqual([...Array(remote).fill('000'), ...Array(6 - remote).fill('200')]);
-  await swarm.painted();
-  const told = await network.told();
-  expect(told.filter((line) => line.includes('answered by'))).toHaveLength(6 - remote);
-  const lost = told.find((line) => line.includes('dropped'))!;
-  expect(lost).toContain(`port closed (port 4789/udp is closed on ${victim})`);
-  await network.flows.selectOption({ label: lost });
-  await expect(swarm.inspector).toContainText(`A firewall swallowed it: port 4789/udp is closed on ${victim}.`);
-  await expect(network.hops.filter({ hasText: 'no answer, tried again after 1 s' })).toHaveCount(1);
-  await expect(network.hops.filter({ hasText: 'no answer, tried again after 2 s' })).toHaveCount(1);
-  // The way ends before the machine: nothing of the ledger is there.
-  await expect(network.hops.filter({ hasText: new RegExp(`^\\d+[\\d.]+${victim}`) })).toHaveCount(0);
-});
-
-test('every door leads to all tasks, and each machine keeps its own turn', async ({ swarm }) => {
-  await swarm.open();
-  const network = await Network.open(swarm);
-  // The last task runs since a moment ago: gossip has not yet told every load balancer of it.
   await swarm.advance(1);
-  const web = (await swarm.snapshot()).services.find(({ name }) => name === 'web')!;
-  for (const [host, count] of [
-    ['node1', 6],
-    ['node5', 2],
-  ] as const) {
-    const { screen } = await swarm.run(host, `for i in $(seq ${count}); do curl -s localhost | grep Container; done`);
-    expect(new Set(screen.split('\n')).size, host).toBe(count);
-  }
-  await swarm.painted();
-  await expect(swarm.narrator).toContainText(/web\.\d on node\d answers\./);
-  const wheels = (await network.outline('Balancers')).filter((line) => line.includes(' web '));
-  expect(wheels).toHaveLength(5);
-  expect(wheels.find((line) => line.startsWith('node1:'))).toContain('6 connections');
-  expect(wheels.find((line) => line.startsWith('node5:'))).toContain('2 connections');
-  expect(wheels.find((line) => line.startsWith('node3:'))).not.toContain('connections');
-  expect(web.ports[0]!.published).toBe(80);
+  const network = await Network.open(swarm);
+  await expect(network.view.getByRole('tab', { name: depths[0] })).toHaveAttribute('aria-selected', 'true');
+  await expect(network.outcome).toContainText(/^web\.\d on node\d answered\./);
+  await expect(network.view.getByRole('button', { name: 'Background traffic' })).toBeVisible();
+
+  await network.view.getByRole('button', { name: 'to node1:80', exact: true }).click();
+  await swarm.page.getByRole('menuitemradio', { name: 'node4' }).click();
+  await expect(network.view.getByRole('button', { name: 'Resume time' })).toBeVisible();
+  await swarm.advance(0.1);
+  await expect(network.outcome).toContainText('node4 received the request on port 80');
+  const sentence = (await network.outcome.textContent())!;
+  await expect(network.view.locator('[aria-current="true"]')).toContainText(/^web\.\d/.exec(sentence)![0]);
+  await swarm.advance(10);
+  await expect(network.outcome).toHaveText(sentence);
+
+  await network.depth('VIP, DNS, VXLAN');
+  await expect(network.steps).toContainText(['DNS', 'VIP 10.0.0.', 'Load balancer', /VXLAN|Local bridge/, 'SNAT']);
+  await network.steps.nth(2).getByRole('button', { name: /^Hops/ }).click();
+  await expect(network.details).toContainText('Marked for its service');
 });
 
-test('the ledger is stepped through with the arrow keys, and the picture follows', async ({ swarm }) => {
+test('a request to a dead node fails, says why, and leads to its causes', async ({ swarm }) => {
+  await swarm.open();
+  const network = await Network.open(swarm);
+  await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node4'));
+  await network.send('node4:80', 5);
+  await expect(network.outcome).toHaveText('The request failed. node4 is powered off.');
+  await expect(network.view.getByRole('img', { name: 'The request stopped here' })).toBeVisible();
+  await network.view.getByRole('button', { name: 'Why?' }).click();
+  await expect(swarm.inspector).toContainText('Why did this request fail?');
+});
+
+test('a name on another network is not found, and the view says why', async ({ swarm }) => {
+  await swarm.open('./?start=voting-app');
+  const network = await Network.open(swarm);
+  const { machine } = (await swarm.wantedTasks('vote'))[0]!;
+  const inside = 'docker exec $(docker ps -q -f name=vote | head -1)';
+  expect((await swarm.run(machine!, `${inside} curl -s -m 3 db:5432`)).exit).toBe(6);
+  await expect(network.outcome).toContainText(/db is on backend, but vote\.\d is on frontend\./);
+  await network.depth('Hop table');
+  await expect(network.details).toContainText('nslookup db 127.0.0.11');
+  await swarm.run(machine!, `${inside} curl -s -m 3 redis:6379`);
+  await expect(network.hops.filter({ hasText: 'IPVS chooses' })).toContainText('redis.1');
+  await network.depth('VIP, DNS, VXLAN');
+  await expect(network.steps.first()).toContainText('resolves a service name to its virtual IP');
+});
+
+test("with 4789/udp blocked, only requests to that node's tasks time out", async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open();
+  // A cluster loaded by script has no background clients, which would move the round robin on.
+  await page.evaluate(() => window.swarmscope.load('first-swarm'));
+  await page.evaluate(() => window.swarmscope.time.pause());
+  await swarm.advance(1);
+  const network = await Network.open(swarm);
+  await expect(network.outcome).toContainText('Every node accepts port 80 for web.');
+  const tasks = await swarm.wantedTasks('web');
+  const victim = tasks.find(({ machine }) => machine !== 'node1')!.machine!;
+  const remote = tasks.filter(({ machine }) => machine === victim).length;
+  await page.evaluate((name) => window.swarmscope.fault('port-close', name, 4789, 'udp'), victim);
+  await swarm.run('node1', 'for i in 1 2 3 4 5 6; do curl -s -m 4 -o /dev/null localhost; done');
+  await network.view.getByRole('button', { name: /^Request at/ }).click();
+  const requests = page.getByRole('menuitemradio');
+  await expect(requests.filter({ hasText: 'answered by' })).toHaveCount(6 - remote);
+  await requests.filter({ hasText: 'failed' }).first().click();
+  await expect(network.outcome).toContainText(`A firewall blocks port 4789/udp on ${victim}.`);
+  await network.depth('Hop table');
+  await expect(network.hops.filter({ hasText: 'Retransmitted' })).toHaveCount(2);
+  await expect(network.table.getByRole('cell', { name: victim, exact: true })).toHaveCount(0);
+
+  // Each node's load balancer counts only its own connections.
+  await network.showNetworks();
+  for (const [node, count] of [
+    ['node1', 6],
+    ['node5', 0],
+  ] as const) {
+    await network.networks.getByRole('row', { name: node }).getByRole('button', { name: 'web VIP: 6 tasks' }).click();
+    await expect(page.getByRole('dialog', { name: `Load balancer for web on ${node}` })).toContainText(
+      `${count} connections`,
+    );
+    await page.keyboard.press('Escape');
+  }
+});
+
+test('the hop table steps by keyboard, plays, and can be copied', async ({ swarm }) => {
+  const { page } = swarm;
   await swarm.open();
   const network = await Network.open(swarm);
   await swarm.run('node1', 'curl -s localhost:80 > /dev/null');
-  await swarm.painted();
-  await network.ledger.focus();
-  const { page } = swarm;
-  await page.keyboard.press('Home');
-  await expect(network.current).toContainText('client');
-  await expect(swarm.selected).toHaveText(/^Hop 1:/);
-  const stage = page.getByRole('region', { name: 'Stage' }).locator('canvas');
-  const picture = () => stage.evaluate((canvas) => (canvas as HTMLCanvasElement).toDataURL().length);
-  const before = await picture();
-  for (let step = 2; step <= 7; step++) {
-    await page.keyboard.press('ArrowDown');
-    await expect(swarm.selected).toHaveText(new RegExp(`^Hop ${step}:`));
-  }
-  await expect(swarm.inspector).toContainText('Where did the client’s address go?');
-  await expect.poll(picture).not.toBe(before);
+  await network.depth('Hop table');
+  await network.table.press('Home');
+  await expect(network.details).toContainText('The client sends the request');
+  for (let hop = 2; hop <= 7; hop++) await page.keyboard.press('ArrowDown');
+  await expect(network.details).toContainText("The client's address is lost here.");
+  await expect(network.details.locator('del')).toContainText('127.0.0.1');
   await page.keyboard.press('End');
-  await expect(network.current).toContainText('way back, client');
+  await expect(network.table.locator('[aria-current="step"]')).toContainText('The reply reaches the client');
 
-  // A copy of it all, and of the command that shows the same on a real host.
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.getByRole('button', { name: 'Copy the ledger as text' }).click();
-  await expect(page.getByText('Copied', { exact: true }).first()).toBeVisible();
-  const copied = await page.evaluate(() => navigator.clipboard.readText());
-  expect(copied.split('\n')[0]).toMatch(/^localhost:80 from node1: answered by web\.\d on node\d$/);
-  expect(copied).toContain('ipvs SNAT');
+  await page.getByRole('button', { name: 'Copy the hop table as text' }).click();
+  await expect(network.details).toContainText('Copied');
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(
+    /^localhost:80 from node1, answered by web\.\d\n/,
+  );
 
-  // By themselves, one after the other.
-  await page.keyboard.press('Home');
-  await page.getByRole('button', { name: 'Show the hops one after the other' }).click();
-  await expect(swarm.selected).toHaveText(/^Hop 3:/);
-  await page.getByRole('button', { name: 'Stop', exact: true }).click();
+  await page.getByRole('button', { name: 'Play hops' }).click();
+  await expect(network.details).toContainText(/Hop [3-9] of/);
+  await network.details.getByRole('button', { name: 'Stop', exact: true }).click();
 });
 
-test('a port of the host keeps the client’s address, the mesh does not: as buttons to press', async ({ swarm }) => {
+test("an example shows that host mode keeps the client's address and ingress does not", async ({ swarm }) => {
   await swarm.open();
   const network = await Network.open(swarm);
-  const examples = swarm.inspector.getByRole('region', { name: 'Try and compare' });
-  await examples.getByRole('button', { name: 'The mesh, or a port of the host' }).click();
-  for (const step of ['--name mesh', '--name direct']) {
-    await examples.getByRole('button', { name: step }).click();
-    await swarm.advance(1);
-  }
-  await swarm.advance(15);
-  await examples.getByRole('button', { name: ':8080' }).click();
-  await swarm.advance(2);
-  await expect(network.hops.filter({ hasText: 'SNAT' }).first()).toBeVisible();
-  await swarm.inspector.getByRole('tab', { name: 'Try and compare' }).click();
-  await examples.getByRole('button', { name: 'The mesh, or a port of the host' }).click();
-  await examples.getByRole('button', { name: ':8081' }).click();
-  await swarm.advance(2);
-  await expect.poll(async () => (await network.told())[0]).toContain(':8081');
-  await expect(network.hops.filter({ hasText: 'SNAT' })).toHaveCount(0);
-  await expect(network.hops.filter({ hasText: 'vxlan0' })).toHaveCount(0);
+  await network.depth('Hop table');
+  await network.view.getByRole('button', { name: 'Examples' }).click();
+  await swarm.page.getByRole('menuitem', { name: 'Ingress or host mode' }).click();
+  const run = async (step: number, seconds: number) => {
+    await network.view.getByRole('button', { name: `Run step ${step} of 4` }).click();
+    await swarm.advance(seconds);
+  };
+  await run(1, 20);
+  await run(2, 20);
+  await run(3, 2);
+  await expect(network.outcome).toContainText('port 8080');
+  await expect(network.hops.filter({ hasText: 'SNAT' })).toHaveCount(2);
+  await run(4, 2);
+  await expect(network.outcome).toContainText('Port 8081 of node1 leads straight to that container');
+  await expect(network.hops.filter({ hasText: /SNAT|vxlan0/ })).toHaveCount(0);
+  await expect(network.view.getByRole('region', { name: 'Example' })).toContainText('Host mode keeps it');
 });
 
-test('a load is drawn with its legend; what dies is counted where it dies', async ({ swarm }) => {
+test('the table of networks shows load, failures and the gossip gap, and honours the filter', async ({ swarm }) => {
+  const { page } = swarm;
   await swarm.open();
   const network = await Network.open(swarm);
+  await network.showNetworks();
+  await expect(network.networks).toContainText('ingress10.0.0.0/24, VNI 4096');
+  await expect(network.networks).toContainText('All 5 nodes consider each other alive.');
   const { load } = await openBrowser(swarm);
   await load.getByRole('spinbutton', { name: 'Requests per second' }).fill('60');
-  await load.getByRole('button', { name: 'Load' }).click();
+  await load.getByRole('button', { name: 'Start load' }).click();
   await expect(load.getByRole('button', { name: 'Stop' })).toBeVisible();
-  await swarm.advance(3);
-  await expect(swarm.page.getByText(/^Lines: requests per second/)).toBeVisible();
-  await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node4'));
-  await swarm.advance(8);
-  await expect(load).toContainText('node unreachable: node4 has no power');
-  expect(await network.outline('Loads')).toEqual([expect.stringContaining('timed out (node unreachable)')]);
-  await load.getByRole('button', { name: 'Stop' }).click();
   await swarm.advance(1);
+  await swarm.advance(1);
+  await expect(network.networks.getByRole('button', { name: /^web\.1 / })).toContainText(/1\d\/s/);
+  await page.evaluate(() => window.swarmscope.fault('power-off', 'node4'));
+  await swarm.advance(1);
+  await expect(network.networks).toContainText(/4 nodes still send requests to web\.\d, which is gone\./);
+  await swarm.advance(7);
+  await expect(load).toContainText('node4 is powered off.');
+  await expect(network.networks.getByRole('row', { name: 'node1' })).toContainText(/\d+ requests failed/);
+
+  await network.view.getByRole('button', { name: 'Filter' }).click();
+  await page.keyboard.type('node3');
+  await page.keyboard.press('Enter');
+  await expect(network.networks.getByRole('rowheader')).toHaveText([/^node3/]);
+  await network.networks.getByRole('button', { name: 'node3' }).press('Enter');
+  await expect(swarm.selected).toHaveText(/^node3/);
 });
 
-test('everything on the stage is in its outline, by keyboard alone', async ({ swarm }) => {
-  await swarm.open();
-  await swarm.run('node2', 'curl -s localhost > /dev/null');
-  const network = await Network.open(swarm);
-  const { page } = swarm;
-  expect(await network.outline('Machines')).toEqual(
-    [1, 2, 3, 4, 5].map((number) => `node${number} 192.168.99.10${number}, doors 80/tcp`),
-  );
-  expect(await network.outline('Networks')).toEqual([
-    'ingress, VNI 4096, 10.0.0.0/24, on node1, node2, node3, node4, node5',
-  ]);
-  const outline = page.getByRole('navigation', { name: 'Outline of the stage' });
-  await outline.getByRole('button', { name: /^node3 / }).focus();
-  await page.keyboard.press('Enter');
-  await expect(swarm.selected).toHaveText(/^node3/);
-  await outline.getByRole('button', { name: /^localhost:80 from node2/ }).focus();
-  await page.keyboard.press('Enter');
-  await expect(swarm.selected).toHaveText(/^Hop \d+:/);
-});
+for (const start of ['first-swarm', 'voting-app', '7+0', '10x40'])
+  test(`nothing overlaps or is cut off with ${start}`, async ({ swarm }) => {
+    test.slow();
+    const { page } = swarm;
+    await swarm.open(`./?start=${start}`);
+    const { services } = await swarm.snapshot();
+    if (!services.some(({ ports }) => ports.length > 0)) {
+      const publish = services.length > 0 ? 'update -d --publish-add 80:80 web' : 'create -d --name web -p 80:80 nginx';
+      await swarm.run('node1', `docker service ${publish} ${services.length > 0 ? '--update-parallelism 0' : ''}`);
+      await swarm.advance(30);
+    }
+    const network = await Network.open(swarm);
+    await network.send('node2:80');
+    for (const size of [...laptopSizes, phoneSize]) {
+      await page.setViewportSize(size);
+      for (const depth of depths) {
+        await network.depth(depth);
+        // Tables scroll, under a header that stays in place.
+        const hasTable = depth === 'Hop table' || (await network.networks.isVisible());
+        const rules = { mayScroll: size === phoneSize || hasTable, ignore: 'thead' };
+        await expectCleanLayout(network.view, `${depth} at ${size.width} px`, rules);
+      }
+    }
+  });
 
 async function seriousFindings({ page }: SwarmPage): Promise<string[]> {
-  const axe = new AxeBuilder({ page });
-  // The dark page differs from the light one in its colours only.
+  const axe = new AxeBuilder({ page }).include('#stage');
+  // The dark theme differs from the light one only in its colours.
   if (await page.evaluate(() => document.documentElement.dataset.theme === 'dark')) axe.withRules('color-contrast');
   const { violations } = await axe.analyze();
   return violations
@@ -326,41 +347,18 @@ async function seriousFindings({ page }: SwarmPage): Promise<string[]> {
 for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`axe, ${colorScheme}`, () => {
     test.use({ colorScheme });
-    test('finds nothing serious in the lens, the ledger and the examples', async ({ swarm }) => {
+    test('finds nothing serious at any depth', async ({ swarm }) => {
       test.slow();
       await swarm.open();
-      await Network.open(swarm);
-      await expect(swarm.inspector.getByRole('region', { name: 'Try and compare' })).toBeVisible();
-      await swarm.inspector.getByRole('combobox', { name: 'Filter events by lane' }).selectOption('you');
-      expect(await seriousFindings(swarm), 'before any packet').toEqual([]);
-      await swarm.run('node1', 'curl -s localhost > /dev/null; curl -s localhost:81');
-      await swarm.painted();
-      expect(await seriousFindings(swarm), 'a packet that was dropped').toEqual([]);
-      await swarm.inspector.getByRole('tab', { name: 'Try and compare' }).click();
-      await swarm.inspector.getByRole('button', { name: 'Two networks that do not meet' }).click();
-      expect(await seriousFindings(swarm), 'an example').toEqual([]);
+      const network = await Network.open(swarm);
+      await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node4'));
+      await network.send('node4:80', 5);
+      expect(await seriousFindings(swarm), 'a failed request').toEqual([]);
+      await network.send('node1:80', 5);
+      for (const depth of depths) {
+        await network.depth(depth);
+        expect(await seriousFindings(swarm), depth).toEqual([]);
+      }
     });
   });
 }
-
-test.describe('on a phone of 390 x 844', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-
-  test('city and rooms take turns, and the ledger is in the sheet', async ({ swarm }) => {
-    test.slow();
-    const { page } = swarm;
-    await swarm.open();
-    await page.getByRole('tab', { name: 'Network' }).tap();
-    const invitation = page.getByRole('region', { name: 'Try and compare' });
-    await invitation.getByRole('button', { name: 'curl localhost' }).tap();
-    // It is typed when the terminal is there.
-    await swarm.terminal('node1').expectText('curl localhost');
-    await swarm.advance(1);
-    const choice = page.getByRole('group', { name: 'What the stage shows' });
-    await expect(choice.getByRole('button', { name: 'City' })).toHaveAttribute('aria-pressed', 'true');
-    await choice.getByRole('button', { name: 'Rooms' }).tap();
-    await expect(choice.getByRole('button', { name: 'Rooms' })).toHaveAttribute('aria-pressed', 'true');
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-    expect(await seriousFindings(swarm)).toEqual([]);
-  });
-});

@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { shows } from '../src/scenarios/shows.ts';
 import { test } from './swarm-page.ts';
 
-test('a scene goes by the keys of a clicker, the same way each time, with notes in a second window', async ({
+test("a clicker's keys play a scene, the same way each time, with notes in a second window", async ({
   swarm,
   context,
 }) => {
@@ -11,27 +11,27 @@ test('a scene goes by the keys of a clicker, the same way each time, with notes 
   await swarm.openRunning();
   await page.getByRole('button', { name: 'Learn' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Present to a class' }).click();
-  const strip = page.getByRole('complementary', { name: 'Presenting' });
+  const strip = page.getByRole('complementary', { name: 'Presenter' });
   const opening = context.waitForEvent('page');
-  await strip.getByRole('button', { name: 'Notes in a second window' }).click();
+  await strip.getByRole('button', { name: 'Speaker notes' }).click();
   const notes = await opening;
   await expect(notes.getByRole('heading', { name: 'Choose a scene' })).toBeVisible();
   await page.evaluate(() => window.swarmscope.time.speed(100));
   const leaders: string[] = [];
   for (let round = 0; round < 2; round++) {
-    await notes.getByRole('button', { name: /The leader is cut off/ }).click();
-    await expect(strip).toContainText('The leader is cut off 0/4');
+    await notes.getByRole('button', { name: /The leader is isolated/ }).click();
+    await expect(strip).toContainText('The leader is isolated 0/4');
     await expect(strip).not.toContainText('…');
     await page.bringToFront();
     for (const step of [1, 2, 3]) {
       await page.keyboard.press('PageDown');
-      await expect(strip).toContainText(`cut off ${step}/4`);
+      await expect(strip).toContainText(`isolated ${step}/4`);
       await expect(strip).not.toContainText('…', { timeout: 30_000 });
     }
     leaders.push(await swarm.leader());
   }
   expect(leaders[1]).toBe(leaders[0]);
-  await expect(notes.getByText(/^Next: The cable is in again/)).toBeVisible();
+  await expect(notes.getByText(/^Next: Once reconnected/)).toBeVisible();
   await swarm.leaveText();
   await page.keyboard.press('b');
   await expect(page.getByRole('img', { name: /Blank screen/ })).toBeVisible();
@@ -43,13 +43,14 @@ test('a scene goes by the keys of a clicker, the same way each time, with notes 
   const round = (await spot.boundingBox())!;
   expect(round.width).toBeCloseTo(round.height);
   await page.keyboard.press('1');
-  await swarm.outlineLine('node4, ').press('Enter');
-  await expect.poll(async () => (await spot.boundingBox())?.width ?? 0).toBeGreaterThan(round.width);
+  await swarm.selectButton('node4, Worker').press('Enter');
+  const margin = async () => (await spot.boundingBox())!.width - (await swarm.card('node4').boundingBox())!.width;
+  await expect.poll(margin).toBeCloseTo(28, 0);
   await page.keyboard.press('s');
   await expect(spot).toBeHidden();
   await page.keyboard.press('PageUp');
-  await expect(strip).toContainText('cut off 2/4');
-  await strip.getByRole('button', { name: 'End' }).click();
+  await expect(strip).toContainText('isolated 2/4');
+  await strip.getByRole('button', { name: 'End', exact: true }).click();
   await expect(strip).toBeHidden();
 });
 
@@ -58,7 +59,7 @@ test('each scene has the same events each time, however long one waits between i
   await swarm.openRunning();
   await page.getByRole('button', { name: 'Learn' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Present to a class' }).click();
-  const strip = page.getByRole('complementary', { name: 'Presenting' });
+  const strip = page.getByRole('complementary', { name: 'Presenter' });
   await expect(page.locator('dialog')).toHaveCount(0);
   await page.evaluate(() => window.swarmscope.time.speed(1000));
   await swarm.leaveText();

@@ -1,4 +1,4 @@
-/** A moment in other forms: pictures, terminals, events, commands for real machines, a handout. */
+/** The exports of the share dialog: images, video, terminal recordings, events, a script and a handout. */
 import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
 import { test } from './swarm-page.ts';
@@ -11,7 +11,7 @@ async function saved(page: Page, button: string | RegExp): Promise<{ name: strin
   return { name: download.suggestedFilename(), text: bytes.toString(), bytes };
 }
 
-test('a moment goes along as pictures, events, commands, a cast and a handout', async ({ swarm }) => {
+test('a moment exports as images, events, a script, an asciicast and a handout', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
@@ -20,24 +20,24 @@ test('a moment goes along as pictures, events, commands, a cast and a handout', 
   await page.getByRole('button', { name: 'Share this moment' }).click();
   const dialog = page.getByRole('dialog', { name: 'Share this moment' });
 
-  const svg = await saved(page, 'Stage as SVG');
+  const svg = await saved(page, 'View as SVG');
   expect(svg.name).toMatch(/^swarmscope-first-swarm-\d+s\.svg$/);
-  expect(svg.text).toContain('>node1</text>');
-  expect(svg.text).toContain('>Leader</text>');
+  expect(svg.text).toContain('>node1<');
+  expect(svg.text).toContain('Leader');
   expect(
     await page.evaluate(
       (text) => new DOMParser().parseFromString(text, 'image/svg+xml').querySelector('parsererror') === null,
       svg.text,
     ),
   ).toBe(true);
-  const png = await saved(page, 'Stage as PNG');
+  const png = await saved(page, 'View as PNG');
   expect(png.bytes.subarray(1, 4).toString()).toBe('PNG');
   expect(png.bytes.length).toBeGreaterThan(10_000);
 
   const events = JSON.parse((await saved(page, 'Events as JSON')).text) as { events: { kind: string }[] };
   expect(events.events.some(({ kind }) => kind === 'input.command' || kind.startsWith('input.'))).toBe(true);
 
-  const script = await saved(page, 'docker commands for real machines');
+  const script = await saved(page, 'Script for real Docker hosts');
   expect(script.text).toContain('docker swarm init --advertise-addr 192.168.99.101');
   expect(script.text).toMatch(
     /docker service create -d --name web --replicas 3 --publish published=80,target=80 .*nginx/,
@@ -51,11 +51,11 @@ test('a moment goes along as pictures, events, commands, a cast and a handout', 
   expect(header).toMatchObject({ version: 2, title: 'node1' });
   expect(lines.map((line) => (line as string[])[2]).join('')).toContain('docker service scale -d web=3');
 
-  // It plays here, too; so does one that came as a file.
+  // The recording plays in the page, also after it was saved and opened again.
   const player = page.getByRole('dialog', { name: 'Terminal of node1' });
   const isShown = () =>
     expect(player.getByRole('listitem').filter({ hasText: 'docker service scale -d web=3' })).not.toHaveCount(0);
-  await dialog.getByRole('button', { name: 'Play it' }).click();
+  await dialog.getByRole('button', { name: 'Replay the terminal' }).click();
   await player.getByRole('slider', { name: 'Position' }).press('End');
   await isShown();
   await player.getByRole('button', { name: 'Close' }).click();
@@ -69,8 +69,8 @@ test('a moment goes along as pictures, events, commands, a cast and a handout', 
   await page.getByRole('button', { name: 'Share this moment' }).click();
 
   await dialog.getByRole('button', { name: 'Bookmark this moment' }).click();
-  await dialog.getByRole('textbox', { name: 'Caption of moment 1' }).fill('Three <b>tasks</b> & a leader');
-  const handout = await saved(page, /^Handout of 1 moment/);
+  await dialog.getByRole('textbox', { name: 'Caption of bookmark 1' }).fill('Three <b>tasks</b> & a leader');
+  const handout = await saved(page, 'Save a handout of 1 bookmark');
   expect(handout.text).toContain('Three &lt;b>tasks&lt;/b> &amp; a leader');
   expect(handout.text).toContain('src="data:image/png;base64,');
 
@@ -78,31 +78,57 @@ test('a moment goes along as pictures, events, commands, a cast and a handout', 
   await expect(dialog.getByRole('img', { name: 'QR code of the link' })).toBeVisible();
 });
 
-for (const lens of ['Raft', 'Network', 'Orchestration'])
-  test(`the ${lens} lens is a picture, too`, async ({ swarm }) => {
-    const { page } = swarm;
-    await swarm.open();
-    await page.getByRole('tablist', { name: 'Lens' }).getByRole('tab', { name: lens }).click();
-    await swarm.painted();
-    await page.getByRole('button', { name: 'Share this moment' }).click();
-    const svg = await saved(page, 'Stage as SVG');
-    expect(svg.text.match(/<(path|text|rect|line)/g)!.length).toBeGreaterThan(10);
-    expect((await saved(page, 'Stage as PNG')).bytes.length).toBeGreaterThan(5000);
-  });
-
-test('a picture of a lens that is still on its way waits for it', async ({ swarm }) => {
+test('every view exports as PNG and SVG', async ({ swarm }) => {
+  test.slow();
   const { page } = swarm;
-  const letCome = await swarm.holdBack(/\/orchestration-stage-[^/]*\.js$/);
   await swarm.open();
-  await swarm.view('Scheduler').click();
-  await page.getByRole('button', { name: 'Share this moment' }).click();
-  const waiting = page.waitForEvent('download');
-  await page.getByRole('dialog').getByRole('button', { name: 'Stage as SVG' }).click();
-  letCome();
-  expect(await readFile(await (await waiting).path(), 'utf8')).toContain('Slots of web');
+  for (const view of ['Application', 'Raft', 'Network', 'Scheduler'] as const) {
+    await swarm.view(view).click();
+    await page.getByRole('button', { name: 'Share this moment' }).click();
+    expect((await saved(page, 'View as SVG')).text, view).toContain(view === 'Raft' ? 'node1' : 'web');
+    expect((await saved(page, 'View as PNG')).bytes.length, view).toBeGreaterThan(20_000);
+    await page.keyboard.press('Escape');
+  }
 });
 
-test('the dialog comes with its link, so that no button moves under the pointer', async ({ swarm }) => {
+test('the canvas of a large cluster exports as vector graphics', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open('./?start=40x80');
+  await page.getByRole('button', { name: 'Share this moment' }).click();
+  const { text } = await saved(page, 'View as SVG');
+  expect(text).not.toContain('foreignObject');
+  expect(text.match(/<(path|text|rect)/g)!.length).toBeGreaterThan(40);
+});
+
+test('an export waits for a view that is still loading', async ({ swarm }) => {
+  const { page } = swarm;
+  const release = await swarm.holdBack(/\/network-view-[^/]*\.js$/);
+  await swarm.open();
+  await swarm.view('Network').click();
+  await page.getByRole('button', { name: 'Share this moment' }).click();
+  const waiting = page.waitForEvent('download');
+  await page.getByRole('dialog').getByRole('button', { name: 'View as SVG' }).click();
+  release();
+  expect(await readFile(await (await waiting).path(), 'utf8')).toContain('Routing mesh');
+});
+
+test('a video records the view while the page stays usable', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open();
+  await page.getByRole('button', { name: 'Share this moment' }).click();
+  await page.getByRole('button', { name: 'Record a video' }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await page.getByRole('button', { name: 'Kill node5' }).click();
+  for (let second = 0; second < 6; second++) await swarm.advance(1);
+  const waiting = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Stop and save' }).click();
+  const download = await waiting;
+  expect(download.suggestedFilename()).toMatch(/\.webm$/);
+  expect((await readFile(await download.path())).length).toBeGreaterThan(5000);
+  await expect(page.getByRole('complementary', { name: 'Video recording' })).toBeHidden();
+});
+
+test('the dialog opens together with its link, so that no button moves under the pointer', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await page.getByRole('button', { name: 'Share this moment' }).click();

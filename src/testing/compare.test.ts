@@ -19,12 +19,12 @@ function pictureAfter(seconds: number, act: (world: Cluster) => void = () => {})
 const rows = (left: Snapshot, right: Snapshot) =>
   differences(left, right).map(({ what, left: a, right: b }) => [what, a, b]);
 
-describe('what differs', () => {
-  it('is nothing between a world and itself', () => {
+describe('the differences', () => {
+  it('are empty between a cluster and itself', () => {
     expect(rows(pictureAfter(5), pictureAfter(5))).toEqual([]);
   });
 
-  it('is told by names, not by ids, and marked on both sides', () => {
+  it('match objects by name and mark them on both sides', () => {
     const [left, right] = [
       pictureAfter(30),
       pictureAfter(30, (world) => world.fault({ kind: 'power-off', machine: 'node4' })),
@@ -33,7 +33,7 @@ describe('what differs', () => {
     expect(found.map(({ what }) => what)).toContain('node4');
     expect(found.find(({ what }) => what === 'node4')).toMatchObject({
       left: 'worker',
-      right: 'worker, no power, down',
+      right: 'worker, powered off, down',
     });
     expect(marked(found, 'left').has('machine:node4')).toBe(true);
     expect(marked(found, 'right').has('machine:node4')).toBe(true);
@@ -42,13 +42,16 @@ describe('what differs', () => {
     expect(moved.right).toMatch(/^running on node[1235]$/);
   });
 
-  it('is told of roles in Raft and of where the logs part, and marked on seats and entries', () => {
+  it('include Raft roles and where the logs diverge', () => {
     const left = pictureAfter(45, (world) => world.fault({ kind: 'power-off', machine: 'node5' }));
     const right = pictureAfter(45, (world) => world.fault({ kind: 'power-off', machine: 'node1' }));
     const found = differences(left, right);
     const leader = right.quorum!.leader!;
-    expect(found.find(({ what }) => what === `${leader} in Raft`)).toMatchObject({ left: 'follower', right: 'leader' });
-    const log = found.find(({ what }) => what === 'log')!;
+    expect(found.find(({ what }) => what === `Raft role of ${leader}`)).toMatchObject({
+      left: 'follower',
+      right: 'leader',
+    });
+    const log = found.find(({ what }) => what === 'Raft log')!;
     const [from] = log.left.split(':');
     expect(log.right.startsWith(`${from}: `)).toBe(true);
     expect(log.left).not.toBe(log.right);
@@ -56,7 +59,7 @@ describe('what differs', () => {
     expect(marked(found, 'right').has(`log:${from}`)).toBe(true);
   });
 
-  it('is told of published ports, networks and load balancers, and marked on doors, rails and wheels', () => {
+  it('include published ports, networks and load balancers', () => {
     const publishing = (mode: 'ingress' | 'host'): Snapshot => {
       const body = {
         Name: 'web',
@@ -71,23 +74,23 @@ describe('what differs', () => {
     };
     const [left, right] = [publishing('ingress'), publishing('host')];
     const found = differences(left, right);
-    const port = found.find(({ what }) => what === 'port 80')!;
-    expect(port.left).toBe('every machine answers');
-    expect(port.right).toMatch(/^node\d, node\d, host mode$/);
-    const doors = (side: 'left' | 'right') =>
-      [...marked(found, side)].filter((mark) => mark.startsWith('door:')).length;
-    expect([doors('left'), doors('right')]).toEqual([5, 2]);
+    const port = found.find(({ what }) => what === 'Port 80')!;
+    expect(port.left).toBe('open on every node');
+    expect(port.right).toMatch(/^node\d, node\d \(host mode\)$/);
+    const ports = (side: 'left' | 'right') =>
+      [...marked(found, side)].filter((mark) => mark.startsWith('port:')).length;
+    expect([ports('left'), ports('right')]).toEqual([5, 2]);
   });
 
-  it('is told of the leader and of what that means', () => {
+  it('include the quorum and the leader', () => {
     const left = pictureAfter(9);
     const right = pictureAfter(9, (world) => {
       world.fault({ kind: 'power-off', machine: 'node1' });
       world.fault({ kind: 'power-off', machine: 'node2' });
     });
     expect(rows(left, right).slice(0, 2)).toEqual([
-      ['managers', '3 of 3 managers: writes OK', '1 of 3 managers: nothing can change'],
-      ['leader', 'node1', 'none'],
+      ['Quorum', '3 of 3 managers, 2 needed', '1 of 3 managers, 2 needed'],
+      ['Leader', 'node1', 'none'],
     ]);
   });
 });
@@ -97,9 +100,9 @@ describe('a setting', () => {
     [{ seed: 7 }, 'seed 41', 'seed 7'],
     [{ managers: 5 }, '3 managers', '5 managers'],
     [{ seed: 7, managers: 1 }, 'seed 41, 3 managers', 'seed 7, 1 manager'],
-    [{ profile: 'paper' as const }, "Swarm's timing", "the paper's timing"],
+    [{ profile: 'paper' as const }, 'Swarm timing', 'Raft paper timing'],
     [{ preVote: true }, 'no pre-vote', 'pre-vote'],
-    [{}, 'the same', 'the same'],
+    [{}, 'same settings', 'same settings'],
   ])('%o', (setting, left, right) => {
     const other = withSetting(start, setting);
     expect([settingWords(start, other), settingWords(other, start)]).toEqual([left, right]);
@@ -107,7 +110,7 @@ describe('a setting', () => {
   });
 });
 
-it('ready comparisons differ in one thing, and each can be begun', () => {
+it('each preset compares two different clusters that can be started', () => {
   for (const comparison of comparisons) {
     expect('left' in comparison.with).toBe(true);
     if (!('left' in comparison.with)) continue;

@@ -44,10 +44,8 @@ export function RoutePicture({ snapshot, model, route, size, canSend }: Props): 
     <div className="my-auto flex-none overflow-hidden" style={{ height: Math.floor(layout.height * scale) }}>
       <div className="relative origin-top-left" style={{ width, height: layout.height, transform: `scale(${scale})` }}>
         {layout.nodes.map(({ node, box }) => (
-          <button
+          <div
             key={node.name}
-            type="button"
-            aria-label={node.problem ? `${node.name}, ${node.problem}` : node.name}
             {...objectProps(`machine:${node.name}`)}
             style={place(box)}
             className={`rounded-card border ${node.isUp ? 'border-node-edge bg-node' : 'border-dashed border-danger bg-danger-soft'} ${highlight(`machine:${node.name}`)}`}
@@ -239,14 +237,15 @@ function NodeContents({ node: layout, model, route, canSend, isColumn }: NodePro
   const count = more?.count ?? 0;
   return (
     <>
-      <p
-        aria-hidden="true"
+      <button
+        type="button"
+        {...objectProps(`machine:${node}`)}
         style={place(label)}
-        className={`pointer-events-none flex ${isColumn ? 'flex-col justify-between' : 'flex-wrap content-center items-baseline justify-center gap-x-2'}`}
+        className={`flex ${isColumn ? 'flex-col justify-between text-left' : 'flex-wrap content-center items-baseline justify-center gap-x-2'}`}
       >
         <b className={`truncate ${label.w < 100 ? 'text-lens' : 'text-heading'}`}>{node}</b>
         {problem && <span className="truncate text-caption font-semibold text-danger">{problem}</span>}
-      </p>
+      </button>
       {port !== null && (
         <button
           type="button"
