@@ -113,12 +113,12 @@ describe('what is asked', () => {
   });
 });
 
-it('says what is no address, and leaves the page', async () => {
+it('reports an invalid address and keeps the page', async () => {
   await visit('/a');
   browser().setAddress('two words');
   browser().go();
   expect(browser()).toMatchObject({
-    problem: expect.stringContaining('This is no address'),
+    problem: expect.stringContaining('not a valid address'),
     page: { place: { path: '/a' } },
   });
 });
