@@ -1,4 +1,4 @@
-/** `docker compose` in a terminal of the page: its progress is drawn in place, and what it has made answers. */
+/** `docker compose` in a terminal of the page: its progress is drawn in place, and its containers answer. */
 import { expect } from '@playwright/test';
 import { test } from './swarm-page.ts';
 

@@ -35,14 +35,14 @@ describe('what people paste', () => {
   });
 
   it.each([
-    ['', 'There is no node in it.'],
-    ['hello', 'There is no node in it.'],
-    [network, 'There is no node in it.'],
-    ['[{"ID": "n1"', 'The JSON that begins in line 1 has no end.'],
-    [`\n\n{"ID": n1}`, 'The JSON that begins in line 3 is broken'],
-    [`${'['.repeat(100_000)}`, 'has no end'],
+    ['', 'This text describes no node'],
+    ['hello', 'This text describes no node'],
+    [network, 'This text describes no node'],
+    ['[{"ID": "n1"', 'The JSON that starts on line 1 is incomplete.'],
+    [`\n\n{"ID": n1}`, 'The JSON that starts on line 3 is invalid'],
+    [`${'['.repeat(100_000)}`, 'is incomplete'],
     [`${'['.repeat(20_000)}${']'.repeat(20_000)}`, ''],
-    ['x'.repeat(20_000_001), 'This is longer than 20 million characters.'],
+    ['x'.repeat(20_000_001), 'The text is longer than 20 million characters.'],
   ])('%#: says what is missing', (pasted, message) => {
     const read = readDockerOutput(pasted);
     expect(read.ok).toBe(false);

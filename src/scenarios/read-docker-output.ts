@@ -1,6 +1,6 @@
 /**
- * What people paste of a swarm of theirs: the JSON that `docker node inspect`, `docker service inspect` and `docker network inspect` print, one after the other
- * and in any order, or the table of `docker node ls`. Each object is told by its fields. Prompts and other words between are passed over.
+ * Parses pasted terminal output: the JSON of `docker node inspect`, `docker service inspect` and `docker network inspect` in any
+ * order, or the table of `docker node ls`. Objects are recognised by their fields. Prompts and other text between them are skipped.
  */
 import { t } from '@lingui/core/macro';
 import { fieldsOf } from '../protocol/untrusted.ts';
@@ -12,8 +12,9 @@ export const MAX_PASTED = 20_000_000;
 export type ReadOutput = { ok: true; objects: DockerObjects } | { ok: false; message: string };
 
 export function readDockerOutput(pasted: string): ReadOutput {
+  const millions = MAX_PASTED / 1e6;
   if (pasted.length > MAX_PASTED)
-    return { ok: false, message: t`This is longer than ${MAX_PASTED / 1e6} million characters.` };
+    return { ok: false, message: t`The text is longer than ${millions} million characters.` };
   const documents = documentsIn(pasted);
   if (documents.broken !== null) return { ok: false, message: documents.broken };
   const things = documents.values.flatMap((value) => (Array.isArray(value) ? value : [value]));
@@ -24,7 +25,7 @@ export function readDockerOutput(pasted: string): ReadOutput {
   if (listed.length === 0)
     return {
       ok: false,
-      message: t`There is no node in it. Paste what docker node inspect $(docker node ls -q) prints.`,
+      message: t`This text describes no node and is not a Compose file. Paste the output of docker node inspect $(docker node ls -q).`,
     };
   return { ok: true, objects: { nodes: listed, services, networks } };
 }
@@ -37,26 +38,31 @@ function kindOf(thing: unknown): 'node' | 'service' | 'network' | null {
   return Object.hasOwn(fields, 'Driver') && Object.hasOwn(fields, 'IPAM') ? 'network' : null;
 }
 
-/** All JSON arrays and objects in a text, outermost ones only. */
+/** Returns the outermost JSON arrays and objects in a text. */
 function documentsIn(text: string): { values: unknown[]; broken: string | null } {
   const values: unknown[] = [];
   for (let at = 0; at < text.length; ) {
     const start = nextOf(text, at);
     if (start < 0) break;
     const end = endOf(text, start);
-    if (end < 0) return { values, broken: t`The JSON that begins in line ${lineOf(text, start)} has no end.` };
+    if (end < 0) {
+      const line = lineOf(text, start);
+      return { values, broken: t`The JSON that starts on line ${line} is incomplete.` };
+    }
     try {
       values.push(JSON.parse(text.slice(start, end)));
     } catch (error) {
       if (!(error instanceof SyntaxError)) throw error;
-      return { values, broken: t`The JSON that begins in line ${lineOf(text, start)} is broken: ${error.message}` };
+      const line = lineOf(text, start);
+      const reason = error.message;
+      return { values, broken: t`The JSON that starts on line ${line} is invalid: ${reason}` };
     }
     at = end;
   }
   return { values, broken: null };
 }
 
-/** Where a line begins with a bracket: others belong to prompts and commands. */
+/** Finds the next bracket at the start of a line. Other brackets belong to prompts and commands. */
 function nextOf(text: string, from: number): number {
   const begin = /^[ \t]*[[{]/gm;
   begin.lastIndex = from;
@@ -64,7 +70,7 @@ function nextOf(text: string, from: number): number {
   return found ? found.index + found[0].length - 1 : -1;
 }
 
-/** Behind the bracket that closes the one at `start`; -1: none does. */
+/** Returns the position after the bracket that closes the one at `start`, or -1. */
 function endOf(text: string, start: number): number {
   let depth = 0;
   let inText = false;
@@ -85,7 +91,7 @@ function endOf(text: string, start: number): number {
 
 const lineOf = (text: string, at: number): number => text.slice(0, at).split('\n').length;
 
-/** Rows of `docker node ls` as nodes: what the table has of them. */
+/** Converts the rows of `docker node ls` to partial node objects. */
 function nodesOfTable(text: string): unknown[] {
   const rows = text.matchAll(
     /^([a-z0-9]{25})[ \t]+(?:\*[ \t]+)?(\S+)[ \t]+(Ready|Down|Unknown|Disconnected)[ \t]+(Active|Pause|Drain)[ \t]*(Leader|Reachable|Unreachable)?/gm,

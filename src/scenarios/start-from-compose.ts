@@ -1,19 +1,19 @@
-/** A compose file that was pasted: three managers and two workers with the file in every home; the page types what deploys it. */
+/** The scenario for a pasted Compose file: three managers and two workers, with the file in every home directory. */
 import { t } from '@lingui/core/macro';
 import type { Start } from '../protocol/start.ts';
 import { hostsNamed } from './starts.ts';
 
 const FILE = 'pasted.yml';
 
-/** What is typed on the first manager once the swarm stands. */
+/** The page runs this on the first manager once the swarm is up. */
 export const deployCommand = `docker stack deploy -c ${FILE} pasted`;
 
-/** Null: this is no compose file. */
+/** Returns null if the text is not a Compose file. */
 export function startFromCompose(text: string): Start | null {
   if (text.length > 500_000 || !/^services:\s*$/m.test(text)) return null;
   return {
     name: 'pasted',
-    title: t`A stack of your own`,
+    title: t`Imported stack`,
     seed: 41,
     profile: 'docker',
     hosts: hostsNamed(5),

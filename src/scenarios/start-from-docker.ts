@@ -1,9 +1,9 @@
 /**
- * A start that stands for a real swarm: made of what `docker node inspect`, `docker service inspect`, `docker network inspect` (or the lists of the Engine
- * API) say of it. Hosts keep their names, roles, labels, availability and size, services their whole specs; networks, secrets and configs
- * are made anew (secrets with other contents: nobody gives those away). What cannot be taken along is named.
+ * Builds a scenario that copies a real swarm, from the output of `docker node inspect`, `docker service inspect` and
+ * `docker network inspect` (or the Engine API's lists). Hosts keep their names, roles, labels, availability and size, and services
+ * keep their specs. Networks, secrets and configs are created again, the last two with placeholder contents. `notes` names the differences.
  */
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import { encodeBase64, utf8Bytes } from '../protocol/base64.ts';
 import type { Start, StartHost, StartRequest } from '../protocol/start.ts';
 import {
@@ -20,7 +20,7 @@ import {
   word,
 } from '../protocol/untrusted.ts';
 
-/** What is known of the swarm: lists of objects as JSON; anything may be missing. */
+/** Untrusted JSON lists of the swarm's objects. */
 export interface DockerObjects {
   nodes: unknown;
   services?: unknown;
@@ -29,7 +29,7 @@ export interface DockerObjects {
 
 export type FromDocker = { ok: true; start: Start; notes: string[] } | { ok: false; message: string };
 
-/** A simulated world has no more hosts and services than this. */
+/** The limits of a simulated cluster. */
 const MOST_HOSTS = 50;
 const MOST_SERVICES = 200;
 
@@ -41,22 +41,24 @@ export function startFromDocker(objects: DockerObjects, seed = 1): FromDocker {
     .filter((node) => idOf(node) !== null)
     .sort((a, b) => hostnames.compare(hostnameOf(a), hostnameOf(b)));
   if (nodes.length === 0)
-    return { ok: false, message: t`there is no node in it: docker node inspect $(docker node ls -q)` };
+    return { ok: false, message: t`No nodes were found. Include the output of docker node inspect.` };
   const managers = nodes.filter((node) => word(inner(node, 'Spec'), 'Role', ['worker', 'manager']) === 'manager');
-  if (managers.length === 0) return { ok: false, message: t`there is no manager among the nodes` };
+  if (managers.length === 0) return { ok: false, message: t`None of the nodes is a manager.` };
   const leader = managers.find((node) => flag(inner(node, 'ManagerStatus'), 'Leader')) ?? managers[0]!;
   const ordered = [
     leader,
     ...managers.filter((node) => node !== leader),
     ...nodes.filter((node) => !managers.includes(node)),
   ];
-  if (ordered.length > MOST_HOSTS)
-    notes.push(t`${ordered.length - MOST_HOSTS} of ${ordered.length} nodes are left out`);
+  const total = ordered.length;
+  if (total > MOST_HOSTS) notes.push(t`Only ${MOST_HOSTS} of the ${total} nodes are copied.`);
   const kept = ordered.slice(0, MOST_HOSTS);
   const hosts = hostsOf(kept);
   for (const [index, node] of kept.entries()) {
     const state = text(inner(node, 'Status'), 'State');
-    if (state !== '' && state !== 'ready') notes.push(t`${hosts[index]!.name} is ${state} there; here it begins ready`);
+    const { name } = hosts[index]!;
+    if (state !== '' && state !== 'ready')
+      notes.push(t`${name} has the status ${state}, but its copy starts as Ready.`);
   }
   const requests = requestsOf(
     rows(objects.services).sort(byAge),
@@ -64,13 +66,14 @@ export function startFromDocker(objects: DockerObjects, seed = 1): FromDocker {
     namesById(kept, hosts),
     notes,
   );
+  const nodeCount = hosts.length;
   const managersKept = kept.filter((node) => managers.includes(node)).length;
   return {
     ok: true,
     notes,
     start: {
       name: 'taken-home',
-      title: t`A swarm of ${hosts.length}, taken home`,
+      title: plural(nodeCount, { one: 'Imported swarm, # node', other: 'Imported swarm, # nodes' }),
       seed,
       profile: 'docker',
       hosts,
@@ -82,10 +85,10 @@ export function startFromDocker(objects: DockerObjects, seed = 1): FromDocker {
   };
 }
 
-/** The oldest first, as the page that is left has coloured them. */
+/** Sorts oldest first, so that services keep the colours that they had while the swarm was watched. */
 const byAge = (a: Fields, b: Fields): number => (time(a, 'CreatedAt') ?? 0) - (time(b, 'CreatedAt') ?? 0);
 
-/** One object, a list, or nothing. */
+/** Accepts one object, a list, or nothing. */
 function rows(value: unknown): Fields[] {
   return (Array.isArray(value) ? value.slice(0, 10_000) : value === undefined || value === null ? [] : [value]).map(
     fieldsOf,
@@ -117,7 +120,7 @@ function hostsOf(nodes: readonly Fields[]): StartHost[] {
   });
 }
 
-/** A name that can stand in a prompt: `ip-10-0-0-1.ec2.internal` keeps its first part. */
+/** Shortens a host name for the prompt: `ip-10-0-0-1.ec2.internal` keeps its first label. */
 const hostName = (name: string): string =>
   (name.split('.')[0] ?? '')
     .toLowerCase()
@@ -125,7 +128,7 @@ const hostName = (name: string): string =>
     .replace(/^-+|-+$/g, '')
     .slice(0, 30);
 
-/** Constraints may name nodes by ids, which are others here. */
+/** Constraints may name nodes by id, and the copies get new ids. */
 function namesById(nodes: readonly Fields[], hosts: readonly StartHost[]): Map<string, string> {
   return new Map(nodes.map((node, index) => [idOf(node) ?? '', hosts[index]!.name]));
 }
@@ -144,14 +147,16 @@ function requestsOf(
     networks.map((network) => [text(network, 'Id') || text(network, 'ID'), text(network, 'Name')]),
   );
   const kept = services.filter((service) => idOf(service) !== null).slice(0, MOST_SERVICES);
-  if (services.length > MOST_SERVICES)
-    notes.push(t`${services.length - MOST_SERVICES} of ${services.length} services are left out`);
+  const total = services.length;
+  if (total > MOST_SERVICES) notes.push(t`Only ${MOST_SERVICES} of the ${total} services are copied.`);
   const specs = kept.map((service) => specOf(inner(service, 'Spec'), networkNames, hosts, notes));
   const names = (kind: 'Secret' | 'Config') => [
     ...new Set(specs.flatMap((spec) => list(containerOf(spec), `${kind}s`).map((one) => text(one, `${kind}Name`)))),
   ];
   const secrets = names('Secret');
-  if (secrets.length > 0) notes.push(t`the contents of ${secrets.join(', ')} are not known: they are other ones here`);
+  const secretNames = secrets.join(', ');
+  if (secrets.length > 0)
+    notes.push(t`Docker does not reveal secrets, so these get placeholder values: ${secretNames}.`);
   const data = (name: string) => encodeBase64(utf8Bytes(`contents of ${name}`));
   return [
     ...overlays.map((network) => ({
@@ -182,7 +187,7 @@ function requestsOf(
 
 const containerOf = (spec: Fields): Fields => inner(inner(spec, 'TaskTemplate'), 'ContainerSpec');
 
-/** The spec as it is sent here: networks by name, images without digests, nodes by their names. */
+/** Rewrites a spec for the simulator: networks and nodes by name, and images without digests. */
 function specOf(
   spec: Fields,
   networks: ReadonlyMap<string, string>,
@@ -193,10 +198,12 @@ function specOf(
   const container = inner(template, 'ContainerSpec');
   const placement = inner(template, 'Placement');
   const constraints = placement.Constraints;
+  const service = text(spec, 'Name');
   const attached = [...list(template, 'Networks'), ...list(spec, 'Networks')].flatMap((network) => {
     const target = text(network, 'Target');
     const name = networks.get(target) ?? (/^[a-z0-9]{25}$/.test(target) ? null : target);
-    if (name === null) notes.push(t`${text(spec, 'Name')} loses a network that is not in the list`);
+    if (name === null)
+      notes.push(t`${service} uses a network that was not described, so its copy is not attached to it.`);
     return name === null ? [] : [{ ...network, Target: name }];
   });
   const { Networks: _, ...rest } = spec;

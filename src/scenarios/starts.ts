@@ -1,17 +1,17 @@
 /**
- * The worlds one can begin with, as data: the one the page opens on, those of the chooser, and any size by number
- * (`50x1000` = 50 machines, 1,000 tasks).
+ * The scenarios that a cluster can start from: the named ones of the "New cluster" dialog, and any size by number
+ * (`50x1000` is 50 nodes with 1,000 tasks; `5+5` is 5 managers and 5 workers).
  */
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import type { Start, StartRequest, StartService } from '../protocol/start.ts';
 import { votingAppRequests } from './voting-app-requests.ts';
 
-/** The start the page opens on: a running swarm with something to kill. */
+/** The scenario that the page opens with. */
 export const defaultStart = 'first-swarm';
 
-/** Most machines a start by number may have. */
+/** The most nodes in the dialog's custom size and in a `MANAGERS+WORKERS` name. */
 export const maxMachines = 50;
-/** Most tasks a start by size may have. */
+/** The most tasks in a `NODESxTASKS` name. */
 export const maxTasks = 50_000;
 
 /** `node1`, `node2`, ... on one network, as in the recordings: 192.168.99.101 upwards. */
@@ -19,7 +19,7 @@ export function hostsNamed(count: number): Start['hosts'] {
   return Array.from({ length: count }, (_, index) => ({ name: `node${index + 1}`, address: addressOf(index) }));
 }
 
-/** Addresses go on in the next /24 (of one /16) when a world has more than 150 machines. */
+/** Beyond about 150 hosts, addresses continue in the next /24. */
 function addressOf(index: number): string {
   const last = index + 101;
   return `192.168.${99 + Math.floor(last / 250)}.${last < 250 ? last : (last % 250) + 1}`;
@@ -30,7 +30,7 @@ interface Shape {
   title: string;
   managers: number;
   workers: number;
-  /** Hosts in no swarm, beyond managers and workers. */
+  /** Further hosts that are not in the swarm. */
   blank?: number;
   seed?: number;
   services?: StartService[];
@@ -51,7 +51,7 @@ function createStart(shape: Shape): Start {
   };
 }
 
-/** The named starts, in the order of the chooser. */
+/** The named scenarios, in the order of the dialog. */
 export const starts: readonly Start[] = [
   createStart({
     name: 'first-swarm',
@@ -68,17 +68,17 @@ export const starts: readonly Start[] = [
       },
     ],
   }),
-  createStart({ name: 'voting-app', title: 'Voting app', managers: 3, workers: 2, requests: votingAppRequests }),
+  createStart({ name: 'voting-app', title: t`Voting app`, managers: 3, workers: 2, requests: votingAppRequests }),
   createStart({ name: 'blank', title: t`Blank hosts`, managers: 0, workers: 0, blank: 5 }),
   createStart({ name: '1+2', title: t`1 manager, 2 workers`, managers: 1, workers: 2 }),
   createStart({ name: '3+2', title: t`3 managers, 2 workers`, managers: 3, workers: 2 }),
   createStart({ name: '5+5', title: t`5 managers, 5 workers`, managers: 5, workers: 5 }),
 ];
 
-/** Managers that fit a swarm of so many machines: an odd number, at most 5 when nobody says otherwise. */
+/** Returns the default number of managers for a swarm of this size: 1, 3 or 5. */
 export function managersFor(machines: number): number {
   if (machines < 3) return machines > 0 ? 1 : 0;
-  return machines < 5 ? 3 : machines < 10 ? 3 : 5;
+  return machines < 10 ? 3 : 5;
 }
 
 /** A swarm of `machines` hosts, `managers` of them managers, with `tasks` tasks of one service `web`. */
@@ -87,14 +87,27 @@ export function startOfSize(machines: number, tasks: number, managers = managers
   const workers = machines - managers;
   return createStart({
     name: `${machines}x${tasks}`,
-    title: tasks > 0 ? t`${machines} machines, ${tasks} tasks` : t`${managers} + ${workers} machines`,
+    title: titleOfSize(managers, workers, tasks),
     managers,
     workers,
     services: tasks > 0 ? [service] : [],
   });
 }
 
-/** The start with this name, or of this size (`50x1000`); null when it names nothing that exists. */
+/** The title is a list of two counts. */
+function titleOfSize(managers: number, workers: number, tasks: number): string {
+  const nodes = managers + workers;
+  const counts =
+    tasks > 0
+      ? [plural(nodes, { one: '# node', other: '# nodes' }), plural(tasks, { one: '# task', other: '# tasks' })]
+      : [
+          plural(managers, { one: '# manager', other: '# managers' }),
+          plural(workers, { one: '# worker', other: '# workers' }),
+        ];
+  return counts.join(', ');
+}
+
+/** Returns the scenario with this name or size (`50x1000`, `5+5`), or null if there is none. */
 export function startNamed(name: string): Start | null {
   const named = starts.find((start) => start.name === name);
   if (named) return named;
@@ -107,7 +120,7 @@ export function startNamed(name: string): Start | null {
   return { ...startOfSize(managers + workers, 0, managers), name };
 }
 
-/** Sizes for measurements may pass the chooser's 50 machines. */
+/** Benchmarks use sizes beyond the dialog's 50 nodes. */
 function sizedWithin(machines: number, tasks: number): Start | null {
   return machines >= 1 && machines <= 1000 && tasks <= maxTasks ? startOfSize(machines, tasks) : null;
 }

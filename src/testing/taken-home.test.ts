@@ -49,7 +49,7 @@ describe('a swarm taken home', () => {
   it('stands as it did', async () => {
     const result = startFromDocker(await original());
     if (!result.ok) throw new Error(result.message);
-    expect(result.notes).toEqual(['the contents of pw are not known: they are other ones here']);
+    expect(result.notes).toEqual(['Docker does not reveal secrets, so these get placeholder values: pw.']);
     const { nodes, services, places, refused } = stand(result.start);
     expect(refused).toEqual([]);
     expect(nodes).toEqual([
@@ -69,13 +69,13 @@ describe('a swarm taken home', () => {
   });
 
   it.each([
-    ['nothing', {}, 'there is no node in it'],
-    ['text', { nodes: 'Error' }, 'there is no node in it'],
-    ['workers only', { nodes: [{ ID: 'a', Spec: { Role: 'worker' } }] }, 'there is no manager among the nodes'],
+    ['nothing', {}, 'No nodes were found'],
+    ['text', { nodes: 'Error' }, 'No nodes were found'],
+    ['workers only', { nodes: [{ ID: 'a', Spec: { Role: 'worker' } }] }, 'None of the nodes is a manager'],
     [
       'prototypes',
       { nodes: JSON.parse('[{"__proto__": {"ID": "a"}, "ID": "<b>"}]') as unknown },
-      'there is no node in it',
+      'No nodes were found',
     ],
   ])('of %s says what is missing', (_, objects, message) => {
     const result = startFromDocker({ nodes: undefined, ...objects });

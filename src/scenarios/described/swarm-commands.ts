@@ -1,11 +1,11 @@
 /**
- * The docker commands that make a swarm as it is described: by hand on a real one, or typed by this page on a simulated one. Flags are
- * those of `docker service create`; what is as docker has it by itself is left out.
+ * Writes the docker commands that recreate a described swarm, on real hosts or in the simulator. Flags that would only repeat
+ * Docker's defaults are left out.
  */
 import { t } from '@lingui/core/macro';
 import { type Json, list, type NodeFacts, part, type ServiceFacts, type SwarmFacts, text } from './swarm-facts.ts';
 
-/** On a manager, once the swarm stands: nodes' labels and availability, networks, configs, secrets, services. */
+/** Commands for a manager of an existing swarm: node labels and availability, networks, configs, secrets and services. */
 export function objectCommands(facts: SwarmFacts): string[] {
   return [
     ...facts.nodes.flatMap(nodeCommands),
@@ -16,24 +16,24 @@ export function objectCommands(facts: SwarmFacts): string[] {
   ];
 }
 
-/** As a script for real machines, from nothing. */
+/** Returns a shell script that builds the whole swarm on real hosts. */
 export function wholeScript(facts: SwarmFacts, title: string): string {
   const managers = facts.nodes.filter(({ manager }) => manager);
   const first = managers.find(({ leader }) => leader) ?? managers[0];
   const address = first?.address ?? 'ADDRESS';
   const others = managers.filter((node) => node !== first);
   const workers = facts.nodes.filter(({ manager }) => !manager);
-  const joins = (nodes: readonly NodeFacts[], role: string) =>
-    nodes.length === 0
-      ? []
-      : [
-          t`# On ${nodes.map(({ name }) => name).join(', ')} (the token: docker swarm join-token -q ${role}, on ${String(first?.name)}):`,
-          `#   docker swarm join --token TOKEN ${address}:2377`,
-        ];
+  const manager = first?.name ?? 'MANAGER';
+  const joins = (nodes: readonly NodeFacts[], role: string): string[] => {
+    const hosts = nodes.map(({ name }) => name).join(', ');
+    const tokenCommand = `docker swarm join-token -q ${role}`;
+    const advice = t`Run this on ${hosts}. For the token, run ${tokenCommand} on ${manager}.`;
+    return nodes.length === 0 ? [] : [`# ${advice}`, `#   docker swarm join --token TOKEN ${address}:2377`];
+  };
   return [
     '#!/bin/sh',
     `# ${title.replaceAll('\n', ' ')}`,
-    t`# Makes this swarm on real machines with Docker on them. Run it on ${first?.name ?? t`the first manager`}.`,
+    `# ${t`This script recreates the swarm on real hosts that have Docker installed. Run it on ${manager}.`}`,
     'set -e',
     '',
     `docker swarm init --advertise-addr ${address}`,
@@ -42,13 +42,15 @@ export function wholeScript(facts: SwarmFacts, title: string): string {
     ...(facts.nodes.length > 1
       ? [`until [ "$(docker node ls -q | wc -l)" -ge ${facts.nodes.length} ]; do sleep 2; done`, '']
       : ['']),
-    ...(facts.secrets.length > 0 ? [t`# Nobody can read a secret back: put the real ones in here.`] : []),
+    ...(facts.secrets.length > 0
+      ? [`# ${t`Docker does not reveal secrets. Replace the placeholder values below.`}`]
+      : []),
     ...objectCommands(facts),
     '',
   ].join('\n');
 }
 
-/** A word of a shell's line that means itself. */
+/** Quotes a word for the shell, if it needs that. */
 export function quoted(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }
@@ -76,7 +78,7 @@ function storeCommand(kind: 'config' | 'secret', name: string, inside: string): 
   return `printf %s ${quoted(inside) || "''"} | docker ${kind} create ${quoted(name)} -`;
 }
 
-/** `docker service create ...` of a specification. */
+/** Returns the `docker service create` command for a service's spec. */
 export function serviceCommand({ name, spec }: ServiceFacts, facts: Pick<SwarmFacts, 'networks'>): string {
   const task = part(spec, 'TaskTemplate');
   const container = part(task, 'ContainerSpec');
@@ -255,7 +257,7 @@ function numeric(value: unknown, otherwise: number): number {
   return typeof value === 'number' && Number.isFinite(value) && value >= 0 ? value : otherwise;
 }
 
-/** Nanoseconds as Go's durations are typed. */
+/** Formats nanoseconds as a Go duration. */
 function duration(nanoseconds: unknown): string {
   const value = numeric(nanoseconds, 0);
   if (value % 1e9 === 0) return `${value / 1e9}s`;

@@ -1,6 +1,6 @@
 /**
- * What `docker ... inspect` says of a swarm, as far as it is needed to make the same swarm again. It comes from outside - pasted by
- * whoever has it - so everything is read with mistrust: sizes are bounded, and what is not as docker writes it is left out.
+ * The parts of `docker ... inspect` output that are needed to recreate a swarm. The input is untrusted: sizes are bounded, and
+ * anything that is not in Docker's format is skipped.
  */
 
 export interface NodeFacts {
@@ -9,7 +9,7 @@ export interface NodeFacts {
   manager: boolean;
   leader: boolean;
   availability: 'active' | 'pause' | 'drain';
-  /** Down when it was asked. */
+  /** It was Down when it was inspected. */
   down: boolean;
   labels: Record<string, string>;
 }
@@ -23,7 +23,7 @@ export interface NetworkFacts {
   subnets: string[];
 }
 
-/** A secret or a config; secrets never tell what is in them. */
+/** A secret or a config; the text of a secret is always null. */
 export interface StoredFacts {
   name: string;
   text: string | null;
@@ -47,7 +47,7 @@ export type Json = Readonly<Record<string, unknown>>;
 
 export const noFacts = (): SwarmFacts => ({ nodes: [], networks: [], secrets: [], configs: [], services: [] });
 
-/** No more of each kind are taken. */
+/** The limit for each kind of object. */
 const MOST = 200;
 const MOST_TEXT = 500_000;
 
@@ -55,7 +55,7 @@ export function isJson(value: unknown): value is Json {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** A part of a part: `part(spec, 'TaskTemplate', 'ContainerSpec')`; empty where there is none. */
+/** Returns a nested object, such as `part(spec, 'TaskTemplate', 'ContainerSpec')`, or an empty one if it is missing. */
 export function part(value: unknown, ...path: readonly string[]): Json {
   let at: unknown = value;
   for (const name of path) at = isJson(at) && Object.hasOwn(at, name) ? at[name] : undefined;
@@ -70,7 +70,7 @@ export function list(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value.slice(0, MOST) : [];
 }
 
-/** Names docker would take. */
+/** The names that Docker accepts. */
 const nameForm = /^[a-zA-Z0-9][a-zA-Z0-9_.-]{0,62}$/;
 
 export function labelsOf(value: unknown): Record<string, string> {
@@ -78,7 +78,7 @@ export function labelsOf(value: unknown): Record<string, string> {
   return Object.fromEntries(labels.filter((entry): entry is [string, string] => typeof entry[1] === 'string'));
 }
 
-/** Adds what one inspected object says; false: it is none that swarms are made of. */
+/** Adds one inspected object. Returns false if it is not a swarm object. */
 export function addInspected(facts: SwarmFacts, value: unknown): boolean {
   if (!isJson(value)) return false;
   const spec = part(value, 'Spec');
@@ -135,7 +135,7 @@ function networkOf(value: Json): NetworkFacts {
   };
 }
 
-/** UTF-8 out of base64, without the platform's help; null when it is none. */
+/** Decodes base64 as UTF-8 without platform APIs. Returns null if it is invalid. */
 export function fromBase64(letters: string): string | null {
   const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
   let escaped = '';
@@ -153,7 +153,7 @@ export function fromBase64(letters: string): string | null {
   try {
     return decodeURIComponent(escaped);
   } catch {
-    // Bytes that are no text.
+    // The bytes are not UTF-8.
     return null;
   }
 }

@@ -50,6 +50,6 @@ describe('the address', () => {
     expect(startFromAddress(search)?.name ?? null).toBe(name);
   });
   it('says when there is no such start', () => {
-    expect(() => startFromAddress('?start=atlantis')).toThrow('There is no start named "atlantis".');
+    expect(() => startFromAddress('?start=atlantis')).toThrow('There is no scenario named "atlantis".');
   });
 });

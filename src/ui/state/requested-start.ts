@@ -1,4 +1,5 @@
 /** The start that the page's address asks for. */
+import { t } from '@lingui/core/macro';
 import type { Start } from '../../protocol/start.ts';
 import { defaultStart, startNamed } from '../../scenarios/starts.ts';
 
@@ -13,7 +14,7 @@ export function startFromAddress(search: string): Start | null {
   const name = new URLSearchParams(search.replaceAll('+', '%2B')).get('start');
   if (name === null || name === '') return null;
   const start = startNamed(name);
-  if (!start) throw new Error(`There is no start named "${name}".`);
+  if (!start) throw new Error(t`There is no scenario named "${name}".`);
   return start;
 }
 

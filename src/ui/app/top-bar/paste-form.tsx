@@ -1,51 +1,50 @@
-/** A swarm of one's own: what docker prints of it is pasted, and the same cluster stands on the stage. Nothing leaves the browser. */
-import { t } from '@lingui/core/macro';
-import { type FormEvent, useId, useState } from 'react';
+/** Creates a cluster from a pasted Compose file, or from what docker prints about a real swarm. Nothing leaves the browser. */
+import { plural, t } from '@lingui/core/macro';
+import { Trans } from '@lingui/react/macro';
+import { type FormEvent, type JSX, useId, useState } from 'react';
 import type { Start } from '../../../protocol/start.ts';
 import { MAX_PASTED, readDockerOutput } from '../../../scenarios/read-docker-output.ts';
 import { deployCommand, startFromCompose } from '../../../scenarios/start-from-compose.ts';
 import { startFromDocker } from '../../../scenarios/start-from-docker.ts';
-import { typeCommand } from '../../state/terminal-sessions.ts';
-import { useWorld } from '../../state/world.ts';
+import { Button } from '../../components/button.tsx';
 
 const COMMANDS = [
   'docker node inspect $(docker node ls -q)',
   'docker service inspect $(docker service ls -q)',
   'docker network inspect $(docker network ls -qf driver=overlay)',
 ];
+const NOTES_SHOWN = 8;
 
-export default function PasteForm({ onBegin }: { onBegin: (start: Start) => void }) {
+/** `onCreate` runs `command`, if there is one, on the new cluster's first node. */
+export default function PasteForm({ onCreate }: { onCreate: (start: Start, command?: string) => void }): JSX.Element {
   const [pasted, setPasted] = useState('');
   const [failure, setFailure] = useState('');
-  const [made, setMade] = useState<{ start: Start; notes: string[] } | null>(null);
+  const [inexact, setInexact] = useState<{ notes: string[] } | null>(null);
   const id = useId();
-  const submit = (event: FormEvent) => {
+  const submit = (event: FormEvent): void => {
     event.preventDefault();
     const stack = startFromCompose(pasted);
     if (stack) {
-      onBegin(stack);
-      typeWhenLoaded(stack.hosts[0]!.name, deployCommand);
+      onCreate(stack, deployCommand);
       return;
     }
     const read = readDockerOutput(pasted);
     const result = read.ok ? startFromDocker(read.objects) : read;
-    if (!result.ok) {
-      setFailure(result.message);
-      return;
-    }
-    // What could not be taken along is read before the world begins.
-    if (result.notes.length === 0) onBegin(result.start);
-    else setMade(result);
+    if (!result.ok) setFailure(result.message);
+    else if (inexact || result.notes.length === 0) onCreate(result.start);
+    else setInexact(result);
   };
   return (
-    <details className="mt-4 border-t border-line pt-3">
-      <summary className="cursor-pointer font-[650]">{t`Bring your own swarm`}</summary>
-      <form onSubmit={submit} className="mt-2 flex flex-col gap-2">
+    <details className="mt-4 border-t border-line pt-2">
+      <summary className="cursor-pointer py-1 font-[650] max-[720px]:py-3">{t`Import a Compose file or a real swarm`}</summary>
+      <form onSubmit={submit} className="mt-1 flex flex-col gap-2">
         <label htmlFor={id} className="text-small text-t2">
-          {t`Paste what these print, one after the other, or the table of`} <code>docker node ls</code>
-          {t`, or a compose file. It stays in your browser.`}
+          <Trans>
+            Paste a Compose file, the output of <code>docker node ls</code>, or the output of the commands below.
+            Nothing leaves your browser.
+          </Trans>
         </label>
-        <pre className="overflow-x-auto rounded-control border border-line bg-stage p-2 font-mono text-caption select-all">
+        <pre className="rounded-control bg-raise p-2 font-mono text-caption whitespace-pre-wrap select-all">
           {COMMANDS.join('\n')}
         </pre>
         <textarea
@@ -55,46 +54,40 @@ export default function PasteForm({ onBegin }: { onBegin: (start: Start) => void
           onChange={(event) => {
             setPasted(event.target.value);
             setFailure('');
-            setMade(null);
+            setInexact(null);
           }}
           rows={5}
           spellCheck={false}
           className="w-full rounded-control border border-line2 bg-stage p-2 font-mono text-caption"
         />
         {failure && (
-          <p role="alert" className="border-l-2 border-t1 pl-3 font-semibold">
+          <p role="alert" className="rounded-control bg-danger-soft px-3 py-2 text-danger">
             {failure}
           </p>
         )}
-        {made ? (
-          <div role="status" className="flex flex-col gap-2">
-            <ul className="list-disc pl-5 text-small text-t2">
-              {made.notes.slice(0, 8).map((note) => (
-                <li key={note}>{note}</li>
-              ))}
-            </ul>
-            <button type="button" onClick={() => onBegin(made.start)} className={button}>
-              {t`Begin all the same`}
-            </button>
-          </div>
-        ) : (
-          <button type="submit" disabled={pasted.trim() === ''} className={button}>
-            {t`Stand it up`}
-          </button>
-        )}
+        {inexact && <Differences notes={inexact.notes} />}
+        <Button type="submit" variant="primary" className="self-start" disabled={pasted.trim() === ''}>
+          {inexact ? t`Import anyway` : t`Import`}
+        </Button>
       </form>
     </details>
   );
 }
 
-/** The terminal of the world that is being made is another one. */
-function typeWhenLoaded(host: string, command: string): void {
-  const stop = useWorld.subscribe((state, before) => {
-    if (state.worldNumber === before.worldNumber) return;
-    stop();
-    typeCommand(host, command);
-  });
+function Differences({ notes }: { notes: readonly string[] }): JSX.Element {
+  const distinct = [...new Set(notes)];
+  const more = distinct.length - NOTES_SHOWN;
+  return (
+    <div role="status" className="text-small">
+      <p className="font-semibold">{t`The copy will differ from your swarm:`}</p>
+      <ul className="list-disc pl-5 text-t2">
+        {distinct.slice(0, NOTES_SHOWN).map((note) => (
+          <li key={note}>{note}</li>
+        ))}
+        {more > 0 && (
+          <li>{plural(more, { one: 'There is # more difference.', other: 'There are # more differences.' })}</li>
+        )}
+      </ul>
+    </div>
+  );
 }
-
-const button =
-  'h-9 self-start rounded-control bg-inverse px-4 font-semibold text-on-inverse disabled:opacity-50 max-[720px]:h-11';

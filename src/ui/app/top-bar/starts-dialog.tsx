@@ -1,114 +1,81 @@
-/** The chooser of worlds: those with a name, and any from 1 to 50 machines by number. */
+/** The "New cluster" dialog: a named scenario, a custom size, a copy of a real swarm, or an autosaved cluster. */
 import { t } from '@lingui/core/macro';
-import { type FormEvent, useId, useState } from 'react';
+import { type JSX, useState } from 'react';
 import type { Start } from '../../../protocol/start.ts';
-import { managersFor, maxMachines, startOfSize, starts } from '../../../scenarios/starts.ts';
+import { starts } from '../../../scenarios/starts.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import KeptList from '../../features/sharing/autosave/kept-list.tsx';
 import { usePanels } from '../../state/panels.ts';
+import { typeCommand } from '../../state/terminal-sessions.ts';
 import { loadStart } from '../../state/worker-client.ts';
 import { useWorld } from '../../state/world.ts';
 import PasteForm from './paste-form.tsx';
+import { SizeForm } from './size-form.tsx';
 
-const contents: Readonly<Record<string, string>> = {
-  'first-swarm': t`3 managers, 2 workers, web with 6 tasks behind port 80`,
-  blank: t`5 hosts in no swarm: begin with docker swarm init`,
-  '1+2': t`One manager: nothing can change while it is gone`,
-  '3+2': t`Bears the loss of one manager`,
-  '5+5': t`Bears the loss of two managers`,
+const descriptions: Readonly<Record<string, string>> = {
+  'first-swarm': t`Five nodes run six replicas of a web server. Start here.`,
+  'voting-app': t`Five services call each other over two networks.`,
+  blank: t`Five hosts with Docker. You create the swarm yourself.`,
+  '1+2': t`No services yet. Without its one manager, nothing can be changed.`,
+  '3+2': t`No services yet. Tolerates one manager failure.`,
+  '5+5': t`No services yet. Tolerates two manager failures.`,
 };
 
-export default function StartsDialog() {
+export default function StartsDialog(): JSX.Element {
   const current = useWorld((state) => state.start?.name);
   const [failure, setFailure] = useState(() => usePanels.getState().startFailure);
-  const close = () => usePanels.getState().set({ dialog: null, startFailure: '' });
-  const begin = (start: Start) => {
-    loadStart(start, { clients: true }).then(close, (error: Error) => setFailure(error.message));
+  const close = (): void => usePanels.getState().set({ dialog: null, startFailure: '' });
+  const create = (start: Start, command?: string): void => {
+    const finish = (): void => {
+      close();
+      if (command) typeCommand(start.hosts[0]!.name, command);
+    };
+    loadStart(start, { clients: true }).then(finish, (error: Error) => setFailure(error.message));
   };
   return (
-    <Dialog title={t`Begin another world`} onClose={close} width="w-[520px]">
+    <Dialog title={t`New cluster`} onClose={close} width="w-[760px]">
       {failure && (
-        <p role="alert" className="mb-3 border-l-2 border-t1 pl-3 font-semibold">
+        <p role="alert" className="mb-3 rounded-control bg-danger-soft px-3 py-2 font-semibold text-danger">
           {failure}
         </p>
       )}
-      <p className="mb-3 text-t2">{t`The present one ends. The same seed and the same inputs make the same world again.`}</p>
-      <ul className="border-t border-line">
+      <p className="mb-3 text-t2">{t`Choose a scenario. It replaces the cluster that is running now.`}</p>
+      <ul aria-label={t`Scenarios`} className="grid gap-2 min-[480px]:grid-cols-2 min-[720px]:grid-cols-3">
         {starts.map((start) => (
-          <li key={start.name} className="border-b border-line">
+          <li key={start.name} className="flex">
             <button
               type="button"
-              onClick={() => begin(start)}
+              onClick={() => create(start)}
               aria-current={start.name === current ? 'true' : undefined}
-              className="flex w-full flex-col px-3 py-[9px] text-left hover:bg-raise aria-[current]:shadow-[inset_3px_0_0_var(--t1)]"
+              className="flex w-full flex-col gap-1 rounded-card border border-line2 bg-stage px-3 py-2.5 text-left hover:bg-raise aria-[current]:border-accent aria-[current]:ring-1 aria-[current]:ring-accent"
             >
-              <span className="font-[650]">{start.title}</span>
-              <span className="text-small text-t2">{contents[start.name]}</span>
+              <span className="text-large font-bold">{start.title}</span>
+              <span className="flex-1 text-small text-t2">{descriptions[start.name]}</span>
+              <Hosts start={start} />
             </button>
           </li>
         ))}
       </ul>
-      <SizeForm onBegin={begin} />
-      <PasteForm onBegin={begin} />
+      <SizeForm onCreate={create} />
+      <PasteForm onCreate={create} />
       <KeptList onOpened={close} />
     </Dialog>
   );
 }
 
-function SizeForm({ onBegin }: { onBegin: (start: Start) => void }) {
-  const [machines, setMachines] = useState(12);
-  const [chosenManagers, setManagers] = useState<number | null>(null);
-  const [tasks, setTasks] = useState(0);
-  const managers = Math.min(chosenManagers ?? managersFor(machines), machines);
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    onBegin(startOfSize(machines, tasks, managers));
-  };
+/** One square per host: filled for a manager, outlined for a worker, dashed outside the swarm. */
+function Hosts({ start: { hosts, managers, workers } }: { start: Start }): JSX.Element {
+  const lookOf = (index: number): string =>
+    index < managers
+      ? 'border-accent bg-accent'
+      : index < managers + workers
+        ? 'border-line2'
+        : 'border-dashed border-line2';
   return (
-    <form onSubmit={submit} className="mt-4 flex flex-wrap items-end gap-3">
-      <NumberField label={t`Machines`} value={machines} min={1} max={maxMachines} onChange={setMachines} />
-      <NumberField
-        label={t`of them managers`}
-        value={managers}
-        min={1}
-        max={Math.min(machines, 9)}
-        onChange={setManagers}
-      />
-      <NumberField label={t`Tasks`} value={tasks} min={0} max={2000} onChange={setTasks} />
-      <button
-        type="submit"
-        className="h-9 rounded-control bg-inverse px-4 font-semibold text-on-inverse focus-visible:outline-offset-2"
-      >
-        {t`Begin`}
-      </button>
-    </form>
-  );
-}
-
-function NumberField(props: {
-  label: string;
-  value: number;
-  min: number;
-  max: number;
-  onChange: (value: number) => void;
-}) {
-  const { label, value, min, max, onChange } = props;
-  const id = useId();
-  return (
-    <div>
-      <label htmlFor={id} className="block text-caption text-t2">
-        {label}
-      </label>
-      <input
-        id={id}
-        type="number"
-        required
-        min={min}
-        max={max}
-        value={Number.isNaN(value) ? '' : value}
-        onChange={(event) => onChange(event.target.valueAsNumber)}
-        className="h-9 w-28 rounded-control border border-line2 bg-stage px-2 font-mono text-t1"
-      />
-    </div>
+    <span aria-hidden="true" className="flex gap-1">
+      {hosts.map(({ name }, index) => (
+        <span key={name} className={`size-3.5 rounded-[3px] border-[1.5px] ${lookOf(index)}`} />
+      ))}
+    </span>
   );
 }
