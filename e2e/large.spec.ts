@@ -1,4 +1,4 @@
-/** Many machines: semantic zoom, the mini-map, the keys for both, and places that stay. */
+/** The map of a large cluster: zoom levels, the mini-map, their keys, and stable positions. */
 import { expect } from '@playwright/test';
 import { layoutScene } from '../src/ui/views/canvas/layout.ts';
 import { test } from './swarm-page.ts';
@@ -14,7 +14,7 @@ test('the mini-map shows what is in sight, and moves it', async ({ swarm }) => {
   await expect(map).toBeVisible();
   const name = () => map.getAttribute('aria-label');
   const before = await name();
-  expect(before).toMatch(/^Mini-map: \d+ of 50 machines in sight/);
+  expect(before).toMatch(/^Mini-map: \d+ of 50 nodes in view/);
   await swarm.painted();
   const near = await swarm.pixels();
   expect(near).not.toBe(whole);
@@ -32,7 +32,7 @@ test('the mini-map shows what is in sight, and moves it', async ({ swarm }) => {
   await expect.poll(() => swarm.pixels()).toBe(whole);
 });
 
-test('places stay when machines fail, and zooming gives every square its name', async ({ swarm }) => {
+test('nodes keep their positions after a failure, and zooming in names every task', async ({ swarm }) => {
   await swarm.open('?start=50x200');
   const area = await swarm.stageArea();
   const sceneAt = async (zoom: number) => {

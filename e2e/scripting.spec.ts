@@ -1,4 +1,4 @@
-/** `window.swarmscope`: every function as the README documents it. */
+/** `window.swarmscope`: every function as the manual documents it. */
 import { expect } from '@playwright/test';
 import { test } from './swarm-page.ts';
 
@@ -56,7 +56,7 @@ test('run, request, fault, snapshot, time, load and painted do what they say', a
     expect(result.events).toBeGreaterThan(0);
     expect(await page.evaluate(() => window.swarmscope.time.now())).toBeCloseTo(from.now / 1e6 + 10, 3);
     await page.evaluate(() => window.swarmscope.time.speed(5000));
-    await expect(page.getByTitle('Virtual seconds per second'), 'at most 1000').toHaveText('×1000');
+    await expect(swarm.speedButton, 'at most 1000').toContainText('×1000');
     await page.evaluate(() => window.swarmscope.time.speed(1));
     await page.evaluate(() => window.swarmscope.time.play());
     await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
@@ -64,7 +64,7 @@ test('run, request, fault, snapshot, time, load and painted do what they say', a
     await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
   });
 
-  await test.step('fault and snapshot: what goes wrong is in the next picture', async () => {
+  await test.step('fault and snapshot: a fault shows in the next snapshot', async () => {
     const fault = (kind: string, ...rest: unknown[]) =>
       page.evaluate(([name, given]) => window.swarmscope.fault(name as never, ...(given as [string, ...unknown[]])), [
         kind,
@@ -94,7 +94,7 @@ test('run, request, fault, snapshot, time, load and painted do what they say', a
     expect(await fault('power-off', 'node77')).toMatchObject({ ok: false, error: { kind: 'not-found' } });
   });
 
-  await test.step('load: another world, by name, by size or as data', async () => {
+  await test.step('load: another cluster, by name, by size or as data', async () => {
     await page.evaluate(() => window.swarmscope.load('5+5'));
     expect((await swarm.snapshot()).machines).toHaveLength(10);
     await page.evaluate(() => window.swarmscope.load('4x8'));
@@ -112,12 +112,21 @@ test('run, request, fault, snapshot, time, load and painted do what they say', a
       }),
     );
     expect(await swarm.snapshot()).toMatchObject({ seed: 99, machines: [{ name: 'alpha', isLeader: true }] });
-    await expect(page.getByRole('button', { name: 'My own seed 99' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Scenario: My own, seed 99' })).toBeVisible();
     await swarm.terminal('alpha').waitForPrompt();
   });
 });
 
-test('what cannot be is refused in words, and the world goes on', async ({ swarm }) => {
+test("a script's load comes before the default clients, and a loaded cluster has none", async ({ swarm }) => {
+  await swarm.open();
+  const id = await swarm.page.evaluate(() => window.swarmscope.traffic(10, 'node1:80'));
+  await swarm.advance(2);
+  expect((await swarm.snapshot()).network?.loads).toMatchObject([{ id, perSecond: 10 }, { ambient: true }]);
+  await swarm.page.evaluate(() => window.swarmscope.load('first-swarm'));
+  expect((await swarm.snapshot()).network?.loads).toEqual([]);
+});
+
+test('invalid calls are refused with a message, and the simulation continues', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const refusals = await page.evaluate(async () => {
@@ -148,7 +157,7 @@ test('what cannot be is refused in words, and the world goes on', async ({ swarm
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 
-test('the same inputs at the same times make the same world', async ({ swarm }) => {
+test('the same inputs at the same times give the same cluster', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const play = () =>

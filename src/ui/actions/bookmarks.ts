@@ -1,4 +1,4 @@
-/** Moments with names: where one wants to come back to, on any branch of the world. They go with the world they are of. */
+/** Named timestamps on any branch. They are dropped when another cluster is loaded. */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { Micros } from '../../protocol/events.ts';
@@ -12,7 +12,7 @@ export interface Bookmark {
   name: string;
   at: Micros;
   branch: number;
-  /** The lens through which it was seen; null: it came from elsewhere. */
+  /** The view that was open; null for an imported bookmark. */
   lens: Lens | null;
 }
 
@@ -26,16 +26,19 @@ export const useBookmarks = create<BookmarkState>()(() => ({ list: [], worldNumb
 
 let last = 0;
 
-/** The bookmarks of the world that is loaded. */
+/** Returns the bookmarks of the loaded cluster. */
 export function bookmarksOf(state: BookmarkState, worldNumber: number): readonly Bookmark[] {
   return state.worldNumber === worldNumber ? state.list : none;
 }
 const none: readonly Bookmark[] = [];
 
-/** What a bookmark is called until somebody gives it a name. */
-export const usualName = (at: Micros): string => t`Moment ${timeText(at, 1)}`;
+/** Returns the name of a bookmark that the user has not named. */
+export function usualName(at: Micros): string {
+  const time = timeText(at, 1);
+  return t`Moment ${time}`;
+}
 
-/** Keeps the moment that is shown. Returns its number. */
+/** Bookmarks the moment that is shown and returns the bookmark's id. */
 export function addBookmark(name?: string): number {
   const { snapshot, branch, worldNumber, lens } = useWorld.getState();
   const at = snapshot?.now ?? 0;
@@ -46,14 +49,14 @@ export function addBookmark(name?: string): number {
   return last;
 }
 
-/** Moments that came with the world that is loaded, or was kept. */
+/** Imports the bookmarks of a shared or autosaved session. */
 export function takeBookmarks(marks: readonly Mark[]): void {
   const { branch, worldNumber } = useWorld.getState();
   const list = marks.map(({ at, name }) => ({ id: ++last, name, at, branch, lens: null }));
   useBookmarks.setState({ list, worldNumber });
 }
 
-/** The bookmarks on the branch that is shown, to be handed on or kept. */
+/** Returns the current branch's bookmarks, for sharing and autosave. */
 export function marksNow(): Mark[] {
   const { branch, worldNumber } = useWorld.getState();
   const own = bookmarksOf(useBookmarks.getState(), worldNumber).filter((one) => one.branch === branch);

@@ -66,7 +66,7 @@ export function StageView() {
           id="stage"
           role="tabpanel"
           aria-label={t`The swarm`}
-          className="relative isolate h-full min-h-(--least-picture)"
+          className={`relative isolate h-full ${hasCuts ? 'min-h-[calc(var(--least-picture)-28px)]' : 'min-h-(--least-picture)'}`}
         >
           <div ref={content} className="h-full">
             <Suspense fallback={<div aria-busy="true" />}>

@@ -4,7 +4,6 @@
  */
 import { drawCross, drawCrown, drawPower, drawScissors } from './draw-glyphs.ts';
 import { drawHolding } from './draw-holding.ts';
-import { drawPlug, hasPlug, plugOf } from './draw-plug.ts';
 import { drawTask, drawWords } from './draw-task.ts';
 import type { MachineMark, TaskMark } from './scene.ts';
 import { type Brush, drawText, forgetFont, type StageLook } from './stage-look.ts';
@@ -151,14 +150,9 @@ function clearWithin(
 /** The plug on the edge that faces the network; when it is out, the edge is open and the plug lies beside it. */
 function drawCable(brush: Brush, mark: MachineMark, x: number, y: number, w: number, h: number, look: StageLook): void {
   const { palette } = look;
-  const { cable, down, power } = mark.facts;
-  const { socket, loose, out } = plugOf(mark, { x, y, w, h });
-  const isSmall = mark.level !== 'card';
-  if (hasPlug(mark)) {
-    const color = !cable ? palette.t1 : down || !power ? palette.ghost : palette.nodeEdge;
-    drawPlug(brush, cable ? socket : loose, out, isSmall, color, palette.stage);
-  }
-  if (cable) return;
+  if (mark.facts.cable) return;
+  // The network is below the managers and above the workers.
+  const socket = { x: x + Math.round(w / 2), y: mark.shape === 'hexagon' ? y + h : y };
   const gap = mark.level === 'dot' ? 6 : 22;
   const size = mark.level === 'dot' ? 3 : 6;
   brush.fillStyle = palette.stage;

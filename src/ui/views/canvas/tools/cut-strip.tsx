@@ -43,7 +43,7 @@ export default function CutStrip(): JSX.Element {
         <span key={tag} className="flex min-h-6 items-center gap-2">
           <Tag text={tag} />
           <span>
-            <b>{names}</b> <span className={isGrave ? 'text-danger' : ''}>{text}</span>
+            <b>{names}</b> · <span className={isGrave ? 'text-danger' : ''}>{text}</span>
           </span>
         </span>
       ))}

@@ -80,7 +80,7 @@ function Outcome({ gesture }: { gesture: Gesture }): JSX.Element | string {
         <li key={letter} className="flex items-center gap-2">
           <Tag text={letter} />
           <span>
-            <b>{namesText(machines)}</b> <span className={hasQuorum ? '' : 'text-danger'}>{verdict}</span>
+            <b>{namesText(machines)}</b> · <span className={hasQuorum ? '' : 'text-danger'}>{verdict}</span>
           </span>
         </li>
       ))}

@@ -1,6 +1,6 @@
 /** A small form that builds and runs `docker service create`. */
 import { t } from '@lingui/core/macro';
-import { type FormEvent, type JSX, useId, useState } from 'react';
+import { type FormEvent, Fragment, type JSX, useId, useState } from 'react';
 import { addService } from '../../../actions/quick-actions.ts';
 import { Button } from '../../../components/button.tsx';
 import { useWorld } from '../../../state/world.ts';
@@ -89,7 +89,11 @@ export default function AddServiceForm({ onDone }: { onDone: () => void }): JSX.
         {t`Global: one task on every node`}
       </label>
       <code className="rounded-control bg-raise px-2 py-1.5 font-mono text-caption break-words">
-        {createCommand(draft)}
+        {[...createCommand(draft).matchAll(/\S+/g)].map(({ 0: word, index }) => (
+          <Fragment key={index}>
+            <span className="inline-block max-w-full">{word}</span>{' '}
+          </Fragment>
+        ))}
       </code>
       <div role="alert" className="grid gap-1 text-small break-words text-danger empty:hidden">
         {Object.entries(errors).map(([name, message]) => (

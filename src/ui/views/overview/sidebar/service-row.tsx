@@ -53,7 +53,7 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact }: Props
           : 'flex-none flex-col gap-1 rounded-card border border-node-edge px-2 pt-1 pb-2 max-[720px]:flex-row max-[720px]:items-center max-[720px]:gap-3 max-[720px]:py-1'
       } ${isCompact || isSelected ? '' : 'bg-node'}`}
     >
-      <Tooltip content={`${summary} (${image})`}>
+      <Tooltip content={[summary, note, image].filter(Boolean).join(' · ')}>
         <button
           type="button"
           data-ref={ref}

@@ -7,7 +7,7 @@ const web = { name: 'web', mode: 'replicated', desired: 6, running: 6, updateSta
 test("gives both counts while the managers' count is out of date", () => {
   expect(serviceStatus(web, 4)).toEqual({
     count: 4,
-    note: 'managers: 6',
+    note: '6 reported',
     summary: 'web: 4 of 6 running, the managers still count 6',
     isFailing: true,
   });

@@ -23,7 +23,7 @@ export function serviceStatus(service: ServiceView, running: number): ServiceSta
   }
   if (running !== counted) {
     const summary = t`${name}: ${running} of ${desired} running, the managers still count ${counted}`;
-    return { count: running, note: t`managers: ${counted}`, summary, isFailing: running < counted };
+    return { count: running, note: t`${counted} reported`, summary, isFailing: running < counted };
   }
   const summary = t`${name}: ${running} of ${desired} running`;
   return { count: running, note: progressNote(service), summary, isFailing: isStuck };

@@ -1,18 +1,17 @@
-/** From lens to lens each thing keeps its identity: it moves from where it was to where it is, and a switch can be interrupted. */
+/** The transition between views moves nodes and tasks to their new places, and can be interrupted. */
 import { expect, type Page } from '@playwright/test';
 import { test } from './swarm-page.ts';
 
-/** The canvas over the stage, which is there while things move. */
+/** The canvas over the view has a width only during a transition. */
 const over = (page: Page) => page.locator('#stage > canvas');
 const width = (page: Page) => over(page).evaluate((canvas) => (canvas as HTMLCanvasElement).width);
 
-test('things move from lens to lens, and no longer than a switch lasts', async ({ swarm }) => {
+test('objects move from view to view, and the transition ends', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.openWhole();
   await swarm.leaveText();
-  const cluster = await swarm.pixels();
-  for (const key of ['2', '3', '4', '1']) {
-    // Frame by frame: the keys of several switches may come while one is under way.
+  const cluster = await swarm.tasksShown();
+  for (const key of ['3', '4', '5', '1']) {
     const moved = await page.evaluate(async (pressed) => {
       document.body.dispatchEvent(new KeyboardEvent('keydown', { key: pressed, bubbles: true }));
       const canvas = document.querySelector<HTMLCanvasElement>('#stage > canvas')!;
@@ -22,25 +21,20 @@ test('things move from lens to lens, and no longer than a switch lasts', async (
       while (canvas.width > 0 && performance.now() - begun < 5000) await new Promise(requestAnimationFrame);
       return { hidden, opacity: content.style.opacity };
     }, key);
-    expect(moved, `lens ${key}`).toEqual({ hidden: true, opacity: '' });
-    // The next switch begins with the things of this lens: they must be there.
+    expect(moved, `view ${key}`).toEqual({ hidden: true, opacity: '' });
     await swarm.painted();
-    await expect(
-      page.locator('#stage > div').getByRole('img').or(page.locator('#stage > div canvas')).first(),
-    ).toBeVisible();
+    await expect(swarm.stage.locator('[data-ref]').first()).toBeVisible();
   }
   await swarm.painted();
-  expect(await swarm.pixels()).toBe(cluster);
+  expect(await swarm.tasksShown()).toEqual(cluster);
 
-  // Interrupted: the second switch begins where the first one is, and the last one wins.
-  await page.keyboard.press('2');
-  await page.keyboard.press('1');
-  await page.keyboard.press('2');
+  // An interrupted transition ends in the view that was chosen last.
+  for (const key of ['3', '1', '3']) await page.keyboard.press(key);
   await expect(swarm.view('Raft')).toHaveAttribute('aria-selected', 'true');
   await expect.poll(() => width(page)).toBe(0);
 });
 
-test('whoever wishes for less motion sees the other lens at once', async ({ swarm }) => {
+test('with reduced motion the next view appears at once', async ({ swarm }) => {
   const { page } = swarm;
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await swarm.open();
