@@ -283,6 +283,7 @@ test("an example shows that host mode keeps the client's address and ingress doe
 test('the table of networks shows load, failures and the gossip gap, and honours the filter', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
+  await swarm.advance(2);
   const network = await Network.open(swarm);
   await network.showNetworks();
   await expect(network.networks).toContainText('ingress10.0.0.0/24, VNI 4096');

@@ -78,7 +78,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
       <div className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1 px-4 pt-1 max-[720px]:px-2.5">
         <DepthTabs depth={depth} />
         {!isNarrow && <FilterControl />}
-        {canSend && <ExamplesMenu />}
+        {canSend && <ExamplesMenu isIconOnly={isNarrow} />}
         {canSend && port && <SendControls machines={machines} ports={ports} port={port} />}
       </div>
       <Summary snapshot={snapshot} route={route} port={port} canSend={canSend} isTraced={traced !== null}>

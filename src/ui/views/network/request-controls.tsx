@@ -62,7 +62,7 @@ export function SendControls({ machines, ports, port: { port } }: SendProps): JS
   );
 }
 
-export function ExamplesMenu(): JSX.Element {
+export function ExamplesMenu({ isIconOnly }: { isIconOnly: boolean }): JSX.Element {
   const sections = (): MenuSection[] => {
     const { snapshot } = useWorld.getState();
     const items = (snapshot ? examplesFor(snapshot) : []).map((example) => ({
@@ -74,8 +74,8 @@ export function ExamplesMenu(): JSX.Element {
     ];
   };
   return (
-    <Menu icon={FlaskConical} sections={sections}>
-      <span className="@max-[560px]:sr-only">{t`Examples`}</span>
+    <Menu icon={FlaskConical} aria-label={t`Examples`} sections={sections}>
+      {isIconOnly ? undefined : t`Examples`}
     </Menu>
   );
 }
