@@ -1,14 +1,12 @@
-/** The whole course by keyboard only, from the first lesson to the last: with Tab and Enter to every button, and time let pass the same way. */
+/** Takes the whole course by keyboard alone, with Tab and Enter. */
 import { expect } from '@playwright/test';
 import { chapters } from '../src/scenarios/lessons/course.ts';
 import { test } from './swarm-page.ts';
 
 /** What has the focus: in the lesson's panel the step's title, a button of its text, one of those below it; or anything else. */
 interface Stop {
-  kind: 'title' | 'move' | 'next' | 'skip' | 'beyond' | 'lesson' | 'other';
+  kind: 'title' | 'move' | 'next' | 'skip' | 'lesson' | 'other';
   name: string;
-  /** The step can be left by its button. */
-  isDone: boolean;
 }
 
 /** Runs in the page. */
@@ -16,22 +14,18 @@ function stopHere(): Stop {
   const at = document.activeElement;
   const name = (at?.getAttribute('aria-label') ?? at?.textContent ?? '').slice(0, 200);
   const panel = at?.closest('section[aria-label="Lesson"]');
-  if (!at || !panel) return { kind: 'other', name, isDone: false };
+  if (!at || !panel) return { kind: 'other', name };
   const buttons: [Stop['kind'], RegExp][] = [
     ['next', /^(Next|Finish)$/],
     ['skip', /^Skip /],
     ['lesson', /^Next: /],
-    ['beyond', /^(Show me|Back|Begin the step again)$/],
   ];
   const kind = at.matches('h3')
     ? 'title'
     : at.matches('p button')
       ? 'move'
       : (buttons.find(([, names]) => names.test(name))?.[0] ?? 'other');
-  const isDone = [...panel.querySelectorAll('button')].some(
-    (button) => /^(Next|Finish)$/.test(button.textContent) && !button.disabled,
-  );
-  return { kind, name, isDone };
+  return { kind, name };
 }
 
 /** Steps are done after this many presses of keys, or never. */
@@ -51,7 +45,7 @@ test('every lesson can be finished by keyboard only', async ({ swarm }) => {
 
   await swarm.leaveText();
   await page.keyboard.press('/');
-  await expect(page.getByRole('combobox', { name: 'What to find or do' })).toBeFocused();
+  await expect(page.getByRole('dialog', { name: 'Search' }).getByRole('combobox')).toBeFocused();
   await page.keyboard.type('learn');
   await expect(page.getByRole('dialog').getByRole('option', { selected: true })).toContainText('Learn');
   await page.keyboard.press('Enter');
@@ -62,7 +56,7 @@ test('every lesson can be finished by keyboard only', async ({ swarm }) => {
     await expect(
       page.getByRole('region', { name: 'Lesson', exact: true }).getByRole('heading', { level: 2 }),
     ).toHaveText(lesson.title);
-    await expect(page.getByText('The world of this lesson is being made.')).toBeHidden();
+    await expect(page.getByText('Setting up the cluster for this lesson')).toBeHidden();
     await page.evaluate(() => window.swarmscope.time.pause());
     for (const step of lesson.steps) {
       await expect.poll(async () => (await stop()).name, { intervals: [20, 50, 100] }).toBe(step.title);
@@ -81,11 +75,11 @@ test('every lesson can be finished by keyboard only', async ({ swarm }) => {
             await pass(0.1);
           }
           at = await stop();
-        } else at = await press(at.kind === 'beyond' && at.isDone ? 'Shift+Tab' : 'Tab');
+        } else at = await press('Tab');
       }
       await page.keyboard.press('Enter');
     }
-    await expect.poll(async () => (await stop()).name, { intervals: [20, 50, 100] }).toBe('Done');
+    await expect.poll(async () => (await stop()).name, { intervals: [20, 50, 100] }).toBe('Lesson complete');
     if (lesson !== lessons.at(-1)) {
       expect(await press('Tab')).toMatchObject({ kind: 'lesson' });
       await page.keyboard.press('Enter');

@@ -1,4 +1,4 @@
-/** A teacher does something once, and it is a lesson: recorded, tried, handed on as a file. */
+/** Records a lesson, previews it, saves it as a file and opens that file elsewhere. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { SwarmPage, test } from './swarm-page.ts';
@@ -11,7 +11,7 @@ async function take(swarm: SwarmPage): Promise<void> {
   const { page } = swarm;
   const lesson = lessonOf(page);
   await expect(lesson.getByRole('heading', { level: 2 })).toHaveText('Less, and then a loss');
-  await expect(lesson.getByText('The world of this lesson is being made.')).toBeHidden();
+  await expect(lesson.getByText('Setting up the cluster for this lesson')).toBeHidden();
   await page.evaluate(() => window.swarmscope.time.pause());
   for (const title of ['Fewer tasks', 'Step 2']) {
     await expect(lesson.getByRole('heading', { level: 3 })).toHaveText(title);
@@ -19,10 +19,10 @@ async function take(swarm: SwarmPage): Promise<void> {
     if (title === 'Step 2') await lesson.getByRole('radio', { name: 'Two' }).check();
     for (const button of await lesson.getByRole('paragraph').getByRole('button').all()) await button.click();
     for (let passed = 0; passed < 60 && (await next(page).isDisabled()); passed += 5) await swarm.advance(5);
-    if (title === 'Step 2') await expect(lesson.getByText('You saw it coming.')).toBeVisible();
+    if (title === 'Step 2') await expect(lesson.getByText('Correct.')).toBeVisible();
     await next(page).click();
   }
-  await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Done');
+  await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Lesson complete');
 }
 
 test('what one does becomes a lesson, which can be taken at once and from a file', async ({ swarm, context }) => {
@@ -32,21 +32,21 @@ test('what one does becomes a lesson, which can be taken at once and from a file
   await swarm.advance(10);
   await page.getByRole('button', { name: 'Learn' }).click();
   await page.getByRole('button', { name: 'Make a lesson' }).click();
-  const editor = page.getByRole('region', { name: 'Making a lesson' });
-  await editor.getByLabel('Title of the lesson').fill('Less, and then a loss');
-  await editor.getByLabel('Title of the step').fill('Fewer tasks');
+  const editor = page.getByRole('region', { name: 'Lesson editor' });
+  await editor.getByLabel('Lesson title').fill('Less, and then a loss');
+  await editor.getByLabel('Step title').fill('Fewer tasks');
   await swarm.run('node1', 'docker service scale -d web=2');
   await swarm.advance(15);
-  const text = editor.getByLabel('Text; in brackets what buttons do');
+  const text = editor.getByLabel('Text, with buttons in square brackets');
   await expect(text).toHaveValue('[node1: docker service scale -d web=2]');
   await text.fill('Two are enough.\n[node1: docker service scale -d web=2]');
-  await editor.getByLabel('Goal: Tasks of web that run: 2').check();
-  await editor.getByLabel('What the goal says').fill('Two tasks run');
-  await editor.getByText('What is looked at').click();
-  const check = editor.getByRole('textbox', { name: 'What is looked at' });
+  await editor.getByLabel('Goal: Running web tasks: 2').check();
+  await editor.getByLabel('Goal text').fill('Two tasks run');
+  await editor.getByText('Check (JSON)').click();
+  const check = editor.getByRole('textbox', { name: 'Check (JSON)' });
   await check.fill('{"service":"web","runs":2}');
   await check.blur();
-  await expect(editor.getByRole('alert')).toContainText('not known: {"service":"web","runs":2}');
+  await expect(editor.getByRole('alert')).toContainText('unknown check: {"service":"web","runs":2}');
   await check.fill('{"service":"web","running":{"min":1,"max":2}}');
   await check.blur();
   await expect(editor.getByRole('alert')).toBeHidden();
@@ -68,19 +68,19 @@ test('what one does becomes a lesson, which can be taken at once and from a file
   const crash = `\\[!container-crash ${host.name} web 137\\]`;
   await expect(text).toHaveValue(new RegExp(`^\\[!power-off node5\\]\n\\[wait 20\\]\n${crash}$`));
   await editor.getByText('Hints for mistakes').click();
-  await editor.getByLabel('Add a hint for those of whom this is true').selectOption('node5 is Down');
-  await editor.getByLabel('What the hint says').fill('It has no power.');
-  await editor.getByRole('button', { name: 'Ask what will happen' }).click();
+  await editor.getByLabel('Condition for a new hint').selectOption('node5 is Down');
+  await editor.getByLabel('Hint text').fill('It has no power.');
+  await editor.getByRole('button', { name: 'Add a prediction question' }).click();
   await editor.getByLabel('Question', { exact: true }).fill('How many tasks will run?');
   await editor.getByLabel('Answer 1', { exact: true }).fill('One');
   await editor.getByLabel('Answer 2', { exact: true }).fill('Two');
-  await editor.getByLabel('Answer 2 is right').check();
-  await editor.getByRole('button', { name: 'Try it' }).click();
+  await editor.getByLabel('Answer 2 is correct').check();
+  await editor.getByRole('button', { name: 'Preview' }).click();
   // It begins as the world stood: five tasks, and all machines.
   await expect.poll(async () => (await swarm.snapshot()).services[0]!.desired).toBe(5);
   await take(swarm);
 
-  await lessonOf(page).getByRole('button', { name: 'Change this lesson' }).click();
+  await lessonOf(page).getByRole('button', { name: 'Edit this lesson' }).click();
   const coming = page.waitForEvent('download');
   await editor.getByRole('button', { name: 'Save as a file' }).click();
   const path = await (await coming).path();
@@ -101,7 +101,7 @@ test('what one does becomes a lesson, which can be taken at once and from a file
   const step = { title: 'x', text: ['<script>alert(1)</script>'], goals: [{ say: 'x', check: { run: 'alert(1)' } }] };
   const buffer = Buffer.from(JSON.stringify({ ...hostile, steps: [step] }));
   await file.setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer });
-  await expect(other.page.getByRole('alert')).toContainText('Step 1 has a check that is not known: {"run"');
+  await expect(other.page.getByRole('alert')).toContainText('Step 1 has an unknown check: {"run"');
   await file.setInputFiles(path);
   await expect(other.page.getByRole('alert')).toBeHidden();
   await other.page.getByRole('button', { name: /^Less, and then a loss/ }).click();

@@ -1,4 +1,4 @@
-/** Lessons as a learner takes them, from the first click to the last; and a moment that is handed on by its link. */
+/** Takes lessons and incidents as a learner would, and opens a shared link. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { Snapshot } from '../src/protocol/snapshot.ts';
 import { chapters } from '../src/scenarios/lessons/course.ts';
@@ -21,7 +21,7 @@ async function begin(swarm: SwarmPage, title: string): Promise<Locator> {
 /** The lesson has made its world, and let its clock run: it is stopped again. */
 async function standStill(swarm: SwarmPage): Promise<void> {
   await expect(lessonOf(swarm.page).getByRole('heading', { level: 2 })).toBeVisible();
-  await expect(lessonOf(swarm.page).getByText('The world of this lesson is being made.')).toBeHidden();
+  await expect(lessonOf(swarm.page).getByText('Setting up the cluster for this lesson')).toBeHidden();
   await swarm.page.evaluate(() => window.swarmscope.time.pause());
 }
 
@@ -55,79 +55,86 @@ async function takeStep(swarm: SwarmPage, title: string): Promise<void> {
 test('a service is created, scaled and removed, and the lesson stays done', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
-  const lesson = await begin(swarm, 'Create, scale, spread');
+  const lesson = await begin(swarm, 'Create and scale a service');
   await expect(next(page)).toBeDisabled();
-  await expect(lesson.getByRole('listitem')).toHaveText([/Three tasks of web run: still missing/]);
-  // On the stage the goal stands as ghosts, in the outline in words, until it is reached.
+  await expect(lesson.getByRole('listitem')).toHaveText([/Three web tasks are running: not done yet/]);
+  // The picture shows what is missing until the goal is reached.
   const missing = page.getByRole('region', { name: 'Still missing' });
-  await expect(missing).toContainText('3 more tasks of web');
-  await expect(swarm.outlineLine('3 more tasks of web')).toHaveCount(1);
-  await takeStep(swarm, 'A service');
+  await expect(missing).toContainText('3 more web tasks');
+  await takeStep(swarm, 'Create a service');
   // Where the next ones will be is asked: it is not given away.
-  await expect(missing).toContainText('2 more tasks of web');
+  await expect(missing).toContainText('2 more web tasks');
 
   // What is done otherwise than the text says counts as well.
-  await lesson.getByRole('radio', { name: 'One on each machine, managers too' }).check();
-  await expect(missing).toContainText('node4: one more task of web');
+  await lesson.getByRole('radio', { name: 'One on each node, including the managers' }).check();
+  await expect(missing).toContainText('node4: 1 more web task');
   await page.evaluate(() => window.swarmscope.run('node2', 'docker service update -d --replicas 5 web'));
   await passUntilDone(swarm);
-  await expect(lesson.getByText('You saw it coming.')).toBeVisible();
+  await expect(lesson.getByText('Correct.')).toBeVisible();
   await expect(missing).toBeHidden();
   await next(page).click();
 
-  await takeStep(swarm, 'Less of it');
-  await takeStep(swarm, 'And away');
-  await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Done');
-  await expect(lesson.getByRole('button', { name: 'Next: It heals itself' })).toBeVisible();
+  await takeStep(swarm, 'Scale down');
+  await takeStep(swarm, 'Remove the service');
+  await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Lesson complete');
+  await expect(lesson.getByRole('button', { name: 'Next: Self-healing' })).toBeVisible();
 
   await swarm.open();
   await page.getByRole('button', { name: 'Learn' }).click();
-  await expect(page.getByRole('button', { name: /^Create, scale, spread \(done\)/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Create and scale a service \(done\)/ })).toBeVisible();
 });
 
-test('the leader dies; a step taken back is done again', async ({ swarm }) => {
+test('a step can be restarted', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
-  const lesson = await begin(swarm, 'The leader dies');
+  const lesson = await begin(swarm, 'Leader election');
   await expect(page.getByRole('tab', { name: 'Raft' })).toHaveAttribute('aria-selected', 'true');
   await next(page).click();
-  await lesson.getByRole('button', { name: 'Cut the power of node1' }).click();
+  await lesson.getByRole('button', { name: 'Power off node1' }).click();
   await swarm.advance(3);
   expect((await swarm.snapshot()).machines[0]!.power).toBe(false);
   await expect(next(page)).toBeDisabled();
-  await lesson.getByRole('button', { name: 'Begin the step again' }).click();
+  await lesson.getByRole('button', { name: 'Restart the step' }).click();
   await expect.poll(async () => (await swarm.snapshot()).machines[0]!.power).toBe(true);
-  await takeStep(swarm, 'Silence');
+  await takeStep(swarm, 'The leader fails');
   await takeStep(swarm, 'The old leader returns');
-  await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Done');
+  await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Lesson complete');
 });
 
-// By keyboard only: `course.spec.ts`.
+test('the goals and buttons of a long step stay in sight on a school laptop', async ({ swarm }) => {
+  await swarm.page.setViewportSize({ width: 1366, height: 650 });
+  await swarm.openRunning('?lesson=ports');
+  await standStill(swarm);
+  await expect(lessonOf(swarm.page).getByRole('list', { name: 'Goals' })).toBeInViewport({ ratio: 1 });
+  await expect(next(swarm.page)).toBeInViewport({ ratio: 1 });
+});
+
+// `course.spec.ts` takes every lesson by keyboard.
 test('three lessons from the first click to the last', async ({ swarm }) => {
   await swarm.open();
   for (const id of ['init-and-join', 'self-healing', 'routing-mesh']) {
     const { title, steps } = chapters.flatMap(({ lessons }) => lessons).find((lesson) => lesson.id === id)!;
     const lesson = await begin(swarm, title);
     for (const step of steps) await takeStep(swarm, step.title);
-    await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Done');
+    await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Lesson complete');
   }
 });
 
-test('who is stuck is told why, and can be shown the way', async ({ swarm }) => {
+test('a learner who is stuck gets a hint and can be shown the solution', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
-  const lesson = await begin(swarm, 'Everywhere, or only here');
+  const lesson = await begin(swarm, 'Control task placement');
   await page.evaluate(() =>
     window.swarmscope.run('node1', 'docker service create -d --name metrics prom/node-exporter'),
   );
-  await expect(lesson.getByText('This one is replicated.')).toBeVisible();
+  await expect(lesson.getByText('This service is replicated')).toBeVisible();
   await page.evaluate(() => window.swarmscope.run('node1', 'docker service rm metrics'));
   await swarm.advance(15);
-  await expect(lesson.getByText('This one is replicated.')).toBeHidden();
+  await expect(lesson.getByText('This service is replicated')).toBeHidden();
   await page.evaluate(() => window.swarmscope.time.speed(100));
   await lesson.getByRole('button', { name: 'Show me' }).click();
   await expect(next(page)).toBeEnabled({ timeout: 20_000 });
-  await expect(lesson.getByRole('listitem')).toHaveText([/metrics runs on all five machines: done/]);
+  await expect(lesson.getByRole('listitem')).toHaveText([/metrics is running on all five nodes: done/]);
 });
 
 test('a link shows another page the same moment, from which it goes on', async ({ swarm, context }) => {
@@ -157,23 +164,23 @@ test('a link shows another page the same moment, from which it goes on', async (
   expect((await other.snapshot()).machines).toHaveLength(5);
 });
 
-test('the address can name a lesson', async ({ swarm }) => {
+test('the URL can name a lesson', async ({ swarm }) => {
   await swarm.openRunning('?lesson=split-brain');
   await expect(lessonOf(swarm.page).getByRole('heading', { level: 2 })).toHaveText('No split brain');
   await expect.poll(async () => (await swarm.snapshot()).machines.length).toBe(5);
 });
 
-test('the name of no lesson is answered by those that are', async ({ swarm }) => {
+test('an unknown lesson in the URL opens the list of lessons', async ({ swarm }) => {
   await swarm.openRunning('?lesson=nonsense');
   await expect(swarm.page.getByRole('dialog', { name: 'Learn' })).toBeVisible();
 });
 
-test('an incident is mended, and answered', async ({ swarm }) => {
+test('an incident hides its cause until it is fixed', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.openRunning('?lesson=incident-3-machine-off');
   const lesson = lessonOf(page);
-  await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Put it right');
-  await expect(lesson.getByText('The world of this lesson is being made.')).toBeHidden();
+  await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Find and fix the problem');
+  await expect(lesson.getByText('Setting up the cluster for this lesson')).toBeHidden();
   // Nobody says what has been done: not the headline, not the events, no ghost.
   const deed = /You (cut|stop|pull)/;
   await expect(page.getByRole('region', { name: 'Still missing' })).toBeHidden();
@@ -183,18 +190,18 @@ test('an incident is mended, and answered', async ({ swarm }) => {
   await lesson.getByRole('button', { name: 'Show me' }).click();
   await expect(next(page)).toBeEnabled({ timeout: 30_000 });
   await next(page).click();
-  await expect(lesson.getByRole('heading', { name: 'What it was' })).toBeVisible();
+  await expect(lesson.getByRole('heading', { name: 'The root cause' })).toBeVisible();
   await expect(lesson.getByRole('listitem').filter({ hasText: deed })).toBeVisible();
   await next(page).click();
   await expect(lesson).toContainText('with the solution shown');
 });
 
-test('who finds it without help gets points', async ({ swarm }) => {
+test('fixing an incident without help earns points', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await page.getByRole('button', { name: 'Learn' }).click();
-  await page.getByRole('button', { name: 'The one of today' }).click();
-  await expect(lessonOf(page).getByRole('heading', { level: 3 })).toHaveText('Put it right');
+  await page.getByRole('button', { name: 'Incident of the day' }).click();
+  await expect(lessonOf(page).getByRole('heading', { level: 3 })).toHaveText('Find and fix the problem');
   await swarm.openRunning('?lesson=incident-8-scaled-to-zero');
   await standStill(swarm);
   const [service] = (await swarm.snapshot()).services;

@@ -1,62 +1,65 @@
-/** Consensus: how managers agree, elect, refuse, lose their majority and get it back. Raft, with swarm's timers. */
+/** Lessons on elections, quorum, partitions and disaster recovery. */
 import { t } from '@lingui/core/macro';
 import type { Chapter } from './lesson.ts';
 import { lessonStart, web } from './lesson-start.ts';
 
 export const consensus: Chapter = {
   id: 'consensus',
-  title: t`Consensus`,
+  title: t`Raft consensus`,
   lessons: [
     {
       id: 'leader-dies',
-      title: t`The leader dies`,
-      about: t`Terms, random timers and votes: how the others find a new leader`,
+      title: t`Leader election`,
+      about: t`How terms, randomised timeouts and votes produce a new leader`,
       start: lessonStart(t`Three managers`, { managers: 3, workers: 2, services: [web(4)] }),
       lens: 'raft',
       steps: [
         {
           title: t`Heartbeats`,
           text: [
-            t`The Raft lens shows the three managers in a ring. Once a second the leader tells the others that it is there.`,
-            t`Each follower has a timer, drawn as an arc. A heartbeat puts it back to the start. In swarm a timer runs 10 to 19 seconds; each manager draws its own at random.`,
-            t`The term is a number that counts elections. It only ever grows.`,
+            t`The Raft view shows the three managers in a ring. The leader sends the others a heartbeat every second.`,
+            t`The ring around each follower is its election timer, and every heartbeat resets it. In Swarm, each manager picks a random timeout of 10 to 19 seconds.`,
+            t`The term is a counter that increases with every election.`,
           ],
         },
         {
-          title: t`Silence`,
+          title: t`The leader fails`,
           text: [
-            t`Take the leader away:`,
+            t`Kill the leader:`,
             '[!power-off node1]',
-            t`No heartbeat comes any more. The timer that runs out first makes its manager a candidate: it raises the term, votes for itself, and asks the others.`,
+            t`The heartbeats stop. The first follower to time out becomes a candidate: it increments the term, votes for itself and requests votes from the others.`,
           ],
           predict: {
-            question: t`For how long will there be no leader?`,
-            answers: [t`Less than a second`, t`10 to 19 seconds`, t`Until somebody repairs node1`],
+            question: t`How long will the swarm have no leader?`,
+            answers: [t`Less than a second`, t`10 to 19 seconds`, t`Until node1 is repaired`],
             right: 1,
-            because: t`The shorter of the two timers decides. They are random so that rarely both run out at once and split the votes.`,
+            because: t`The shorter of the two timeouts decides. They are randomised so that two managers rarely time out together and split the vote.`,
           },
           goals: [
-            { say: t`An election has begun`, check: { happened: 'raft.election.started' } },
-            { say: t`Another manager leads`, check: { all: [{ leader: 'somebody' }, { not: { leader: 'node1' } }] } },
+            { say: t`An election has started`, check: { happened: 'raft.election.started' } },
+            {
+              say: t`Another manager is the leader`,
+              check: { all: [{ leader: 'somebody' }, { not: { leader: 'node1' } }] },
+            },
           ],
         },
         {
           title: t`The old leader returns`,
           text: [
-            t`Give node1 its power back.`,
+            t`Start node1 again.`,
             '[!power-on node1]',
-            t`It has on its disk that it was in an older term. The first message of the new leader carries a higher one.`,
+            t`Its disk still holds the old term. The first message from the new leader carries a higher one.`,
           ],
           predict: {
-            question: t`Who leads when node1 is back?`,
-            answers: [t`node1 again: it was first`, t`The new leader stays`],
+            question: t`Which manager leads once node1 is back?`,
+            answers: [t`node1, because it led first`, t`The new leader`],
             right: 1,
-            because: t`A higher term always wins, and nobody has a reason for another election. node1 takes what it has missed and follows.`,
+            because: t`The higher term always wins, so there is no new election. node1 becomes a follower and catches up on the log.`,
           },
           goals: [
             { say: t`node1 is reachable again`, check: { node: 'node1', reachability: 'reachable', state: 'ready' } },
             {
-              say: t`For 5 seconds it has not led`,
+              say: t`node1 has stayed a follower for 5 seconds`,
               check: {
                 held: {
                   all: [{ leader: 'somebody' }, { not: { leader: 'node1' } }, { machine: 'node1', power: true }],
@@ -70,34 +73,37 @@ export const consensus: Chapter = {
     },
     {
       id: 'votes-and-timers',
-      title: t`Timers of the paper`,
-      about: t`The same election with timers of 150 to 300 ms, as Raft was published`,
-      start: lessonStart(t`Five managers, timers of the paper`, { managers: 5, workers: 0, profile: 'paper', seed: 5 }),
+      title: t`Election timeouts`,
+      about: t`The same election with the Raft paper's timeouts of 150 to 300 ms`,
+      start: lessonStart(t`Five managers with short timeouts`, { managers: 5, workers: 0, profile: 'paper', seed: 5 }),
       lens: 'raft',
       steps: [
         {
-          title: t`Fast timers`,
+          title: t`Short timeouts`,
           text: [
-            t`The Raft paper proposes timers of 150 to 300 milliseconds. These five managers use them; all the rest is the same code.`,
-            t`Time slows down by itself while there is no leader, so that you can see the ballots.`,
+            t`The Raft paper suggests election timeouts of 150 to 300 milliseconds. These five managers use them; everything else is unchanged.`,
+            t`The simulation slows down during the election so that you can follow the votes.`,
             '[!power-off node1]',
           ],
           goals: [
-            { say: t`Votes have been given`, check: { happened: 'raft.vote', where: { granted: true } } },
-            { say: t`Another manager leads`, check: { all: [{ leader: 'somebody' }, { not: { leader: 'node1' } }] } },
+            { say: t`A vote has been granted`, check: { happened: 'raft.vote', where: { granted: true } } },
+            {
+              say: t`Another manager is the leader`,
+              check: { all: [{ leader: 'somebody' }, { not: { leader: 'node1' } }] },
+            },
           ],
         },
         {
           title: t`One vote per term`,
           text: [
-            t`A manager votes once in a term, for the first candidate that asks and whose log is not behind its own. It writes that down before it answers.`,
-            t`A majority of all members is needed: three of five. So no term can have two leaders.`,
-            t`Lose a second one. Three are left, which is just enough.`,
+            t`A manager votes once per term, for the first candidate whose log is at least as up to date as its own. It writes the vote to disk before it replies.`,
+            t`A candidate needs a majority of all managers: three of five. So a term can never have two leaders.`,
+            t`Kill a second manager. The remaining three are just enough.`,
             '[!power-off node2]',
           ],
           goals: [
             {
-              say: t`node1 and node2 have no power`,
+              say: t`node1 and node2 are powered off`,
               check: {
                 all: [
                   { machine: 'node1', power: false },
@@ -106,54 +112,54 @@ export const consensus: Chapter = {
               },
             },
             {
-              say: t`Somebody leads, and has for 3 seconds`,
+              say: t`The swarm has had a leader for 3 seconds`,
               check: { held: { all: [{ leader: 'somebody' }, { not: { leader: 'node2' } }] }, seconds: 3 },
             },
           ],
         },
         {
-          title: t`Why swarm is slower`,
+          title: t`Why Swarm waits longer`,
           text: [
-            t`Short timers repair quickly, but take a slow disk or a busy network for a dead leader. Each needless election is a moment without decisions.`,
-            t`Swarm beats once a second and waits at least ten. Running containers do not notice: they need no leader to go on.`,
+            t`Short timeouts recover quickly, but they mistake a slow disk or a busy network for a failed leader. Every needless election blocks changes for a moment.`,
+            t`Swarm sends a heartbeat every second and waits at least ten. Running containers are not affected, because they do not need a leader.`,
           ],
         },
       ],
     },
     {
       id: 'odd-numbers',
-      title: t`Why odd numbers`,
-      about: t`Four managers bear no more losses than three`,
+      title: t`Why use an odd number of managers`,
+      about: t`Four managers tolerate no more failures than three`,
       start: lessonStart(t`Four managers`, { managers: 4, workers: 1, seed: 12 }),
       lens: 'raft',
       steps: [
         {
-          title: t`The table`,
+          title: t`Quorum and fault tolerance`,
           text: [
-            t`A decision needs more than half of all managers, the quorum. What is beyond it may be lost.`,
-            t`1 manager: quorum 1, bears the loss of 0.`,
-            t`2 managers: quorum 2, bears 0. · 3: quorum 2, bears 1.`,
-            t`4 managers: quorum 3, bears 1. · 5: quorum 3, bears 2.`,
-            t`6 managers: quorum 4, bears 2. · 7: quorum 4, bears 3.`,
-            t`An even number costs one machine more than the odd number below it, and bears no more.`,
+            t`Every change needs a quorum: more than half of all managers. The rest may fail.`,
+            t`1 or 2 managers tolerate no failure (quorum 1 or 2).`,
+            t`3 or 4 managers tolerate one failure (quorum 2 or 3).`,
+            t`5 or 6 managers tolerate two failures (quorum 3 or 4).`,
+            t`7 managers tolerate three failures (quorum 4).`,
+            t`An even number costs one more node than the odd number below it, and adds no fault tolerance.`,
           ],
         },
         {
-          title: t`Lose two of four`,
+          title: t`Kill two of four`,
           text: [
             '[!power-off node3]',
             '[!power-off node4]',
-            t`Two are left of four. The leader counts who has answered it.`,
+            t`Two of the four managers remain. The line above the ring counts those in contact with the leader.`,
           ],
           predict: {
-            question: t`Can the two that are left still decide?`,
-            answers: [t`Yes, two of four are half`, t`No, more than half is needed`],
+            question: t`Can the remaining two still make changes?`,
+            answers: [t`Yes, half is enough`, t`No, it takes more than half`],
             right: 1,
-            because: t`Three of four are needed. A leader that has not heard from a majority for about 10 seconds steps down by itself.`,
+            because: t`The quorum is three of four. A leader that has no contact with a majority for about 10 seconds steps down.`,
           },
           goals: [
             {
-              say: t`Two managers have no power`,
+              say: t`Two managers are powered off`,
               check: {
                 all: [
                   { machine: 'node3', power: false },
@@ -161,86 +167,89 @@ export const consensus: Chapter = {
                 ],
               },
             },
-            { say: t`Nobody leads`, check: { leader: 'nobody' } },
+            { say: t`The swarm has no leader`, check: { leader: 'nobody' } },
           ],
         },
         {
-          title: t`One comes back`,
-          text: ['[!power-on node3]', t`Three of four: a majority again.`],
-          goals: [{ say: t`Somebody leads`, check: { leader: 'somebody' } }],
+          title: t`Restore the quorum`,
+          text: ['[!power-on node3]', t`Three of four managers are a majority again.`],
+          goals: [{ say: t`The swarm has a leader`, check: { leader: 'somebody' } }],
         },
       ],
     },
     {
       id: 'split-brain',
       title: t`No split brain`,
-      about: t`The leader is cut off from the others: two halves, one truth`,
+      about: t`Partition the leader from the others: only the majority can make changes`,
       start: lessonStart(t`Three managers`, { managers: 3, workers: 2, services: [web(4)] }),
       lens: 'raft',
       steps: [
         {
-          title: t`Cut the leader off`,
+          title: t`Isolate the leader`,
           text: [
-            t`node1 leads. Pull its cable: it runs on, but hears nobody.`,
+            t`node1 is the leader. Disconnect it from the network. It keeps running, but cannot reach the others.`,
             '[!cable-cut node1]',
-            t`For a while both sides may have a leader. Only one of them can decide anything.`,
+            t`For a while, each side may have a leader. Only one of them can commit changes.`,
           ],
           predict: {
-            question: t`A command given to node1 now: can it take effect?`,
-            answers: [t`Yes, node1 is the leader`, t`No: it cannot get a majority`],
+            question: t`Can a command sent to node1 take effect now?`,
+            answers: [t`Yes, node1 is the leader`, t`No, it cannot reach a majority`],
             right: 1,
-            because: t`A change counts when a majority has it on disk. Alone, node1 gets no majority, and steps down.`,
+            because: t`A change is committed once a majority has written it to disk. On its own, node1 has no majority and steps down.`,
           },
           goals: [
             {
-              say: t`The other side has a leader`,
+              say: t`The other two managers have elected a leader`,
               check: { all: [{ leader: 'somebody' }, { not: { leader: 'node1' } }] },
             },
           ],
         },
         {
-          title: t`The side with the majority goes on`,
-          text: [t`Change something on that side:`, '[node2: docker service scale -d web=6]'],
-          goals: [{ say: t`web is to have six tasks`, check: { service: 'web', desired: 6 } }],
+          title: t`The majority keeps working`,
+          text: [t`Make a change on the majority side:`, '[node2: docker service scale -d web=6]'],
+          goals: [{ say: t`web is scaled to six replicas`, check: { service: 'web', desired: 6 } }],
           hints: [
             {
               when: { asked: 'POST /services', on: 'node1' },
-              say: t`node1 is cut off and cannot change anything. Ask node2 or node3.`,
+              say: t`node1 is disconnected and cannot change anything. Use node2 or node3.`,
             },
           ],
         },
         {
-          title: t`Whole again`,
-          text: ['[!cable-mend node1]', t`node1 hears of a higher term, follows, and is sent what it has missed.`],
+          title: t`Heal the partition`,
+          text: [
+            '[!cable-mend node1]',
+            t`node1 sees the higher term, becomes a follower and receives the entries it missed.`,
+          ],
           goals: [
             {
-              say: t`node1 is reachable and does not lead`,
+              say: t`node1 is reachable and is not the leader`,
               check: { all: [{ node: 'node1', reachability: 'reachable' }, { not: { leader: 'node1' } }] },
             },
-            { say: t`Six tasks of web run`, check: { service: 'web', running: 6 } },
+            { say: t`Six web tasks are running`, check: { service: 'web', running: 6 } },
           ],
         },
       ],
     },
     {
       id: 'quorum-lost',
-      title: t`Quorum lost, and repaired`,
-      about: t`Two of three managers are gone for good: force-new-cluster`,
+      title: t`Recover from losing the quorum`,
+      about: t`Two of three managers are gone for good: use --force-new-cluster`,
       start: lessonStart(t`Three managers`, { managers: 3, workers: 2, services: [web(4)] }),
       steps: [
         {
-          title: t`Two managers are gone`,
-          text: ['[!power-off node2]', '[!power-off node3]', t`One of three is no majority.`],
+          title: t`Two managers fail`,
+          text: ['[!power-off node2]', '[!power-off node3]', t`One of three managers is not a majority.`],
           predict: {
             question: t`What happens to the web server?`,
-            answers: [t`It stops: nobody leads`, t`It goes on; only nothing can be changed`],
+            answers: [t`It stops, because there is no leader`, t`It keeps running, but nothing can be changed`],
             right: 1,
-            because: t`Containers belong to their machines, not to the leader. But nothing that breaks now is repaired.`,
+            because: t`Containers keep running without a leader. But a task that fails now is not replaced.`,
           },
           goals: [
-            { say: t`Nobody leads`, check: { leader: 'nobody' } },
+            { say: t`The swarm has no leader`, check: { leader: 'nobody' } },
             {
-              say: t`node2 and node3 have no power`,
+              say: t`node2 and node3 are powered off`,
               check: {
                 all: [
                   { machine: 'node2', power: false },
@@ -251,43 +260,46 @@ export const consensus: Chapter = {
           ],
         },
         {
-          title: t`What works and what does not`,
+          title: t`What still works`,
           text: [
-            t`Ask the web server, and ask the swarm:`,
+            t`Send a request to the web server, then query the swarm:`,
             '[node4: curl -s -o /dev/null -w "%{http_code}\\n" localhost]',
             '[node1: docker node ls]',
-            t`Without a leader a manager does not even answer questions: it could be wrong.`,
+            t`Without a leader, a manager even refuses reads, because its state could be out of date.`,
           ],
           goals: [
-            { say: t`web has answered`, check: { happened: 'packet.answered' } },
-            { say: t`You have asked the swarm`, check: { typed: 'docker node ls' } },
+            { say: t`web has responded`, check: { happened: 'packet.answered' } },
+            { say: t`You have tried to list the nodes`, check: { typed: 'docker node ls' } },
           ],
         },
         {
-          title: t`A new beginning`,
+          title: t`Force a new cluster`,
           text: [
-            t`If the other two will never come back, the one that is left may go on alone with what it knows. That is said with force, because it forgets the others' votes:`,
+            t`If the other two will never return, the remaining manager can start a new cluster from its own state. This removes all other managers from the Raft group:`,
             '[node1: docker swarm init --force-new-cluster --advertise-addr 192.168.99.101]',
-            t`Services, tasks, networks and secrets stay.`,
+            t`Services, tasks, networks and secrets are kept.`,
           ],
           goals: [
-            { say: t`node1 leads a swarm with one manager`, check: { all: [{ leader: 'node1' }, { managers: 1 }] } },
-            { say: t`Four tasks of web run`, check: { service: 'web', running: 4 } },
+            {
+              say: t`node1 is the leader and the only manager`,
+              check: { all: [{ leader: 'node1' }, { managers: 1 }] },
+            },
+            { say: t`Four web tasks are running`, check: { service: 'web', running: 4 } },
           ],
           hints: [
             {
               when: { all: [{ leader: 'somebody' }, { managers: { min: 2 } }] },
-              say: t`A manager came back and there is a majority: that repairs it, too. Cut its power again to practise the other way.`,
+              say: t`A manager came back, which also restores the quorum. Kill it again to practise the forced recovery.`,
             },
           ],
         },
         {
-          title: t`Never one again`,
+          title: t`Restore fault tolerance`,
           text: [
-            t`One manager is where this began. Make managers of the two workers:`,
+            t`A single manager tolerates no failure. Promote the two workers:`,
             '[node1: docker node promote node4 node5]',
           ],
-          goals: [{ say: t`Three managers`, check: { managers: 3 } }],
+          goals: [{ say: t`The swarm has three managers`, check: { managers: 3 } }],
         },
       ],
     },

@@ -103,80 +103,100 @@ export function writeFault(fault: Fault): string | null {
 const sorted = (fault: Fault): object =>
   Object.fromEntries(Object.entries(fault).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 
-/** What a button says that causes it. */
+/** Returns the label of the button that causes the fault. */
 export function faultWords(fault: Fault): string {
+  if ('from' in fault) return linkFaultWords(fault);
+  if ('machines' in fault) {
+    const nodes = fault.machines.join(', ');
+    return fault.kind === 'partition' ? t`Partition ${nodes} from the other nodes` : t`Restore the links of ${nodes}`;
+  }
+  const node = fault.machine;
   switch (fault.kind) {
     case 'power-off':
-      return t`Cut the power of ${fault.machine}`;
+      return t`Power off ${node}`;
     case 'power-on':
-      return t`Give power to ${fault.machine}`;
+      return t`Power on ${node}`;
     case 'daemon-stop':
-      return t`Stop the daemon of ${fault.machine}`;
+      return t`Stop the daemon on ${node}`;
     case 'daemon-start':
-      return t`Start the daemon of ${fault.machine}`;
+      return t`Start the daemon on ${node}`;
     case 'daemon-restart':
-      return t`Restart the daemon of ${fault.machine}`;
+      return t`Restart the daemon on ${node}`;
     case 'daemon-pause':
-      return t`Hold the daemon of ${fault.machine}`;
+      return t`Pause the daemon on ${node}`;
     case 'daemon-resume':
-      return t`Let go the daemon of ${fault.machine}`;
+      return t`Resume the daemon on ${node}`;
     case 'disk-full':
-      return t`Fill the disk of ${fault.machine}`;
+      return t`Fill the disk of ${node}`;
     case 'disk-mend':
-      return t`Put the disk of ${fault.machine} in order`;
-    case 'disk-slow':
-      return t`Slow down the disk of ${fault.machine}: ${fault.syncMs} ms per write`;
+      return t`Repair the disk of ${node}`;
+    case 'disk-slow': {
+      const { syncMs } = fault;
+      return t`Slow the disk of ${node} to ${syncMs} ms per write`;
+    }
     case 'disk-lost':
-      return fault.what === 'raft'
-        ? t`Take from ${fault.machine} what Raft keeps on its disk`
-        : t`Take the disk of ${fault.machine} away`;
-    case 'clock-rate':
-      return t`Let the clock of ${fault.machine} run ${fault.rate} times as fast`;
-    case 'clock-jump':
+      return fault.what === 'raft' ? t`Delete the Raft data on ${node}` : t`Wipe the disk of ${node}`;
+    case 'clock-rate': {
+      const { rate } = fault;
+      return t`Run the clock of ${node} at ${rate}× speed`;
+    }
+    case 'clock-jump': {
+      const seconds = Math.abs(fault.seconds);
       return fault.seconds < 0
-        ? t`Set the clock of ${fault.machine} back by ${-fault.seconds} s`
-        : t`Set the clock of ${fault.machine} ahead by ${fault.seconds} s`;
+        ? t`Set the clock of ${node} back by ${seconds} s`
+        : t`Set the clock of ${node} ahead by ${seconds} s`;
+    }
     case 'clock-mend':
-      return t`Set the clock of ${fault.machine} right`;
+      return t`Reset the clock of ${node}`;
     case 'cable-cut':
-      return t`Pull the cable of ${fault.machine}`;
+      return t`Disconnect ${node}`;
     case 'cable-mend':
-      return t`Plug in the cable of ${fault.machine}`;
-    case 'link-cut':
-      return t`Cut the link from ${fault.from} to ${fault.to}`;
-    case 'link-mend':
-      return t`Mend the link from ${fault.from} to ${fault.to}`;
-    case 'link-clog':
-      return t`Clog the link from ${fault.from} to ${fault.to}`;
-    case 'link-unclog':
-      return t`Free the link from ${fault.from} to ${fault.to}`;
-    case 'link-quality':
-      return t`Link of ${fault.from} and ${fault.to}: ${qualityWords(fault)}`;
-    case 'partition':
-      return t`Cut ${fault.machines.join(', ')} off from the rest`;
-    case 'links-mend':
-      return t`Mend the links of ${fault.machines.join(', ')}`;
+      return t`Reconnect ${node}`;
     case 'port-close':
-      return t`Close port ${fault.port}/${fault.protocol} on ${fault.machine}`;
-    case 'port-open':
-      return t`Open port ${fault.port}/${fault.protocol} on ${fault.machine}`;
+    case 'port-open': {
+      const port = `${fault.port}/${fault.protocol}`;
+      return fault.kind === 'port-close' ? t`Close port ${port} on ${node}` : t`Open port ${port} on ${node}`;
+    }
     case 'machine-create':
-      return t`Make a new machine ${fault.machine}`;
+      return t`Create the host ${node}`;
     case 'machine-remove':
-      return t`Take ${fault.machine} away for good`;
-    case 'container-crash':
-      return t`Kill a container of ${fault.container} on ${fault.machine}`;
+      return t`Delete the host ${node}`;
+    case 'container-crash': {
+      const { container } = fault;
+      return t`Kill a ${container} container on ${node}`;
+    }
   }
 }
 
-function qualityWords({ delayMs, jitterMs, loss, duplication, reordering }: Extract<Fault, { kind: 'link-quality' }>) {
-  const percent = (share: number): string => `${Math.round(share * 1000) / 10} %`;
+function linkFaultWords(fault: Extract<Fault, { from: string }>): string {
+  const { from, to } = fault;
+  switch (fault.kind) {
+    case 'link-cut':
+      return t`Cut the link from ${from} to ${to}`;
+    case 'link-mend':
+      return t`Restore the link from ${from} to ${to}`;
+    case 'link-clog':
+      return t`Stall the link from ${from} to ${to}`;
+    case 'link-unclog':
+      return t`Resume the link from ${from} to ${to}`;
+    case 'link-quality': {
+      const settings = qualityWords(fault);
+      return t`Set the link between ${from} and ${to}: ${settings}`;
+    }
+  }
+}
+
+function qualityWords(quality: Extract<Fault, { kind: 'link-quality' }>): string {
+  const { delayMs, jitterMs } = quality;
+  const [loss, duplication, reordering] = [quality.loss, quality.duplication, quality.reordering].map((share) =>
+    share === undefined ? undefined : `${Math.round(share * 1000) / 10} %`,
+  );
   return [
     delayMs !== undefined && t`delay ${delayMs} ms`,
     jitterMs !== undefined && t`jitter ${jitterMs} ms`,
-    loss !== undefined && t`loss ${percent(loss)}`,
-    duplication !== undefined && t`doubled ${percent(duplication)}`,
-    reordering !== undefined && t`overtaken ${percent(reordering)}`,
+    loss !== undefined && t`loss ${loss}`,
+    duplication !== undefined && t`duplication ${duplication}`,
+    reordering !== undefined && t`reordering ${reordering}`,
   ]
     .filter(Boolean)
     .join(', ');

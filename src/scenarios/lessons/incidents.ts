@@ -1,22 +1,22 @@
 /**
- * Break-fix exercises, as many as there are numbers: each number stands for one fault out of a list, in a swarm of its own, with the names
- * and machines drawn from that number. An incident is a lesson of two steps: put it right, and read what it was.
+ * Troubleshooting exercises. An incident number seeds the choice of a fault, of names and of nodes. Each incident is a lesson
+ * of two steps: fix the problem, then read its root cause.
  */
 
 import { t } from '@lingui/core/macro';
 import type { Goal, Hint, Lesson } from './lesson.ts';
 import { type LessonWorld, lessonStart, web } from './lesson-start.ts';
 
-/** What one kind of fault makes of its draw. */
+/** One generated exercise. */
 interface Incident {
   world: LessonWorld;
   setup: readonly string[];
-  /** What users complain of. */
+  /** The problem as users would report it. */
   symptom: string;
   goals: readonly Goal[];
   hints?: readonly Hint[];
   solution: readonly string[];
-  /** The chain of causes, and how one finds it. */
+  /** Explains the cause and how to find it. */
   answer: readonly string[];
 }
 
@@ -24,18 +24,18 @@ interface Kind {
   id: string;
   /** 1 to 3. */
   level: number;
-  draw(dice: Dice): Incident;
+  draw(rng: Rng): Incident;
 }
 
-/** Chance by number: the same number, the same draw. */
-class Dice {
+/** A seeded random number generator, so that an incident number always gives the same exercise. */
+class Rng {
   #state: number;
 
   constructor(seed: number) {
     this.#state = (Math.imul(seed ^ 0x9e3779b9, 0x85ebca6b) ^ (seed >>> 13)) >>> 0;
   }
 
-  /** 0 up to, but not, `count`. Mulberry32. */
+  /** Returns an integer from 0 to `count` - 1 (Mulberry32). */
   below(count: number): number {
     this.#state = (this.#state + 0x6d2b79f5) >>> 0;
     let mixed = Math.imul(this.#state ^ (this.#state >>> 15), this.#state | 1);
@@ -48,7 +48,7 @@ class Dice {
   }
 }
 
-/** Points for an incident: a hundred per level; after the first minute they melt, and after eleven a tenth is left. */
+/** Returns 100 points per level. After the first minute they decrease linearly, down to a tenth. */
 export function pointsFor(level: number, seconds: number): number {
   return Math.round(level * 100 * Math.max(0.1, 1 - Math.max(0, seconds - 60) / 600));
 }
@@ -60,8 +60,8 @@ const kinds: readonly Kind[] = [
   {
     id: 'scaled-to-zero',
     level: 1,
-    draw(dice) {
-      const name = dice.of(names);
+    draw(rng) {
+      const name = rng.of(names);
       return {
         world: usual,
         setup: [
@@ -70,12 +70,12 @@ const kinds: readonly Kind[] = [
           `node1: docker service scale -d ${name}=0`,
           'wait 12',
         ],
-        symptom: t`Port 80 refuses every connection. Yesterday \`${name}\` answered there. Two tasks should serve it.`,
-        goals: [{ say: t`Two tasks of ${name} run`, check: { service: name, running: 2 } }],
+        symptom: t`Port 80 refuses every connection. Yesterday, \`${name}\` was serving it with two tasks.`,
+        goals: [{ say: t`Two ${name} tasks are running`, check: { service: name, running: 2 } }],
         solution: [`node1: docker service scale ${name}=2`],
         answer: [
-          t`Somebody has scaled \`${name}\` to zero. The service, its port and its virtual address are all still there, with nobody behind them.`,
-          t`A node opens a published port only while it knows of a task behind it; without one the connection is refused. \`docker service ls\` shows it: 0/0.`,
+          t`Someone scaled \`${name}\` to zero. The service, its port and its VIP still exist, but there are no tasks behind them.`,
+          t`A node accepts connections on a published port only while the service has a task. \`docker service ls\` shows 0/0 replicas.`,
         ],
       };
     },
@@ -83,21 +83,22 @@ const kinds: readonly Kind[] = [
   {
     id: 'machine-off',
     level: 1,
-    draw(dice) {
-      const node = dice.of(['node4', 'node5']);
-      const fault = dice.of([
-        ['power-off', 'power-on', t`has no power`],
-        ['daemon-stop', 'daemon-start', t`runs no Docker daemon`],
-        ['cable-cut', 'cable-mend', t`has lost its network cable`],
-      ]);
+    draw(rng) {
+      const node = rng.of(['node4', 'node5']);
+      const fault = rng.of([
+        ['power-off', 'power-on', t`${node} was powered off.`],
+        ['daemon-stop', 'daemon-start', t`The Docker daemon on ${node} was stopped.`],
+        ['cable-cut', 'cable-mend', t`${node} was disconnected from the network.`],
+      ] as const);
       return {
         world: { ...usual, services: [web(4)] },
         setup: [`!${fault[0]} ${node}`, 'wait 30'],
-        symptom: t`The swarm works, but one machine of five is missing. Bring it back.`,
-        goals: [{ say: t`All five nodes are ready`, check: { nodes: 5, state: 'ready' } }],
+        symptom: t`The swarm is working, but one of its five nodes is missing. Bring it back.`,
+        goals: [{ say: t`All five nodes are Ready`, check: { nodes: 5, state: 'ready' } }],
         solution: [`!${fault[1]} ${node}`],
         answer: [
-          t`${node} ${String(fault[2])}. After three missed heartbeats its node was called Down, and its tasks were made anew elsewhere. No power, no daemon, no cable: from a manager they look the same, at the machine they do not.`,
+          fault[2],
+          t`After three missed heartbeats, the node was marked Down and its tasks were rescheduled. To a manager, a power failure, a stopped daemon and a network failure all look the same.`,
         ],
       };
     },
@@ -105,21 +106,21 @@ const kinds: readonly Kind[] = [
   {
     id: 'label-missing',
     level: 1,
-    draw(dice) {
-      const name = dice.of(names);
-      const label = dice.of(['disk=ssd', 'zone=a', 'memory=large']);
+    draw(rng) {
+      const name = rng.of(names);
+      const label = rng.of(['disk=ssd', 'zone=a', 'memory=large']);
       return {
         world: usual,
         setup: [
           `node1: docker service create -d --name ${name} --replicas 2 --constraint node.labels.${label.replace('=', '==')} redis:7`,
           'wait 5',
         ],
-        symptom: t`\`${name}\` was deployed, and none of its two tasks has ever run. Nothing has failed, either.`,
-        goals: [{ say: t`Two tasks of ${name} run`, check: { service: name, running: 2 } }],
+        symptom: t`\`${name}\` was deployed, but neither of its two tasks has ever run. Nothing has failed, either.`,
+        goals: [{ say: t`Two ${name} tasks are running`, check: { service: name, running: 2 } }],
         solution: [`node1: docker node update --label-add ${label} node4`],
         answer: [
-          t`The service may only run on machines with the label \`${label}\`, and none has it. Such tasks stay Pending for ever, and without a word on the screen.`,
-          t`\`docker service ps --no-trunc\` tells: no suitable node (scheduling constraints not satisfied on 5 nodes).`,
+          t`The service is constrained to nodes with the label \`${label}\`, and no node has it. Such tasks stay Pending indefinitely.`,
+          t`\`docker service ps --no-trunc\` shows the error: no suitable node (scheduling constraints not satisfied on 5 nodes).`,
         ],
       };
     },
@@ -127,15 +128,15 @@ const kinds: readonly Kind[] = [
   {
     id: 'bad-image',
     level: 1,
-    draw(dice) {
-      const replicas = 3 + dice.below(3);
+    draw(rng) {
+      const replicas = 3 + rng.below(3);
       return {
         world: { ...usual, services: [web(replicas)] },
         setup: ['wait 3', 'node1: docker service update -d --image nginx-missing:1.28 web', 'wait 25'],
-        symptom: t`The new version of \`web\` was shipped an hour ago. One of its ${replicas} tasks is gone since, and the others are old.`,
+        symptom: t`A new version of \`web\` was deployed an hour ago. Since then, one of its ${replicas} tasks has been missing, and the others still run the old version.`,
         goals: [
           {
-            say: t`${replicas} tasks of web run, all of one version`,
+            say: t`${replicas} web tasks are running the same version`,
             check: {
               all: [
                 { service: 'web', running: replicas, image: 'nginx:' },
@@ -146,7 +147,7 @@ const kinds: readonly Kind[] = [
         ],
         solution: ['node1: docker service rollback web'],
         answer: [
-          t`There is no image of that name. The first new task was rejected, and the failure action "pause" stopped the update there: with stop-first one old task was gone already.`,
+          t`The image does not exist. The first new task was rejected, and the failure action "pause" halted the update. With stop-first, one old task had already been stopped.`,
         ],
       };
     },
@@ -154,8 +155,8 @@ const kinds: readonly Kind[] = [
   {
     id: 'drained',
     level: 2,
-    draw(dice) {
-      const name = dice.of(names);
+    draw(rng) {
+      const name = rng.of(names);
       return {
         world: { ...usual },
         setup: [
@@ -164,14 +165,14 @@ const kinds: readonly Kind[] = [
           `node1: docker service create -d --name ${name} --replicas 3 --constraint node.role==worker nginx:1.26`,
           'wait 5',
         ],
-        symptom: t`Maintenance is over. \`${name}\` is to run on workers only, and does not run at all.`,
-        goals: [{ say: t`Three tasks of ${name} run`, check: { service: name, running: 3 } }],
+        symptom: t`Maintenance is over. \`${name}\` should run on the workers, but it is not running at all.`,
+        goals: [{ say: t`Three ${name} tasks are running`, check: { service: name, running: 3 } }],
         solution: [
           'node1: docker node update --availability active node4',
           'node1: docker node update --availability active node5',
         ],
         answer: [
-          t`Both workers are still drained. Managers are left out by the constraint, so no node is left. \`docker node ls\` shows Drain in the column AVAILABILITY.`,
+          t`Both workers are still drained, and the constraint excludes the managers, so no node is eligible. \`docker node ls\` shows Drain in the AVAILABILITY column.`,
         ],
       };
     },
@@ -179,8 +180,8 @@ const kinds: readonly Kind[] = [
   {
     id: 'not-refilled',
     level: 2,
-    draw(dice) {
-      const node = dice.of(['node4', 'node5']);
+    draw(rng) {
+      const node = rng.of(['node4', 'node5']);
       return {
         world: { ...usual, services: [web(8)] },
         setup: [
@@ -190,17 +191,17 @@ const kinds: readonly Kind[] = [
           `node1: docker node update --availability active ${node}`,
           'wait 20',
         ],
-        symptom: t`${node} came back from maintenance, and does nothing, while the others are crowded.`,
+        symptom: t`${node} is back from maintenance but has no tasks, while the other nodes are busy.`,
         goals: [
           {
-            say: t`${node} has tasks of web again`,
+            say: t`${node} runs web tasks again`,
             check: { tasks: 'web', on: node, state: 'running', count: { min: 1 } },
           },
-          { say: t`Eight tasks of web run`, check: { service: 'web', running: 8 } },
+          { say: t`Eight web tasks are running`, check: { service: 'web', running: 8 } },
         ],
         solution: ['node1: docker service update --force web'],
         answer: [
-          t`Nothing is broken. Swarm does not move what runs; new tasks go where there are few. \`docker service update --force\` makes new ones of all.`,
+          t`Nothing is broken. Swarm does not rebalance running tasks; only new tasks go to the emptiest nodes. \`docker service update --force\` replaces them all.`,
         ],
       };
     },
@@ -208,24 +209,27 @@ const kinds: readonly Kind[] = [
   {
     id: 'crash-loop',
     level: 2,
-    draw(dice) {
-      const name = dice.of(['db', 'store', 'ledger']);
+    draw(rng) {
+      const name = rng.of(['db', 'store', 'ledger']);
       return {
         world: usual,
         setup: [`node1: docker service create -d --name ${name} postgres:15`, 'wait 25'],
-        symptom: t`\`${name}\` starts, ends, starts, ends. It should stay.`,
+        symptom: t`\`${name}\` keeps starting and exiting. It should stay up.`,
         goals: [
-          { say: t`${name} runs, and has for 8 seconds`, check: { held: { service: name, running: 1 }, seconds: 8 } },
+          {
+            say: t`${name} has been running for 8 seconds`,
+            check: { held: { service: name, running: 1 }, seconds: 8 },
+          },
         ],
         hints: [
           {
             when: { typed: 'service ps' },
-            say: t`Exit code 1: the program itself has ended. What has it said? docker service logs tells.`,
+            say: t`Exit code 1 means that the program itself quit. Read its output with docker service logs.`,
           },
         ],
         solution: [`node1: docker service update --env-add POSTGRES_PASSWORD=secret ${name}`],
         answer: [
-          t`The image wants a password for its superuser and ends without one. The swarm does what it can: a new task every 5 seconds. Only the program's own words help: \`docker service logs\`.`,
+          t`The image requires a superuser password and exits without one. Swarm starts a new task every 5 seconds, but only \`docker service logs\` shows the cause.`,
         ],
       };
     },
@@ -233,20 +237,20 @@ const kinds: readonly Kind[] = [
   {
     id: 'too-large',
     level: 2,
-    draw(dice) {
-      const name = dice.of(names);
-      const [flag, right] = dice.of([
+    draw(rng) {
+      const name = rng.of(names);
+      const [flag, right] = rng.of([
         ['--reserve-memory 500G', '--reserve-memory 200M'],
         ['--reserve-cpu 64', '--reserve-cpu 0.5'],
       ]);
       return {
         world: usual,
         setup: [`node1: docker service create -d --name ${name} --replicas 2 ${flag} nginx:1.26`, 'wait 5'],
-        symptom: t`\`${name}\` waits for a machine, though five of them stand around idle.`,
-        goals: [{ say: t`Two tasks of ${name} run`, check: { service: name, running: 2 } }],
+        symptom: t`\`${name}\` is waiting for a node, although all five are idle.`,
+        goals: [{ say: t`Two ${name} tasks are running`, check: { service: name, running: 2 } }],
         solution: [`node1: docker service update ${right} ${name}`],
         answer: [
-          t`It reserves more than any machine has: insufficient resources on 5 nodes. Reservations count, whether used or not.`,
+          t`The service reserves more than any node has: insufficient resources on 5 nodes. Reservations count whether or not they are used.`,
         ],
       };
     },
@@ -254,20 +258,20 @@ const kinds: readonly Kind[] = [
   {
     id: 'never-healthy',
     level: 2,
-    draw(dice) {
-      const name = dice.of(names);
-      const path = dice.of(['healthz', 'status', 'ping']);
+    draw(rng) {
+      const name = rng.of(names);
+      const path = rng.of(['healthz', 'status', 'ping']);
       return {
         world: usual,
         setup: [
           `node1: docker service create -d --name ${name} --replicas 2 -p 80:80 --health-cmd "curl -f http://localhost/${path}" --health-interval 4s --health-retries 2 nginx:1.26`,
           'wait 30',
         ],
-        symptom: t`\`${name}\` starts well, its log is clean, and nobody ever gets an answer on port 80.`,
-        goals: [{ say: t`Two tasks of ${name} run`, check: { held: { service: name, running: 2 }, seconds: 5 } }],
+        symptom: t`\`${name}\` starts normally and its log is clean, but port 80 never responds.`,
+        goals: [{ say: t`Two ${name} tasks are running`, check: { held: { service: name, running: 2 }, seconds: 5 } }],
         solution: [`node1: docker service update -d --health-cmd "curl -f http://localhost/" ${name}`],
         answer: [
-          t`The health check asks for \`/${path}\`, which this server does not have. A task that is not healthy is Starting, is sent nothing, and is replaced in the end.`,
+          t`The health check requests \`/${path}\`, which does not exist on this server. A task that is not healthy stays in Starting, receives no traffic and is eventually replaced.`,
         ],
       };
     },
@@ -275,25 +279,28 @@ const kinds: readonly Kind[] = [
   {
     id: 'host-ports',
     level: 3,
-    draw(dice) {
-      const name = dice.of(names);
-      const replicas = 6 + dice.below(3);
+    draw(rng) {
+      const name = rng.of(names);
+      const replicas = 6 + rng.below(3);
       return {
         world: usual,
         setup: [
           `node1: docker service create -d --name ${name} --replicas ${replicas} -p mode=host,published=8080,target=80 nginx:1.26`,
           'wait 12',
         ],
-        symptom: t`Of \`${name}\` five tasks run, never more, and ${replicas} are wanted. Every one of them must run.`,
+        symptom: t`\`${name}\` should have ${replicas} replicas, but only five ever run. Get all of them running.`,
         goals: [
-          { say: t`${replicas} tasks of ${name} run`, check: { service: name, running: replicas, desired: replicas } },
+          {
+            say: t`${replicas} ${name} tasks are running`,
+            check: { service: name, running: replicas, desired: replicas },
+          },
         ],
         solution: [
           `node1: docker service update -d --publish-rm mode=host,published=8080,target=80 ${name}`,
           `node1: docker service update -d --publish-add 8080:80 ${name}`,
         ],
         answer: [
-          t`The port is published with mode=host: each task takes port 8080 of its machine, so each machine can have one. The sixth finds: host-mode port already in use on 5 nodes. Through the mesh there is no such limit.`,
+          t`The port is published with mode=host, so each task takes port 8080 on its node. The sixth task reports: host-mode port already in use on 5 nodes. The routing mesh has no such limit.`,
         ],
       };
     },
@@ -301,16 +308,16 @@ const kinds: readonly Kind[] = [
   {
     id: 'data-port-closed',
     level: 3,
-    draw(dice) {
-      const node = dice.of(['node3', 'node4', 'node5']);
+    draw(rng) {
+      const node = rng.of(['node3', 'node4', 'node5']);
       return {
         world: { ...usual, services: [web(5)] },
         setup: ['wait 4', `!port-close ${node} 4789/udp`, 'wait 5'],
-        symptom: t`Of five requests to port 80 of node1 one hangs, always one. All tasks run, all nodes are ready.`,
-        goals: [{ say: t`What is sent to any of the tasks arrives`, check: { machine: node, ports: 'open' } }],
+        symptom: t`One in five requests to port 80 on node1 hangs. All tasks are running and all nodes are Ready.`,
+        goals: [{ say: t`Requests reach every task`, check: { machine: node, ports: 'open' } }],
         solution: [`!port-open ${node} 4789/udp`],
         answer: [
-          t`${node} takes no VXLAN: port 4789/udp is closed there. Names, balancers and tasks are in order, and whatever is sent to its task through the overlay is lost without a word.`,
+          t`Port 4789/udp is closed on ${node}, so it receives no VXLAN traffic. DNS, load balancers and tasks all work, but overlay packets to its task are silently dropped.`,
         ],
       };
     },
@@ -318,27 +325,27 @@ const kinds: readonly Kind[] = [
   {
     id: 'quorum-lost',
     level: 3,
-    draw(dice) {
-      const [one, two] = dice.of([
+    draw(rng) {
+      const [one, two] = rng.of([
         ['node1', 'node2'],
         ['node2', 'node3'],
         ['node1', 'node3'],
       ]) as [string, string];
-      const fault = dice.of([
+      const fault = rng.of([
         ['power-off', 'power-on'],
         ['daemon-stop', 'daemon-start'],
       ]);
       return {
         world: { ...usual, services: [web(4)], seed: 12 },
         setup: [`!${fault[0]} ${one}`, `!${fault[0]} ${two}`, 'wait 30'],
-        symptom: t`The site is up. But whatever the swarm is asked ends in an error, on every machine.`,
+        symptom: t`The site is up, but every swarm command fails, on every node.`,
         goals: [
-          { say: t`Somebody leads`, check: { leader: 'somebody' } },
-          { say: t`Four tasks of web run`, check: { service: 'web', running: 4 } },
+          { say: t`The swarm has a leader`, check: { leader: 'somebody' } },
+          { say: t`Four web tasks are running`, check: { service: 'web', running: 4 } },
         ],
         solution: [`!${fault[1]} ${one}`, `!${fault[1]} ${two}`],
         answer: [
-          t`Two of three managers are gone, and one is no majority: nobody leads, nothing can be changed, nothing is repaired. One of them back is enough. Only if none can ever come back is \`docker swarm init --force-new-cluster\` the way.`,
+          t`Two of three managers are down, so the swarm has lost its quorum: there is no leader, and nothing can be changed or rescheduled. Bringing one back is enough. Use \`docker swarm init --force-new-cluster\` only if neither can return.`,
         ],
       };
     },
@@ -357,16 +364,16 @@ const kinds: readonly Kind[] = [
           'wait 15',
           'node1: docker node update --availability active node2',
         ],
-        symptom: t`Since the maintenance of node2 the database is empty. Its files have been in a volume all the time. Get the data back.`,
+        symptom: t`The database has been empty since the maintenance on node2, although its files were always in a volume. Get the data back.`,
         goals: [
           {
-            say: t`db runs on node2, where its data are`,
+            say: t`db is running on node2, where its data is`,
             check: { tasks: 'db', on: 'node2', state: 'running', count: 1 },
           },
         ],
         solution: ['node1: docker service update --constraint-add node.hostname==node2 db'],
         answer: [
-          t`When node2 was drained, the task moved to node3 and found no volume there, so an empty one was made. The old one is still on node2. A service with a local volume belongs to one machine; say so by a constraint.`,
+          t`When node2 was drained, the task moved to node3, where Docker created a new, empty volume. The old volume is still on node2. Pin a service with a local volume to its node with a constraint.`,
         ],
       };
     },
@@ -389,7 +396,7 @@ export const INCIDENTS = 1_000_000;
 /** The incident with this number; of one level, or of any. */
 export function incident(number: number, level?: number): Lesson {
   const offered = kinds.filter((kind) => level === undefined || kind.level === level);
-  const kind = new Dice(number).of(offered);
+  const kind = new Rng(number).of(offered);
   return incidentOf(kind.id, number);
 }
 
@@ -397,9 +404,9 @@ export function incident(number: number, level?: number): Lesson {
 export function incidentOf(id: string, number: number): Lesson {
   const kind = kinds.find((each) => each.id === id);
   if (!kind) throw new Error(`no incident: ${id}`);
-  const dice = new Dice(number);
-  dice.below(1000);
-  const { world, setup, symptom, goals, hints, solution, answer } = kind.draw(dice);
+  const rng = new Rng(number);
+  rng.below(1000);
+  const { world, setup, symptom, goals, hints, solution, answer } = kind.draw(rng);
   const title = t`Incident ${number}`;
   return {
     id: `incident-${number}-${id}`,
@@ -409,13 +416,13 @@ export function incidentOf(id: string, number: number): Lesson {
     setup,
     steps: [
       {
-        title: t`Put it right`,
-        text: [symptom, t`Look around, find what it is, and mend it. Terminals, buttons, whatever you like.`],
+        title: t`Find and fix the problem`,
+        text: [symptom, t`Investigate and fix it. You can use the terminal, the buttons or both.`],
         goals,
         ...(hints && { hints }),
         solution,
       },
-      { title: t`What it was`, text: answer },
+      { title: t`The root cause`, text: answer },
     ],
   };
 }
@@ -423,5 +430,5 @@ export function incidentOf(id: string, number: number): Lesson {
 /** The number of a day: everybody has the same one. */
 export function incidentOfDay(unixMs: number): number {
   const day = Math.floor(unixMs / 86_400_000);
-  return new Dice(day).below(INCIDENTS);
+  return new Rng(day).below(INCIDENTS);
 }

@@ -31,31 +31,35 @@ describe('a lesson as a file', () => {
   });
 
   it.each<[string, string, string]>([
-    ['no JSON', '{"a', 'cannot be read as JSON'],
-    ['something else', '{"swarmscope":1}', 'no lesson of Swarmscope'],
-    ['a later form', file({ swarmscopeLesson: 2 }), 'another version'],
+    ['no JSON', '{"a', 'not valid JSON'],
+    ['something else', '{"swarmscope":1}', 'not a Swarmscope lesson'],
+    ['a later form', file({ swarmscopeLesson: 2 }), 'different version'],
     ['very much', ' '.repeat(2_000_001), 'too long'],
     ['no steps', file({ steps: [] }), 'no steps'],
-    ['too many steps', file({ steps: Array(61).fill(step) }), 'too many parts: steps'],
-    ['a world of a million tasks', file({ start: '1000x1000000' }), 'a world that is not known'],
-    ['a title that is none', file({ title: { toString: 'x' } }), 'lacks something: title'],
-    ['a button that does nothing', file({ steps: [{ ...step, text: ['[<b>x</b>]'] }] }), 'Step 1 has a button'],
-    ['a wait without end', file({ steps: [{ ...step, text: ['[wait 99999999]'] }] }), 'Step 1 has a button'],
-    ['an unknown check', withCheck({ eval: 'alert(1)' }), 'a check that is not known: {"eval"'],
-    ['a check with more than it has', withCheck({ leader: 'node1', script: '1' }), 'not known'],
-    ['a check that lacks something', withCheck({ tasks: 'web' }), 'not known'],
-    ['a check by the name of what all objects have', withCheck({ constructor: 'x' }), 'not known'],
-    ['an expression that takes for ever', withCheck({ typed: '(a+)+$' }), 'not known'],
-    ['many blanks, which take for ever, too', withCheck({ typed: `a${' '.repeat(40)}b` }), 'not known'],
+    ['too many steps', file({ steps: Array(61).fill(step) }), 'a list that is too long: steps'],
+    ['a world of a million tasks', file({ start: '1000x1000000' }), 'an unknown scenario'],
+    ['a title that is none', file({ title: { toString: 'x' } }), 'missing a required field: title'],
+    [
+      'a button that does nothing',
+      file({ steps: [{ ...step, text: ['[<b>x</b>]'] }] }),
+      'Step 1 has an invalid button',
+    ],
+    ['a wait without end', file({ steps: [{ ...step, text: ['[wait 99999999]'] }] }), 'Step 1 has an invalid button'],
+    ['an unknown check', withCheck({ eval: 'alert(1)' }), 'an unknown check: {"eval"'],
+    ['a check with more than it has', withCheck({ leader: 'node1', script: '1' }), 'unknown check'],
+    ['a check that lacks something', withCheck({ tasks: 'web' }), 'unknown check'],
+    ['a check by the name of what all objects have', withCheck({ constructor: 'x' }), 'unknown check'],
+    ['an expression that takes for ever', withCheck({ typed: '(a+)+$' }), 'unknown check'],
+    ['many blanks, which take for ever, too', withCheck({ typed: `a${' '.repeat(40)}b` }), 'unknown check'],
     [
       'a check of thousands',
       withCheck({ all: Array(10).fill({ all: Array(10).fill({ leader: 'somebody' }) }) }),
-      'not known',
+      'unknown check',
     ],
     [
       'a right answer that is none',
       file({ steps: [{ ...step, predict: { answers: ['a'], right: 1 } }] }),
-      'none of the',
+      'no answer is marked',
     ],
   ])('is refused in words when it has %s', (_, text, words) => {
     expect(() => readLesson(text, 'own-a')).toThrow(words);
@@ -75,8 +79,8 @@ describe('a lesson as a file', () => {
 describe('a check that is written by hand', () => {
   it('is taken when it is one', () => {
     expect(readCheckText('{"service":"web","running":{"min":3}}')).toEqual({ service: 'web', running: { min: 3 } });
-    expect(() => readCheckText('{"service"')).toThrow('cannot be read as JSON');
-    expect(() => readCheckText('{"service":"web","runs":3}')).toThrow('The goal has a check that is not known');
+    expect(() => readCheckText('{"service"')).toThrow('not valid JSON');
+    expect(() => readCheckText('{"service":"web","runs":3}')).toThrow('The goal has an unknown check');
   });
 });
 

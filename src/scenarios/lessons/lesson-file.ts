@@ -33,16 +33,16 @@ export function writeLesson({ title, about, start, moment, lens, steps }: Omit<L
  * `BadLesson`.
  */
 export function readLesson(text: string, id: string, isDraft = false): Lesson {
-  if (text.length > MAX_LESSON) throw new BadLesson(t`This lesson is too long to be read.`);
+  if (text.length > MAX_LESSON) throw new BadLesson(t`This lesson file is too large.`);
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
-    throw new BadLesson(t`This is no lesson: it cannot be read as JSON.`);
+    throw new BadLesson(t`This file is not a lesson: it is not valid JSON.`);
   }
   const file = fieldsOf(value);
-  if (file?.swarmscopeLesson === undefined) throw new BadLesson(t`This is no lesson of Swarmscope.`);
-  if (file.swarmscopeLesson !== 1) throw new BadLesson(t`This lesson is of another version of Swarmscope.`);
+  if (file?.swarmscopeLesson === undefined) throw new BadLesson(t`This file is not a Swarmscope lesson.`);
+  if (file.swarmscopeLesson !== 1) throw new BadLesson(t`This lesson was made with a different version of Swarmscope.`);
   const steps = listOf(file.steps, MAX_STEPS, 'steps').map((step, index) =>
     readStep(step, t`Step ${index + 1}`, isDraft),
   );
@@ -63,7 +63,7 @@ export function readCheckText(text: string): Check {
   try {
     value = JSON.parse(text);
   } catch {
-    throw new BadLesson(t`This is no check: it cannot be read as JSON.`);
+    throw new BadLesson(t`This check is not valid JSON.`);
   }
   return readCheck(value, t`The goal`);
 }
@@ -80,7 +80,7 @@ type Fields = Readonly<Record<string, unknown>>;
 function readBeginning({ start: name, moment }: Fields): Pick<Lesson, 'start' | 'moment'> {
   if (moment !== undefined) return { start: starts[0]!, moment: textOf(moment, MAX_LESSON, 'moment') };
   const start = starts.find((one) => one.name === name);
-  if (!start) throw new BadLesson(t`This lesson begins in a world that is not known here.`);
+  if (!start) throw new BadLesson(t`This lesson starts from an unknown scenario.`);
   return { start };
 }
 
@@ -90,7 +90,7 @@ function readLens({ lens }: Fields): Pick<Lesson, 'lens'> {
 
 function readStep(value: unknown, where: string, isDraft: boolean): Step {
   const step = fieldsOf(value);
-  if (!step) throw new BadLesson(t`${where} is no step.`);
+  if (!step) throw new BadLesson(t`${where} is not a valid step.`);
   const text = listOf(step.text, MAX_LIST, `${where}: text`).map((part) =>
     textOf(part, MAX_PARAGRAPH, `${where}: text`),
   );
@@ -102,7 +102,7 @@ function readStep(value: unknown, where: string, isDraft: boolean): Step {
         );
   const unreadable = unreadableButton(text) ?? moves?.find((move) => !isMove(move));
   if (!isDraft && unreadable !== undefined && unreadable !== null)
-    throw new BadLesson(t`${where} has a button that does nothing: ${unreadable.slice(0, 80)}`);
+    throw new BadLesson(t`${where} has an invalid button: ${unreadable.slice(0, 80)}`);
   const goals = step.goals === undefined ? [] : listOf(step.goals, MAX_CHECKS, `${where}: goals`);
   const hints = step.hints === undefined ? [] : listOf(step.hints, MAX_CHECKS, `${where}: hints`);
   return {
@@ -130,7 +130,7 @@ function readPrediction(value: unknown, where: string): Prediction {
   const { question, answers, right, because } = fieldsOf(value) ?? {};
   const texts = listOf(answers, 10, `${where}: answers`).map((answer) => textOf(answer, MAX_NAME, `${where}: answers`));
   if (typeof right !== 'number' || texts[right] === undefined)
-    throw new BadLesson(t`${where}: none of the answers is the right one.`);
+    throw new BadLesson(t`${where}: no answer is marked as correct.`);
   return {
     question: textOf(question, MAX_PARAGRAPH, `${where}: question`),
     answers: texts,
@@ -196,7 +196,7 @@ const checkForms: Readonly<Record<string, Readonly<Record<string, Test>>>> = {
 function readCheck(value: unknown, where: string, depth = 0): Check {
   const check = fieldsOf(value);
   const refuse = (): never => {
-    throw new BadLesson(t`${where} has a check that is not known: ${(JSON.stringify(value) ?? 'none').slice(0, 120)}`);
+    throw new BadLesson(t`${where} has an unknown check: ${(JSON.stringify(value) ?? 'none').slice(0, 120)}`);
   };
   if (!check || depth > MAX_DEPTH || (depth === 0 && JSON.stringify(check).length > MAX_CHECK)) return refuse();
   const inner = (part: unknown): Check => readCheck(part, where, depth + 1);
@@ -240,13 +240,13 @@ function fieldsOf(value: unknown): Fields | null {
 }
 
 function textOf(value: unknown, longest: number, what: string): string {
-  if (typeof value !== 'string') throw new BadLesson(t`This lesson lacks something: ${what}.`);
+  if (typeof value !== 'string') throw new BadLesson(t`This lesson is missing a required field: ${what}.`);
   if (value.length > longest) throw new BadLesson(t`This lesson has a text that is too long: ${what}.`);
   return value;
 }
 
 function listOf(value: unknown, most: number, what: string): unknown[] {
-  if (!Array.isArray(value)) throw new BadLesson(t`This lesson lacks something: ${what}.`);
-  if (value.length > most) throw new BadLesson(t`This lesson has too many parts: ${what}.`);
+  if (!Array.isArray(value)) throw new BadLesson(t`This lesson is missing a required field: ${what}.`);
+  if (value.length > most) throw new BadLesson(t`This lesson has a list that is too long: ${what}.`);
   return value;
 }

@@ -1,4 +1,4 @@
-/** The microservice demo: customers, products, invoices and a gateway; scale, lose a container, lose a machine, ship a new version. */
+/** Lessons on a shop of four services that is scaled, damaged and updated. */
 import { t } from '@lingui/core/macro';
 import type { Chapter } from './lesson.ts';
 import { lessonStart } from './lesson-start.ts';
@@ -31,23 +31,23 @@ const files = { 'shop.yml': shop };
 
 export const microservices: Chapter = {
   id: 'microservices',
-  title: t`The microservice demo`,
+  title: t`Microservices`,
   lessons: [
     {
       id: 'shop',
       title: t`Four services behind a gateway`,
-      about: t`Deploy the shop, ask it, and scale what is asked most`,
-      start: lessonStart(t`The shop as a file`, { managers: 3, workers: 2, files }),
+      about: t`Deploy the shop, send it requests and scale the busiest service`,
+      start: lessonStart(t`The shop's Compose file`, { managers: 3, workers: 2, files }),
       steps: [
         {
-          title: t`Deploy`,
+          title: t`Deploy the stack`,
           text: [
-            t`\`gateway\` takes requests and passes them on, by their path, to \`customers\`, \`products\` and \`invoices\`.`,
+            t`\`gateway\` routes each request by its path to \`customers\`, \`products\` or \`invoices\`.`,
             '[node1: docker stack deploy -c shop.yml shop]',
           ],
           goals: [
             {
-              say: t`All four services run`,
+              say: t`All four services are running`,
               check: {
                 all: [
                   { service: 'shop_gateway', running: 2 },
@@ -60,48 +60,48 @@ export const microservices: Chapter = {
           ],
         },
         {
-          title: t`Ask`,
+          title: t`Send requests`,
           text: [
             '[node4: curl -s localhost/customers/1]',
             '[node4: curl -s localhost/products/2]',
-            t`Two balancers are at work: the mesh chooses a gateway, and the gateway asks a virtual address.`,
+            t`Each request is load-balanced twice: the routing mesh picks a gateway task, and the gateway connects to a service's VIP.`,
           ],
           goals: [
             {
-              say: t`The shop has answered twice`,
+              say: t`The shop has responded twice`,
               check: { happened: 'packet.answered', on: 'node4', times: { min: 2 } },
             },
           ],
         },
         {
-          title: t`Scale`,
+          title: t`Scale up`,
           text: [
-            t`Everybody looks at products:`,
+            t`The products service gets the most traffic:`,
             '[node1: docker service scale shop_products=5]',
             '[node4: for i in 1 2 3 4 5 6; do curl -s localhost/products | head -c 60; echo; done]',
           ],
-          goals: [{ say: t`Five tasks of shop_products run`, check: { service: 'shop_products', running: 5 } }],
+          goals: [{ say: t`Five shop_products tasks are running`, check: { service: 'shop_products', running: 5 } }],
         },
       ],
     },
     {
       id: 'shop-bad-day',
-      title: t`A bad day for the shop`,
-      about: t`A container dies, a machine dies, and a new version ships all the same`,
-      start: lessonStart(t`The shop runs`, { managers: 3, workers: 2, files }),
+      title: t`Failures and updates in the shop`,
+      about: t`Lose a container and a node, and still roll out a new version`,
+      start: lessonStart(t`The running shop`, { managers: 3, workers: 2, files }),
       setup,
       steps: [
         {
-          title: t`A container dies`,
+          title: t`A container fails`,
           text: [
-            t`See where customers run, and then kill a container of the shop on node4, whichever it is:`,
+            t`See where the customers tasks are running, then kill one of the shop's containers on node4:`,
             '[node1: docker service ps -f desired-state=running shop_customers]',
             '[node4: docker kill $(docker ps -q | head -n 1)]',
           ],
           goals: [
             { say: t`A container has been killed`, check: { happened: 'container.exited', where: { exitCode: 137 } } },
             {
-              say: t`Everything runs in full again`,
+              say: t`All replicas are running again`,
               check: {
                 held: {
                   all: [
@@ -117,12 +117,12 @@ export const microservices: Chapter = {
           ],
         },
         {
-          title: t`A machine dies`,
+          title: t`A node fails`,
           text: ['[!power-off node4]'],
           goals: [
-            { say: t`node4 is down`, check: { node: 'node4', state: 'down' } },
+            { say: t`node4 is marked Down`, check: { node: 'node4', state: 'down' } },
             {
-              say: t`Everything runs in full again, elsewhere`,
+              say: t`All replicas are running again, on other nodes`,
               check: {
                 all: [
                   { service: 'shop_gateway', running: 2 },
@@ -135,18 +135,18 @@ export const microservices: Chapter = {
           ],
         },
         {
-          title: t`And a new version`,
+          title: t`Roll out a new version`,
           text: [
-            t`The file says start-first for customers, so nobody has to notice:`,
+            t`The file sets start-first for customers, so the update causes no downtime:`,
             '[node1: sed -i "s/customers:1.0/customers:2.0/" shop.yml]',
             '[node1: docker stack deploy -c shop.yml shop]',
           ],
           goals: [
             {
-              say: t`customers is version 2.0`,
+              say: t`customers runs version 2.0`,
               check: { all: [{ service: 'shop_customers', image: 'shop/customers:2.0', update: 'completed' }] },
             },
-            { say: t`Two of them served all the time`, check: { available: 'shop_customers', atLeast: 2 } },
+            { say: t`Two of its tasks were running throughout`, check: { available: 'shop_customers', atLeast: 2 } },
           ],
         },
       ],

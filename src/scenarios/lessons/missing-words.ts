@@ -1,5 +1,5 @@
-/** Something that a world still lacks, and how it is said. */
-import { t } from '@lingui/core/macro';
+/** Describes a part of a lesson goal that the cluster does not meet yet. */
+import { plural } from '@lingui/core/macro';
 
 /** Something that is not there yet. */
 export interface Missing {
@@ -15,15 +15,12 @@ export interface Missing {
 
 /** One of them as a sentence's part, for the outline and for readers. */
 export function missingWords({ kind, count, on, service, words }: Missing): string {
+  const name = service ?? '';
   const what =
     kind === 'task'
-      ? count === 1
-        ? t`one more task of ${{ service: String(service) }}`
-        : t`${count} more tasks of ${{ service: String(service) }}`
+      ? plural(count, { one: `# more ${name} task`, other: `# more ${name} tasks` })
       : kind === 'manager'
-        ? count === 1
-          ? t`one more manager`
-          : t`${count} more managers`
+        ? plural(count, { one: '# more manager', other: '# more managers' })
         : service
           ? `${service}: ${words}`
           : words;

@@ -40,8 +40,8 @@ const wordsFor = (...checks: Check[]) => missingFor(checks, world).map(missingWo
 describe('missing', () => {
   it.each<[string, Check[], string[]]>([
     ['nothing, when it holds', [{ service: 'web', running: 2 }], []],
-    ['tasks', [{ service: 'web', running: 5 }], ['3 more tasks of web']],
-    ['tasks of a service that is to come', [{ service: 'db' }], ['one more task of db']],
+    ['tasks', [{ service: 'web', running: 5 }], ['3 more web tasks']],
+    ['tasks of a service that is to come', [{ service: 'db' }], ['1 more db task']],
     ['fewer tasks', [{ service: 'web', desired: 1, running: 1 }], ['web: 2 → 1']],
     ['no service', [{ service: 'web', desired: 0 }], ['web: 2 → 0']],
     ['another image', [{ service: 'web', image: 'nginx:1.27' }], ['web: nginx:1.27']],
@@ -51,7 +51,7 @@ describe('missing', () => {
         { service: 'web', running: 4 },
         { spread: 'web', machines: 4 },
       ],
-      ['node3: one more task of web', 'node4: one more task of web'],
+      ['node3: 1 more web task', 'node4: 1 more web task'],
     ],
     [
       'a task on a machine, another one anywhere',
@@ -63,7 +63,7 @@ describe('missing', () => {
           ],
         },
       ],
-      ['node4: one more task of web', 'one more task of web'],
+      ['node4: 1 more web task', '1 more web task'],
     ],
     ['a machine without tasks', [{ tasks: 'web', on: 'node2', count: 0 }], ['node2: web: 1 → 0']],
     ['managers, nobody knows which', [{ managers: 3 }], ['2 more managers']],
@@ -77,7 +77,7 @@ describe('missing', () => {
       [{ node: 'node2', availability: 'drain', label: ['disk', 'ssd'] }],
       ['node2: Drain', 'node2: disk=ssd'],
     ],
-    ['what a machine is to be', [{ machine: 'node2', power: false }], ['node2: no power']],
+    ['what a machine is to be', [{ machine: 'node2', power: false }], ['node2: powered off']],
     ['what is to hold for a while', [{ held: { leader: 'node3' }, seconds: 5 }], ['node3: Leader']],
     [
       'no shape for what is to happen',
@@ -96,6 +96,6 @@ describe('missing', () => {
       ],
       world,
     );
-    expect(withoutPlaces(missing).map(missingWords)).toEqual(['node2: Down', '2 more tasks of web']);
+    expect(withoutPlaces(missing).map(missingWords)).toEqual(['node2: Down', '2 more web tasks']);
   });
 });

@@ -69,7 +69,8 @@ function ofState(check: StateCheck, snapshot: Snapshot): Missing[] {
   }
   if ('managers' in check) return ofManagers(check.managers, snapshot);
   if ('volume' in check) return [wish(`volume ${check.volume}`, check.on)];
-  return [wish(t`network ${check.overlay}`)];
+  const { overlay } = check;
+  return [wish(t`network ${overlay}`)];
 }
 
 const wish = (words: string, on: string | null = null, service: string | null = null): Missing => ({
@@ -180,8 +181,8 @@ function machineWishes(check: Extract<StateCheck, { machine: string }>, { machin
   if (!machine) return [];
   const { power, cable, swarm, container, ports } = check;
   const wishes: string[] = [];
-  if (power !== undefined && machine.power !== power) wishes.push(power ? t`power` : t`no power`);
-  if (cable !== undefined && machine.cable !== cable) wishes.push(cable ? t`cable plugged in` : t`cable pulled`);
+  if (power !== undefined && machine.power !== power) wishes.push(power ? t`powered on` : t`powered off`);
+  if (cable !== undefined && machine.cable !== cable) wishes.push(cable ? t`connected` : t`disconnected`);
   if (swarm !== undefined && machine.swarm !== swarm) wishes.push(swarm === 'active' ? t`in the swarm` : swarm);
   if (ports !== undefined && machine.closedPorts.length > 0) wishes.push(t`all ports open`);
   if (

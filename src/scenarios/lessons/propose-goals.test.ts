@@ -39,16 +39,16 @@ const picture = (change: object = {}) =>
 describe('goals are proposed for', () => {
   it.each<[string, object, string[]]>([
     ['nothing that has stayed', {}, []],
-    ['a service that was scaled', { services: [service({ desired: 5, running: 5 })] }, ['Tasks of web that run: 5']],
-    [
-      'one that is not there yet',
-      { services: [service({ desired: 5, running: 4 })] },
-      ['Tasks of web that are wanted: 5'],
-    ],
+    ['a service that was scaled', { services: [service({ desired: 5, running: 5 })] }, ['Running web tasks: 5']],
+    ['one that is not there yet', { services: [service({ desired: 5, running: 4 })] }, ['Desired replicas of web: 5']],
     ['nothing when a task is only missing for a moment', { services: [service({ running: 2 })] }, []],
-    ['a new image', { services: [service({ image: 'nginx:1.27' })] }, ['web has the image nginx:1.27']],
-    ['a service that is gone', { services: [] }, ['There is no service web']],
-    ['another leader', { quorum: { leader: 'node2', members: [{}, {}, {}] } }, ['Another manager than node1 leads']],
+    ['a new image', { services: [service({ image: 'nginx:1.27' })] }, ['web uses the image nginx:1.27']],
+    ['a service that is gone', { services: [] }, ['The web service is gone']],
+    [
+      'another leader',
+      { quorum: { leader: 'node2', members: [{}, {}, {}] } },
+      ['A manager other than node1 is the leader'],
+    ],
     ['no leader', { quorum: { leader: null, members: [{}, {}, {}] } }, ['Nobody leads']],
     [
       'a node that is lost, drained, promoted, labelled',
@@ -63,7 +63,7 @@ describe('goals are proposed for', () => {
     [
       'a machine without power or cable',
       { machines: [{ name: 'node1', power: false, cable: false, containers: [], closedPorts: [] }] },
-      ['node1 has no power', 'node1 is cut off'],
+      ['node1 is powered off', 'node1 is disconnected'],
     ],
   ])('%s', (_, change, said) => {
     const [before, now] = [picture(), picture(change)];
@@ -78,8 +78,8 @@ describe('goals are proposed for', () => {
   it('looks, once for each', () => {
     const commands = ['docker  service ls', 'docker service ls | cat', 'docker service scale web=3', 'docker ps'];
     expect(proposeGoals(picture(), picture(), commands).map(({ say }) => say)).toEqual([
-      'You have typed docker service ls',
-      'You have typed docker ps',
+      'You have run docker service ls',
+      'You have run docker ps',
     ]);
   });
 });

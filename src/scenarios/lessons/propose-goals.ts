@@ -1,7 +1,4 @@
-/**
- * Goals for a step that somebody plays while it is recorded: what is otherwise now than when it began, each as a check that did not hold
- * then, and the looks that were taken. Whoever makes the lesson chooses among them.
- */
+/** Proposes goals for a recorded step: one for each change since the step began, and one for each read-only command. */
 import { t } from '@lingui/core/macro';
 import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Check } from './check.ts';
@@ -21,7 +18,7 @@ export function proposeGoals(before: Snapshot, now: Snapshot, commands: readonly
 }
 
 function goneService({ name }: ServiceView): Goal {
-  return { say: t`There is no service ${name}`, check: { service: name, desired: 0 } };
+  return { say: t`The ${name} service is gone`, check: { service: name, desired: 0 } };
 }
 
 function ofService(service: ServiceView, before: Snapshot): Goal[] {
@@ -31,11 +28,11 @@ function ofService(service: ServiceView, before: Snapshot): Goal[] {
   if (was?.desired !== desired || was.running !== running)
     goals.push(
       running === desired
-        ? { say: t`Tasks of ${name} that run: ${running}`, check: { service: name, desired, running } }
-        : { say: t`Tasks of ${name} that are wanted: ${desired}`, check: { service: name, desired } },
+        ? { say: t`Running ${name} tasks: ${running}`, check: { service: name, desired, running } }
+        : { say: t`Desired replicas of ${name}: ${desired}`, check: { service: name, desired } },
     );
   if (was && was.image !== image)
-    goals.push({ say: t`${name} has the image ${image}`, check: { service: name, image } });
+    goals.push({ say: t`${name} uses the image ${image}`, check: { service: name, image } });
   // A number that was there before is no goal: the tasks have moved, or come again.
   return goals.filter(({ check }) => !isSo(check as Parameters<typeof isSo>[0], before));
 }
@@ -44,18 +41,19 @@ function ofSwarm(before: Snapshot, now: Snapshot): Goal[] {
   const goals: Goal[] = [];
   const led = before.quorum?.leader ?? null;
   const leads = now.quorum?.leader ?? null;
-  if (leads === null && led !== null) goals.push({ say: t`Nobody leads`, check: { leader: 'nobody' } });
-  else if (led === null && leads !== null) goals.push({ say: t`There is a leader`, check: { leader: 'somebody' } });
+  if (leads === null && led !== null) goals.push({ say: t`The swarm has no leader`, check: { leader: 'nobody' } });
+  else if (led === null && leads !== null)
+    goals.push({ say: t`The swarm has a leader`, check: { leader: 'somebody' } });
   else if (led !== null && leads !== led)
     goals.push({
-      say: t`Another manager than ${led} leads`,
+      say: t`A manager other than ${led} is the leader`,
       check: { all: [{ leader: 'somebody' }, { not: { leader: led } }] },
     });
   const managers = now.quorum?.members.length ?? 0;
   if (managers !== (before.quorum?.members.length ?? 0))
     goals.push({ say: t`Managers in the swarm: ${managers}`, check: { managers } });
-  if (now.nodes.length !== before.nodes.length)
-    goals.push({ say: t`Nodes in the swarm: ${now.nodes.length}`, check: { nodes: now.nodes.length } });
+  const nodes = now.nodes.length;
+  if (nodes !== before.nodes.length) goals.push({ say: t`Nodes in the swarm: ${nodes}`, check: { nodes } });
   return goals;
 }
 
@@ -94,9 +92,15 @@ function ofMachines(before: Snapshot, now: Snapshot): Goal[] {
     if (!was) return [];
     const goals: Goal[] = [];
     if (was.power !== power)
-      goals.push({ say: power ? t`${name} has power` : t`${name} has no power`, check: { machine: name, power } });
+      goals.push({
+        say: power ? t`${name} is powered on` : t`${name} is powered off`,
+        check: { machine: name, power },
+      });
     if (was.cable !== cable)
-      goals.push({ say: cable ? t`${name} is connected` : t`${name} is cut off`, check: { machine: name, cable } });
+      goals.push({
+        say: cable ? t`${name} is connected` : t`${name} is disconnected`,
+        check: { machine: name, cable },
+      });
     return goals;
   });
 }
@@ -107,5 +111,5 @@ const look =
 /** Commands that change nothing are goals themselves. */
 function looks(commands: readonly string[]): Goal[] {
   const typed = new Set(commands.flatMap((command) => look.exec(command.replace(/\s+/g, ' '))?.[0] ?? []));
-  return [...typed].map((words) => ({ say: t`You have typed ${words}`, check: { typed: words } satisfies Check }));
+  return [...typed].map((words) => ({ say: t`You have run ${words}`, check: { typed: words } satisfies Check }));
 }

@@ -1,4 +1,4 @@
-/** Running services: create, scale, spread, heal, place, drain, promote. */
+/** Lessons on scaling, self-healing, placement, draining and promotion. */
 import { t } from '@lingui/core/macro';
 import type { Chapter } from './lesson.ts';
 import { lessonStart, web } from './lesson-start.ts';
@@ -9,102 +9,106 @@ export const runningServices: Chapter = {
   lessons: [
     {
       id: 'create-and-scale',
-      title: t`Create, scale, spread`,
-      about: t`Say how many; the swarm finds the places`,
+      title: t`Create and scale a service`,
+      about: t`You set the number of replicas, and the scheduler picks the nodes`,
       start: lessonStart(t`An empty swarm`, { managers: 3, workers: 2 }),
       steps: [
         {
-          title: t`A service`,
+          title: t`Create a service`,
           text: [
-            t`You do not start containers; you say what should run.`,
+            t`In a swarm you do not start containers yourself. You declare what should run.`,
             '[node1: docker service create --name web --replicas 3 nginx:1.26]',
-            t`The command waits until the tasks have run for five seconds.`,
+            t`The command returns once the tasks have been running for five seconds.`,
           ],
-          goals: [{ say: t`Three tasks of web run`, check: { service: 'web', running: 3, desired: 3 } }],
+          goals: [{ say: t`Three web tasks are running`, check: { service: 'web', running: 3, desired: 3 } }],
           hints: [
             {
               when: { all: [{ service: 'web' }, { not: { service: 'web', desired: 3 } }] },
-              say: t`There is a service web, with another number of tasks: docker service scale web=3.`,
+              say: t`The web service has a different number of replicas. Run docker service scale web=3.`,
             },
           ],
         },
         {
-          title: t`More of it`,
+          title: t`Scale up`,
           text: [
             '[node1: docker service scale web=5]',
-            t`The scheduler prefers nodes with the fewest tasks of this service, then those with the fewest tasks in all.`,
+            t`The scheduler prefers the node with the fewest tasks of this service, then the one with the fewest tasks in total. The Scheduler view shows each decision.`,
           ],
           predict: {
-            question: t`Five tasks, five machines. Where do they run?`,
-            answers: [t`All on the workers`, t`One on each machine, managers too`, t`Wherever there is most memory`],
+            question: t`There are five tasks and five nodes. Where will the tasks run?`,
+            answers: [
+              t`All on the workers`,
+              t`One on each node, including the managers`,
+              t`On the nodes with the most free memory`,
+            ],
             right: 1,
-            because: t`Managers are nodes like others unless you drain them. Free memory does not count, only numbers of tasks.`,
+            because: t`Managers run tasks unless you drain them. Nodes are ranked by their number of tasks, not by free memory.`,
           },
           goals: [
-            { say: t`Five tasks run`, check: { service: 'web', running: 5 } },
-            { say: t`They are on five machines`, check: { spread: 'web', machines: 5 } },
+            { say: t`Five tasks are running`, check: { service: 'web', running: 5 } },
+            { say: t`They are on five different nodes`, check: { spread: 'web', machines: 5 } },
           ],
         },
         {
-          title: t`Less of it`,
+          title: t`Scale down`,
           text: ['[node1: docker service scale web=2]'],
-          goals: [{ say: t`Two tasks are wanted and run`, check: { service: 'web', desired: 2, running: 2 } }],
+          goals: [{ say: t`web has 2 of 2 replicas running`, check: { service: 'web', desired: 2, running: 2 } }],
         },
         {
-          title: t`And away`,
+          title: t`Remove the service`,
           text: [
             '[node1: docker service rm web]',
-            t`The service is gone at once; its containers get ten seconds to end.`,
+            t`The service is removed at once. Its containers get ten seconds to stop.`,
           ],
-          goals: [{ say: t`There is no service web`, check: { service: 'web', desired: 0 } }],
+          goals: [{ say: t`The web service is gone`, check: { service: 'web', desired: 0 } }],
         },
       ],
     },
     {
       id: 'self-healing',
-      title: t`It heals itself`,
-      about: t`A container dies, a machine dies; the number stays`,
+      title: t`Self-healing`,
+      about: t`When a container or a node fails, the swarm restores the replica count`,
       start: lessonStart(t`A running swarm`, { managers: 3, workers: 2, services: [web(5)] }),
       steps: [
         {
-          title: t`A container dies`,
+          title: t`A container fails`,
           text: [
-            t`Kill the container on node4, behind the swarm's back:`,
+            t`Kill the container on node4 directly, without telling the managers:`,
             '[node4: docker kill $(docker ps -q)]',
-            t`Its task has failed. A new task takes its slot, 5 seconds later: that is the restart delay.`,
+            t`Its task fails. A new task takes over the slot after the restart delay of 5 seconds.`,
           ],
           goals: [
             {
-              say: t`A container has ended with code 137`,
+              say: t`A container has exited with code 137`,
               check: { happened: 'container.exited', where: { exitCode: 137 } },
             },
             {
-              say: t`Five tasks run`,
+              say: t`Five tasks are running`,
               check: { all: [{ service: 'web', running: 5 }, { happened: 'container.started' }] },
             },
           ],
         },
         {
-          title: t`What was, is kept`,
+          title: t`Task history`,
           text: [
             '[node1: docker service ps web]',
-            t`Failed tasks stay in the list as history: up to five per slot, with the one that runs.`,
+            t`Failed tasks stay in the list. By default, Swarm keeps five tasks per slot, including the running one.`,
           ],
           goals: [{ say: t`You have listed the tasks`, check: { typed: 'docker (service|node|stack) ps' } }],
         },
         {
-          title: t`A machine dies`,
-          text: ['[!power-off node4]', t`This takes longer: a machine that is silent may only be slow.`],
+          title: t`A node fails`,
+          text: ['[!power-off node4]', t`This takes longer, because a node that does not respond may only be slow.`],
           predict: {
-            question: t`After about how many seconds do the managers call node4 Down?`,
+            question: t`After how many seconds is node4 marked Down?`,
             answers: [t`About 1`, t`About 15`, t`About 60`],
             right: 1,
-            because: t`Heartbeats come every 5 seconds, give or take half of one; three missed ones make a node Down.`,
+            because: t`Nodes send a heartbeat about every 5 seconds. After three missed heartbeats, a node is marked Down.`,
           },
           goals: [
-            { say: t`node4 is down`, check: { node: 'node4', state: 'down' } },
+            { say: t`node4 is marked Down`, check: { node: 'node4', state: 'down' } },
             {
-              say: t`Five tasks run elsewhere`,
+              say: t`Five tasks are running on other nodes`,
               check: {
                 all: [
                   { service: 'web', running: 5 },
@@ -118,29 +122,29 @@ export const runningServices: Chapter = {
     },
     {
       id: 'no-rebalancing',
-      title: t`It does not rebalance`,
-      about: t`A machine returns and stays empty, until you say force`,
-      start: lessonStart(t`A machine was away`, { managers: 3, workers: 2, services: [web(6)] }),
+      title: t`No automatic rebalancing`,
+      about: t`A node that returns stays empty until you force an update`,
+      start: lessonStart(t`After a node failure`, { managers: 3, workers: 2, services: [web(6)] }),
       setup: ['!power-off node5', 'wait 45'],
       steps: [
         {
-          title: t`The machine returns`,
+          title: t`The node returns`,
           text: [
-            t`node5 was without power. Its tasks are on the others now. Give it power:`,
+            t`node5 is powered off, and its tasks were rescheduled to other nodes. Start it again:`,
             '[!power-on node5]',
-            t`Wait and see what comes back.`,
+            t`Wait and see whether any tasks return.`,
             '[wait 25]',
           ],
           predict: {
             question: t`Will tasks move back to node5?`,
-            answers: [t`Yes, to spread the load`, t`No: what runs well is left alone`],
+            answers: [t`Yes, to spread the load`, t`No, running tasks stay where they are`],
             right: 1,
-            because: t`Moving a task means stopping it. Swarm never does that just for balance.`,
+            because: t`Moving a task means stopping it. Swarm never does that just to balance the load.`,
           },
           goals: [
-            { say: t`node5 is ready`, check: { node: 'node5', state: 'ready' } },
+            { say: t`node5 is Ready`, check: { node: 'node5', state: 'ready' } },
             {
-              say: t`For 20 seconds no task has come to it`,
+              say: t`node5 has had no tasks for 20 seconds`,
               check: {
                 held: {
                   all: [
@@ -154,33 +158,33 @@ export const runningServices: Chapter = {
           ],
         },
         {
-          title: t`By force`,
+          title: t`Force an update`,
           text: [
-            t`An update that changes nothing, with force, replaces each task by a new one, and new tasks go where there are few:`,
+            t`A forced update replaces every task without changing the service. The new tasks go to the nodes with the fewest:`,
             '[node1: docker service update --force web]',
           ],
           goals: [
-            { say: t`node5 has a task of web again`, check: { tasks: 'web', on: 'node5', count: { min: 1 } } },
-            { say: t`The update is completed`, check: { service: 'web', update: 'completed', running: 6 } },
+            { say: t`node5 runs a web task again`, check: { tasks: 'web', on: 'node5', count: { min: 1 } } },
+            { say: t`The update has completed`, check: { service: 'web', update: 'completed', running: 6 } },
           ],
         },
       ],
     },
     {
       id: 'global-and-labels',
-      title: t`Everywhere, or only here`,
-      about: t`Global services, labels and constraints`,
+      title: t`Control task placement`,
+      about: t`Global services, node labels and placement constraints`,
       start: lessonStart(t`An empty swarm`, { managers: 3, workers: 2 }),
       steps: [
         {
-          title: t`One on each node`,
+          title: t`A global service`,
           text: [
-            t`A collector of logs or metrics belongs on every machine, once. That is a global service:`,
+            t`A log or metrics collector should run once on every node. That is a global service:`,
             '[node1: docker service create --name metrics --mode global prom/node-exporter]',
           ],
           goals: [
             {
-              say: t`metrics runs on all five machines`,
+              say: t`metrics is running on all five nodes`,
               check: {
                 all: [
                   { service: 'metrics', mode: 'global' },
@@ -192,14 +196,14 @@ export const runningServices: Chapter = {
           hints: [
             {
               when: { service: 'metrics', mode: 'replicated' },
-              say: t`This one is replicated. A mode cannot be changed: remove the service and create it with --mode global.`,
+              say: t`This service is replicated, and its mode cannot be changed. Remove it and create it again with --mode global.`,
             },
           ],
         },
         {
-          title: t`Labels`,
+          title: t`Node labels`,
           text: [
-            t`Two machines have fast disks. Say so with labels:`,
+            t`Two nodes have fast disks. Mark them with a label:`,
             '[node1: docker node update --label-add disk=ssd node4]',
             '[node1: docker node update --label-add disk=ssd node5]',
           ],
@@ -216,12 +220,12 @@ export const runningServices: Chapter = {
           ],
         },
         {
-          title: t`A constraint`,
+          title: t`A placement constraint`,
           text: ['[node1: docker service create --name db --replicas 4 --constraint node.labels.disk==ssd redis:7]'],
           goals: [
-            { say: t`Four tasks of db run`, check: { service: 'db', running: 4 } },
+            { say: t`Four db tasks are running`, check: { service: 'db', running: 4 } },
             {
-              say: t`All of them are on the two machines`,
+              say: t`All of them are on the two labelled nodes`,
               check: {
                 all: [
                   { spread: 'db', machines: 2 },
@@ -233,25 +237,25 @@ export const runningServices: Chapter = {
           hints: [
             {
               when: { tasks: 'db', err: 'scheduling constraints not satisfied', count: { min: 1 } },
-              say: t`No node fits the constraint, so the tasks stay pending. Keys and values must be spelled as in the label.`,
+              say: t`No node satisfies the constraint, so the tasks stay Pending. The key and the value must match the label.`,
             },
           ],
         },
         {
-          title: t`What fits nowhere`,
+          title: t`No suitable node`,
           text: [
-            t`Ask for what no machine has:`,
+            t`Require a label that no node has:`,
             '[node1: docker service create -d --name gpu --constraint node.labels.gpu==yes redis:7]',
             '[node1: docker service ps --no-trunc gpu]',
-            t`It is not refused. The task waits, and says why. Give a machine the label and it goes on at once:`,
+            t`The service is accepted, but its task stays Pending and reports why. Add the label to a node, and the task is scheduled at once:`,
             '[node1: docker node update --label-add gpu=yes node4]',
           ],
           goals: [
             {
-              say: t`The task has waited for a node`,
+              say: t`The task was Pending`,
               check: { ever: { tasks: 'gpu', err: 'no suitable node', count: 1 } },
             },
-            { say: t`It runs`, check: { service: 'gpu', running: 1 } },
+            { say: t`The task is running`, check: { service: 'gpu', running: 1 } },
           ],
           solution: [
             'node1: docker service create -d --name gpu --constraint node.labels.gpu==yes redis:7',
@@ -264,21 +268,21 @@ export const runningServices: Chapter = {
     },
     {
       id: 'drain',
-      title: t`Maintenance`,
-      about: t`Drain a machine, work on it, take it back`,
+      title: t`Node maintenance`,
+      about: t`Drain a node, work on it and make it active again`,
       start: lessonStart(t`A running swarm`, { managers: 3, workers: 2, services: [web(5)] }),
       steps: [
         {
-          title: t`Drain`,
+          title: t`Drain the node`,
           text: [
-            t`node4 needs a new disk. Before you switch it off, ask its tasks to leave:`,
+            t`node4 needs a new disk. Before you power it off, move its tasks elsewhere:`,
             '[node1: docker node update --availability drain node4]',
-            t`Each task is first taken out of the balancers, then stopped; its successor starts when it has ended.`,
+            t`Each task is removed from the load balancers and then stopped. Its replacement starts once it has exited.`,
           ],
           goals: [
             { say: t`node4 is drained`, check: { node: 'node4', availability: 'drain' } },
             {
-              say: t`No task of web is on it; five run`,
+              say: t`Five web tasks are running, none on node4`,
               check: {
                 all: [
                   { tasks: 'web', on: 'node4', count: 0 },
@@ -289,11 +293,16 @@ export const runningServices: Chapter = {
           ],
         },
         {
-          title: t`Work on it`,
-          text: [t`Now nobody minds if it is off:`, '[!power-off node4]', '[wait 20]', '[!power-on node4]'],
+          title: t`Do the maintenance`,
+          text: [
+            t`Now you can power it off without affecting the service:`,
+            '[!power-off node4]',
+            '[wait 20]',
+            '[!power-on node4]',
+          ],
           goals: [
             {
-              say: t`node4 was off, and is ready again`,
+              say: t`node4 was powered off and is Ready again`,
               check: {
                 all: [
                   { happened: 'machine.power-off', on: 'node4' },
@@ -302,20 +311,20 @@ export const runningServices: Chapter = {
                 ],
               },
             },
-            { say: t`All the time, at least five tasks ran`, check: { available: 'web', atLeast: 5 } },
+            { say: t`At least five tasks were running throughout`, check: { available: 'web', atLeast: 5 } },
           ],
         },
         {
-          title: t`Take it back`,
+          title: t`Make it active again`,
           text: [
             '[node1: docker node update --availability active node4]',
-            t`It is offered to the scheduler again. As always nothing moves by itself: what is new goes there.`,
+            t`The scheduler can use node4 again. Existing tasks do not move, but new ones can go there.`,
             '[node1: docker service scale web=6]',
           ],
           goals: [
             { say: t`node4 is active`, check: { node: 'node4', availability: 'active' } },
             {
-              say: t`A new task of web runs there`,
+              say: t`A new web task is running on node4`,
               check: { tasks: 'web', on: 'node4', state: 'running', count: { min: 1 } },
             },
           ],
@@ -324,39 +333,48 @@ export const runningServices: Chapter = {
     },
     {
       id: 'promote-demote',
-      title: t`Promote and demote`,
-      about: t`Roles change while everything runs`,
+      title: t`Promote and demote nodes`,
+      about: t`Change node roles while services keep running`,
       start: lessonStart(t`Three managers, two workers`, { managers: 3, workers: 2, services: [web(4)] }),
       steps: [
         {
-          title: t`Two more managers`,
+          title: t`Promote two workers`,
           text: [
             '[node1: docker node promote node4 node5]',
-            t`Each one gets a new certificate, starts a manager, and joins the Raft group.`,
+            t`Each node gets a manager certificate, starts its manager and joins the Raft group.`,
           ],
           goals: [
-            { say: t`Five managers`, check: { managers: 5 } },
-            { say: t`web was never touched: four tasks all the time`, check: { available: 'web', atLeast: 4 } },
+            { say: t`The swarm has five managers`, check: { managers: 5 } },
+            { say: t`All four web tasks kept running`, check: { available: 'web', atLeast: 4 } },
           ],
         },
         {
-          title: t`The leader retires`,
+          title: t`Demote the leader`,
           text: [
-            t`Demote the leader itself:`,
+            t`You can even demote the leader:`,
             '[node2: docker node demote node1]',
-            t`It cannot remove itself. It hands the leadership over first, and the next leader removes it.`,
+            t`A leader cannot remove itself from the Raft group. It transfers leadership first, and the new leader removes it.`,
           ],
           goals: [
             { say: t`node1 is a worker`, check: { node: 'node1', role: 'worker' } },
-            { say: t`Another manager leads`, check: { all: [{ leader: 'somebody' }, { not: { leader: 'node1' } }] } },
-            { say: t`Four managers`, check: { managers: 4 } },
+            {
+              say: t`Another manager is the leader`,
+              check: { all: [{ leader: 'somebody' }, { not: { leader: 'node1' } }] },
+            },
+            { say: t`The swarm has four managers`, check: { managers: 4 } },
           ],
         },
         {
-          title: t`An odd number`,
-          text: [t`Four bear no more than three. Demote one more:`, '[node2: docker node demote node5]'],
+          title: t`Back to an odd number`,
+          text: [
+            t`Four managers tolerate no more failures than three. Demote one more:`,
+            '[node2: docker node demote node5]',
+          ],
           goals: [
-            { say: t`Three managers, one of them leads`, check: { all: [{ managers: 3 }, { leader: 'somebody' }] } },
+            {
+              say: t`The swarm has three managers and a leader`,
+              check: { all: [{ managers: 3 }, { leader: 'somebody' }] },
+            },
           ],
         },
       ],

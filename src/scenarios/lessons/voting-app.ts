@@ -1,4 +1,4 @@
-/** The voting app: five services, two networks, one volume; first designed by hand, then as a stack that survives. */
+/** Lessons on the voting app, built by hand and then deployed as a stack. */
 import { t } from '@lingui/core/macro';
 import type { Chapter } from './lesson.ts';
 import { lessonStart } from './lesson-start.ts';
@@ -48,21 +48,21 @@ export const votingApp: Chapter = {
   lessons: [
     {
       id: 'voting-by-hand',
-      title: t`Design it yourself`,
-      about: t`Two networks, a volume, five services, one at a time`,
+      title: t`Build the voting app by hand`,
+      about: t`Create two networks, a volume and five services, one at a time`,
       start: lessonStart(t`An empty swarm`, { managers: 3, workers: 0 }),
       steps: [
         {
-          title: t`The plan`,
+          title: t`The architecture`,
           text: [
-            t`\`vote\` takes votes and puts them into \`redis\`. \`worker\` takes them out and writes them into \`db\`. \`result\` reads \`db\` and shows the count.`,
-            t`Who has to talk to whom? \`vote\`, \`redis\` and \`worker\` on one side; \`worker\`, \`db\` and \`result\` on the other. Two networks; only the worker is in both.`,
+            t`\`vote\` accepts votes and queues them in \`redis\`. \`worker\` moves them into \`db\`. \`result\` reads \`db\` and shows the totals.`,
+            t`So \`vote\`, \`redis\` and \`worker\` need one network, and \`worker\`, \`db\` and \`result\` need another. Only \`worker\` is on both.`,
             '[node1: docker network create -d overlay frontend]',
             '[node1: docker network create -d overlay backend]',
           ],
           goals: [
             {
-              say: t`There are the networks frontend and backend`,
+              say: t`The networks frontend and backend exist`,
               check: {
                 all: [
                   { happened: 'network.created', where: { name: 'frontend' } },
@@ -73,19 +73,19 @@ export const votingApp: Chapter = {
           ],
         },
         {
-          title: t`In front`,
+          title: t`The frontend`,
           text: [
-            t`The names matter: the programs look for \`redis\` and \`db\`.`,
+            t`The service names matter, because the programs connect to \`redis\` and \`db\` by name.`,
             '[node1: docker service create --name vote -p 80:80 --network frontend --replicas 2 bretfisher/examplevotingapp_vote]',
             '[node1: docker service create --name redis --network frontend redis:3.2]',
           ],
           goals: [
-            { say: t`vote runs twice, on port 80`, check: { service: 'vote', running: 2, port: 80 } },
-            { say: t`redis runs`, check: { service: 'redis', running: 1 } },
+            { say: t`Two vote tasks are running behind port 80`, check: { service: 'vote', running: 2, port: 80 } },
+            { say: t`redis is running`, check: { service: 'redis', running: 1 } },
           ],
         },
         {
-          title: t`Behind`,
+          title: t`The backend`,
           text: [
             '[node1: docker service create --name db --network backend -e POSTGRES_HOST_AUTH_METHOD=trust --mount type=volume,source=db-data,target=/var/lib/postgresql/data postgres:9.4]',
             '[node1: docker service create --name worker --network frontend --network backend bretfisher/examplevotingapp_worker:java]',
@@ -93,11 +93,11 @@ export const votingApp: Chapter = {
           ],
           goals: [
             {
-              say: t`db runs and has a volume`,
+              say: t`db is running with a volume`,
               check: { all: [{ service: 'db', running: 1 }, { volume: 'db-data' }] },
             },
             {
-              say: t`worker and result run`,
+              say: t`worker and result are running`,
               check: {
                 all: [
                   { service: 'worker', running: 1 },
@@ -109,38 +109,38 @@ export const votingApp: Chapter = {
           hints: [
             {
               when: { happened: 'container.exited', where: { exitCode: 1 } },
-              say: t`Something ends by itself. docker service logs tells what it misses: a name it cannot find is a network too few.`,
+              say: t`A container keeps exiting. Check docker service logs: if a name does not resolve, the service is missing a network.`,
             },
           ],
         },
         {
-          title: t`Vote`,
+          title: t`Cast a vote`,
           text: [
-            t`Open \`http://node1/\` in the Browser tab and vote, then look at \`http://node1:5001/\`. Or from the terminal:`,
+            t`Open \`http://node1/\` in the Browser tab and vote, then open \`http://node1:5001/\`. Or use the terminal:`,
             '[node1: curl -s -o /dev/null -w "%{http_code}\\n" -d vote=a localhost]',
             '[node1: curl -s -o /dev/null -w "%{http_code}\\n" localhost:5001]',
-            t`A vote takes four hops over two networks before it is counted. Watch it in the Network lens.`,
+            t`A vote takes four hops across two networks before it is counted. Follow it in the Application view.`,
           ],
-          goals: [{ say: t`vote and result have both answered`, check: { answerers: { min: 2 } } }],
+          goals: [{ say: t`vote and result have both responded`, check: { answerers: { min: 2 } } }],
         },
       ],
     },
     {
       id: 'voting-stack',
-      title: t`The same as a stack, and a bad day`,
-      about: t`Deploy it from a file, give it more voters, then lose a machine`,
-      start: lessonStart(t`The voting app as a file`, { managers: 3, workers: 2, files: { 'voting.yml': stack } }),
+      title: t`The voting app as a stack`,
+      about: t`Deploy it from a file, scale it up, then kill a node`,
+      start: lessonStart(t`The voting app's Compose file`, { managers: 3, workers: 2, files: { 'voting.yml': stack } }),
       steps: [
         {
-          title: t`Deploy`,
+          title: t`Deploy the stack`,
           text: [
             '[node1: docker stack deploy -c voting.yml app]',
             '[node1: docker stack services app]',
-            t`Its networks give each service its short name, too: \`redis\` still finds \`app_redis\`.`,
+            t`On the stack's networks, each service also has its short name as an alias, so \`redis\` still resolves to \`app_redis\`.`,
           ],
           goals: [
             {
-              say: t`All five services run`,
+              say: t`All five services are running`,
               check: {
                 all: [
                   { service: 'app_vote', running: 2 },
@@ -154,11 +154,11 @@ export const votingApp: Chapter = {
           ],
         },
         {
-          title: t`More voters`,
+          title: t`Scale up`,
           text: ['[node1: docker service scale app_vote=5]'],
           goals: [
             {
-              say: t`app_vote runs on five machines`,
+              say: t`app_vote is running on five nodes`,
               check: {
                 all: [
                   { service: 'app_vote', running: 5 },
@@ -169,18 +169,18 @@ export const votingApp: Chapter = {
           ],
         },
         {
-          title: t`A machine less`,
+          title: t`A node fails`,
           text: ['[!power-off node5]'],
           predict: {
-            question: t`Whatever ran on node5: what comes back by itself?`,
-            answers: [t`Only what has more than one replica`, t`Everything, but a volume of that machine stays behind`],
+            question: t`Which of the tasks on node5 are replaced automatically?`,
+            answers: [t`Only those of services with several replicas`, t`All of them, but volumes stay on node5`],
             right: 1,
-            because: t`Tasks are made anew elsewhere. Data in a local volume wait for their machine.`,
+            because: t`The tasks are rescheduled to other nodes. Data in a local volume is unavailable until its node returns.`,
           },
           goals: [
-            { say: t`node5 is down`, check: { node: 'node5', state: 'down' } },
+            { say: t`node5 is marked Down`, check: { node: 'node5', state: 'down' } },
             {
-              say: t`All five services run in full`,
+              say: t`All five services have all their replicas`,
               check: {
                 all: [
                   { service: 'app_vote', running: 5 },

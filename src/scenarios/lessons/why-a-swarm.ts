@@ -1,83 +1,83 @@
-/** Why a swarm: what one machine cannot do, who is who in a swarm, how one is made, and which ports it needs. */
+/** Lessons on the limits of one host, the roles in a swarm, creating one, and the ports that it needs. */
 import { t } from '@lingui/core/macro';
 import type { Chapter } from './lesson.ts';
 import { lessonStart, web } from './lesson-start.ts';
 
 export const whyASwarm: Chapter = {
   id: 'why',
-  title: t`Why a swarm`,
+  title: t`Why use a swarm`,
   lessons: [
     {
       id: 'one-machine',
-      title: t`One machine is not enough`,
-      about: t`A container on a single host, and everything that can happen to it`,
-      start: lessonStart(t`Two single hosts`, { blank: 2 }),
+      title: t`One host is not enough`,
+      about: t`Run a container on a single host and see how it can fail`,
+      start: lessonStart(t`Two standalone hosts`, { blank: 2 }),
       steps: [
         {
           title: t`A web server on one host`,
           text: [
-            t`These are two hosts with Docker on them. They know nothing of each other.`,
-            t`Start a web server on the first one:`,
+            t`These two hosts run Docker, but they are not part of a swarm.`,
+            t`Click a command to run it. Start a web server on node1:`,
             '[node1: docker run -d --name web -p 8080:80 nginx:1.26]',
-            t`The other host can reach it by its address:`,
+            t`node2 can reach it by its IP address:`,
             '[node2: curl 192.168.99.101:8080]',
           ],
           goals: [
-            { say: t`A container named web runs on node1`, check: { machine: 'node1', container: 'web' } },
-            { say: t`node2 has asked it for a page`, check: { happened: 'packet.answered', on: 'node2' } },
+            { say: t`A container named web is running on node1`, check: { machine: 'node1', container: 'web' } },
+            { say: t`node2 has received a response from it`, check: { happened: 'packet.answered', on: 'node2' } },
           ],
           hints: [
             {
               when: {
                 all: [{ happened: 'input.connection', on: 'node2' }, { not: { machine: 'node1', container: 'web' } }],
               },
-              say: t`Nobody listens on node1 yet: start the container first.`,
+              say: t`Nothing is listening on node1 yet. Start the container first.`,
             },
           ],
         },
         {
-          title: t`The process ends`,
+          title: t`The container crashes`,
           text: [
-            t`Programs crash. Make this one end:`,
+            t`Programs crash. Kill this one:`,
             '[node1: docker kill web]',
-            t`Then let some time pass and look.`,
+            t`Wait a little, then check on it.`,
             '[wait 20]',
             '[node1: docker ps -a]',
           ],
           predict: {
-            question: t`Twenty seconds later, is there a web server again?`,
-            answers: [t`Yes, Docker starts it again`, t`No, it stays as it is`],
+            question: t`Will the web server be running again 20 seconds later?`,
+            answers: [t`Yes, Docker restarts it`, t`No, it stays stopped`],
             right: 1,
-            because: t`A plain \`docker run\` has the restart policy "no". A policy would help against a crash, but not against what comes next.`,
+            because: t`A plain \`docker run\` has the restart policy "no". Another policy would handle a crash, but not a failed host.`,
           },
           goals: [
-            { say: t`The container has ended`, check: { happened: 'container.exited', on: 'node1' } },
+            { say: t`The container has exited`, check: { happened: 'container.exited', on: 'node1' } },
             {
-              say: t`Nothing has taken its place for 15 seconds`,
+              say: t`Nothing has replaced it for 15 seconds`,
               check: { held: { not: { machine: 'node1', container: 'web' } }, seconds: 15 },
             },
           ],
         },
         {
-          title: t`The machine ends`,
+          title: t`The host fails`,
           text: [
-            t`Start it again, and then take the power away from the whole machine.`,
+            t`Start the container again, then power off the whole host.`,
             '[node1: docker start web]',
             '[!power-off node1]',
             '[node2: curl -m 5 192.168.99.101:8080]',
           ],
           goals: [
-            { say: t`node1 has no power`, check: { machine: 'node1', power: false } },
-            { say: t`node2 has asked in vain`, check: { happened: 'input.connection', on: 'node2' } },
+            { say: t`node1 is powered off`, check: { machine: 'node1', power: false } },
+            { say: t`A request from node2 has failed`, check: { happened: 'input.connection', on: 'node2' } },
           ],
         },
         {
           title: t`What is missing`,
           text: [
-            t`Somebody has to notice that a container or a machine is gone, and to start another one elsewhere.`,
-            t`Somebody has to know how many copies there should be, and on which machines they run.`,
-            t`And whoever asks for the page should not have to know any of this.`,
-            t`That is what a swarm does. It joins machines into one, and keeps what you have asked for true.`,
+            t`Something has to notice that a container or a host has failed, and start a replacement elsewhere.`,
+            t`Something has to track how many replicas there should be, and where they run.`,
+            t`Clients should not have to know any of this.`,
+            t`That is what a swarm does. It joins hosts into a cluster and keeps the actual state in line with the desired state.`,
           ],
         },
       ],
@@ -85,15 +85,15 @@ export const whyASwarm: Chapter = {
     {
       id: 'who-is-who',
       title: t`Managers, workers, services, tasks`,
-      about: t`A running swarm, looked at from its own terminal, and one machine less`,
+      about: t`Inspect a running swarm from the terminal, then kill a node`,
       start: lessonStart(t`A running swarm`, { managers: 3, workers: 2, services: [web(6)] }),
       steps: [
         {
           title: t`Nodes`,
           text: [
-            t`Each machine of a swarm is a node. Managers decide; workers only run what they are given. Managers run containers, too, unless you tell them not to.`,
+            t`Each host in a swarm is a node. Managers make the decisions, and workers run the tasks assigned to them. By default, managers run tasks too.`,
             '[node1: docker node ls]',
-            t`The column \`MANAGER STATUS\` is empty for workers. One manager is the \`Leader\`: it takes all decisions.`,
+            t`The \`MANAGER STATUS\` column is empty for workers. One manager is the \`Leader\`, which makes all orchestration decisions.`,
           ],
           goals: [{ say: t`You have listed the nodes`, check: { typed: 'docker node ls' } }],
           hints: [
@@ -104,17 +104,17 @@ export const whyASwarm: Chapter = {
                   { typed: 'docker node ls', on: 'node5' },
                 ],
               },
-              say: t`That is a worker. Only managers can tell about the swarm.`,
+              say: t`That node is a worker. Only managers can list the nodes of the swarm.`,
             },
           ],
         },
         {
           title: t`A service and its tasks`,
           text: [
-            t`A service says what should run: an image, and how many copies. Each copy is a task: one container on one node.`,
+            t`A service declares what should run: an image and a number of replicas. Each replica is a task, which is one container on one node.`,
             '[node1: docker service ls]',
             '[node1: docker service ps web]',
-            t`On the stage each task is a small square with its number, the slot.`,
+            t`The Overview shows each task inside its node, named after its service and slot, such as \`web.3\`. Click one to inspect it.`,
           ],
           goals: [
             { say: t`You have listed the services`, check: { typed: 'docker service ls' } },
@@ -122,22 +122,22 @@ export const whyASwarm: Chapter = {
           ],
         },
         {
-          title: t`A machine dies`,
+          title: t`A node fails`,
           text: [
-            t`You have said: six copies. Take a machine away and watch who keeps that promise.`,
+            t`The service asks for six replicas. Kill node5, here or with its Kill button, and watch what the swarm does.`,
             '[!power-off node5]',
-            t`The managers wait for three missed heartbeats of about 5 seconds before they call a node \`Down\`. Then its tasks get new places.`,
+            t`The leader marks a node \`Down\` after three missed heartbeats, about 15 seconds. Then it reschedules the node's tasks.`,
           ],
           predict: {
-            question: t`How many tasks of web will run a minute from now?`,
-            answers: [t`Fewer than six: that machine is gone`, t`Six, all of them on the other four machines`],
+            question: t`How many web tasks will be running a minute from now?`,
+            answers: [t`Fewer than six, because a node is gone`, t`Six, on the other four nodes`],
             right: 1,
-            because: t`The service asks for six. The orchestrator made new tasks, and the scheduler found them nodes.`,
+            because: t`The desired state is six replicas. The orchestrator created replacement tasks, and the scheduler assigned them to nodes.`,
           },
           goals: [
-            { say: t`node5 is known to be down`, check: { node: 'node5', state: 'down' } },
+            { say: t`node5 is marked Down`, check: { node: 'node5', state: 'down' } },
             {
-              say: t`Six tasks run, none of them on node5`,
+              say: t`Six tasks are running, none of them on node5`,
               check: {
                 all: [
                   { service: 'web', running: 6 },
@@ -151,65 +151,67 @@ export const whyASwarm: Chapter = {
     },
     {
       id: 'init-and-join',
-      title: t`From blank hosts to a swarm`,
-      about: t`swarm init, the two tokens, and five machines that become one`,
-      start: lessonStart(t`Blank hosts`, { blank: 5 }),
+      title: t`Create a swarm`,
+      about: t`Use swarm init and the two join tokens to turn five hosts into a cluster`,
+      start: lessonStart(t`Standalone hosts`, { blank: 5 }),
       steps: [
         {
           title: t`The first manager`,
           text: [
-            t`A swarm begins with one machine. The address is the one by which the others will reach it.`,
+            t`A swarm starts with one node. The other nodes will reach it at the advertised address.`,
             '[node1: docker swarm init --advertise-addr 192.168.99.101]',
           ],
-          goals: [{ say: t`node1 leads a swarm of one`, check: { all: [{ leader: 'node1' }, { managers: 1 }] } }],
+          goals: [
+            { say: t`node1 is the leader of a one-node swarm`, check: { all: [{ leader: 'node1' }, { managers: 1 }] } },
+          ],
           hints: [
             {
               when: { all: [{ leader: 'somebody' }, { not: { leader: 'node1' } }] },
-              say: t`This swarm has begun on another machine. Go back, or leave it there with docker swarm leave --force.`,
+              say: t`You created the swarm on another host. Restart the step, or run docker swarm leave --force on that host.`,
             },
           ],
         },
         {
-          title: t`Two tokens`,
+          title: t`Join tokens`,
           text: [
-            t`Whoever knows a token may join. There are two: one makes workers, the other makes managers.`,
+            t`A host needs a token to join. There is one for workers and one for managers.`,
             '[node1: docker swarm join-token worker]',
             '[node1: docker swarm join-token manager]',
-            t`Both begin with \`SWMTKN-1-\` and the fingerprint of the swarm's own certificate authority, so that a joining node knows it has the right one. Only the last part differs.`,
+            t`Both start with \`SWMTKN-1-\` and the digest of the swarm's root CA certificate, which lets a joining node verify the swarm. Only the secret at the end differs.`,
           ],
-          goals: [{ say: t`You have asked for a token`, check: { typed: 'docker swarm join-token' } }],
+          goals: [{ say: t`You have printed a join token`, check: { typed: 'docker swarm join-token' } }],
         },
         {
-          title: t`Workers join`,
+          title: t`Add workers`,
           text: [
-            t`Run the command that was printed on each machine that is to join.`,
+            t`Run the printed command on each host that should join.`,
             '[node4: docker swarm join --token {{worker-token}} 192.168.99.101:2377]',
             '[node5: docker swarm join --token {{worker-token}} 192.168.99.101:2377]',
           ],
-          goals: [{ say: t`Two workers are ready`, check: { nodes: 2, role: 'worker', state: 'ready' } }],
+          goals: [{ say: t`Two workers are Ready`, check: { nodes: 2, role: 'worker', state: 'ready' } }],
           hints: [
             {
               when: { managers: { min: 2 } },
-              say: t`That was the token for managers. docker node demote makes a worker of it.`,
+              say: t`That was the manager token. Use docker node demote to make the node a worker.`,
             },
           ],
         },
         {
-          title: t`More managers`,
+          title: t`Add managers`,
           text: [
-            t`With one manager, all knowledge is on one machine. Three managers can lose one of them.`,
+            t`A single manager is a single point of failure. Three managers tolerate the failure of one.`,
             '[node2: docker swarm join --token {{manager-token}} 192.168.99.101:2377]',
             '[node3: docker swarm join --token {{manager-token}} 192.168.99.101:2377]',
-            t`Each one gets a copy of everything, and keeps it up to date.`,
+            t`Each manager keeps an up-to-date copy of the cluster state.`,
           ],
           goals: [
-            { say: t`Three managers`, check: { managers: 3 } },
-            { say: t`Five nodes are ready`, check: { nodes: 5, state: 'ready' } },
+            { say: t`The swarm has three managers`, check: { managers: 3 } },
+            { say: t`Five nodes are Ready`, check: { nodes: 5, state: 'ready' } },
           ],
           hints: [
             {
               when: { all: [{ managers: 2 }, { nodes: { min: 5 } }] },
-              say: t`One of them has joined as a worker. docker node promote makes a manager of it.`,
+              say: t`One of them joined as a worker. Use docker node promote to make it a manager.`,
             },
           ],
         },
@@ -217,29 +219,29 @@ export const whyASwarm: Chapter = {
     },
     {
       id: 'ports',
-      title: t`Three ports`,
+      title: t`The three swarm ports`,
       about: t`2377, 7946 and 4789: what each is for, and what breaks when it is closed`,
       start: lessonStart(t`Ports`, { managers: 1, workers: 1, blank: 1, services: [web(2)] }),
       setup: ['wait 12'],
       steps: [
         {
-          title: t`4789/udp: the data`,
+          title: t`4789/udp: overlay traffic`,
           text: [
-            t`What containers send each other from machine to machine travels in VXLAN, over port 4789. Each of the first two machines runs one task of web.`,
+            t`Traffic between containers on different nodes is encapsulated in VXLAN and sent to port 4789. node1 and node2 each run one web task.`,
             '[!port-close node2 4789/udp]',
-            t`Ask node1 four times. Its balancer takes turns:`,
+            t`Send four requests to node1. Its load balancer alternates between the tasks:`,
             '[node1: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w "%{http_code}\\n" localhost; done]',
           ],
           predict: {
-            question: t`What do the four requests get?`,
-            answers: [t`Four answers`, t`Two answers; the others wait in vain`, t`None: the port is refused`],
+            question: t`What happens to the four requests?`,
+            answers: [t`All four succeed`, t`Two succeed and two time out`, t`All four are refused`],
             right: 1,
-            because: t`Names, addresses and the balancer are all in order; only packets to the other machine vanish. Such faults look like bad luck.`,
+            because: t`DNS, addresses and the load balancer all work. Only packets to the other node are dropped, so the failures look intermittent.`,
           },
           goals: [
-            { say: t`A task on the same machine has answered`, check: { happened: 'packet.answered', on: 'node1' } },
+            { say: t`The task on node1 has responded`, check: { happened: 'packet.answered', on: 'node1' } },
             {
-              say: t`A packet to node2 has been lost`,
+              say: t`A packet to node2 has been dropped`,
               check: { happened: 'net.dropped', where: { message: 'packet.vxlan' } },
             },
           ],
@@ -247,26 +249,26 @@ export const whyASwarm: Chapter = {
         {
           title: t`7946: gossip`,
           text: [
-            t`Nodes tell each other where containers are by gossip, on port 7946, tcp and udp. Managers do not need it to give orders: a node without it is \`Ready\`, and its tasks run.`,
-            t`But the others do not learn of these tasks, so nobody sends them anything. If \`docker node ls\` looks well and a service is half there, look at 7946.`,
-            t`Put things right before you go on:`,
+            t`Nodes tell each other where containers are by gossip, on port 7946 (TCP and UDP). Orchestration does not use it: a node without gossip is still \`Ready\`, and its tasks run.`,
+            t`But the other nodes never learn about those tasks and send them no traffic. If \`docker node ls\` looks healthy but only some tasks get requests, check port 7946.`,
+            t`Reopen port 4789 before you continue:`,
             '[!port-open node2 4789/udp]',
             '[node1: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w "%{http_code}\\n" localhost; done]',
           ],
-          goals: [{ say: t`Two different tasks have answered`, check: { answerers: { min: 2 } } }],
+          goals: [{ say: t`Two different tasks have responded`, check: { answerers: { min: 2 } } }],
         },
         {
-          title: t`2377/tcp: the managers`,
+          title: t`2377/tcp: cluster management`,
           text: [
-            t`Every node talks to the managers on port 2377: to join, to get work, to say that it is alive. Close it, and try to join with a third machine:`,
+            t`Nodes connect to the managers on port 2377 to join, receive tasks and send heartbeats. Close it, then try to join from a third host:`,
             '[!port-close node1 2377/tcp]',
             '[node3: docker swarm join --token {{worker-token}} 192.168.99.101:2377]',
-            t`The client gives up after 20 seconds.`,
+            t`The command times out after 20 seconds.`,
           ],
           goals: [
             { say: t`node3 has tried to join`, check: { asked: 'POST /swarm/join', on: 'node3' } },
             {
-              say: t`For 20 seconds it has been in no swarm`,
+              say: t`node3 is still not in the swarm after 20 seconds`,
               check: {
                 held: {
                   all: [
@@ -285,12 +287,12 @@ export const whyASwarm: Chapter = {
           ],
         },
         {
-          title: t`Open it again`,
+          title: t`Reopen the port`,
           text: [
-            t`The daemon of node3 has not given up: it goes on trying. And node2, unheard of meanwhile, has been called Down: its task has got a twin elsewhere. Now that it is back, the original is stopped.`,
+            t`The daemon on node3 keeps retrying in the background. Meanwhile node2 was marked Down and its task was rescheduled. When node2 reconnects, the old task is shut down.`,
             '[!port-open node1 2377/tcp]',
           ],
-          goals: [{ say: t`Three nodes are ready`, check: { nodes: 3, state: 'ready' } }],
+          goals: [{ say: t`Three nodes are Ready`, check: { nodes: 3, state: 'ready' } }],
         },
       ],
     },

@@ -1,8 +1,9 @@
-/** The course: chapters, their lessons, and which of them have been done. */
+/** Lists the chapters of the course and their lessons, and marks the completed ones. */
 import { t } from '@lingui/core/macro';
 import { Check } from 'lucide-react';
 import { chapters } from '../../../scenarios/lessons/course.ts';
 import { incidentOfDay } from '../../../scenarios/lessons/incidents.ts';
+import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { usePanels } from '../../state/panels.ts';
 import { beginIncident, beginLesson, useLesson } from './lesson-state.ts';
@@ -14,28 +15,17 @@ export default function ChooserDialog() {
   const current = useLesson((state) => state.lesson?.id);
   const all = chapters.flatMap(({ lessons }) => lessons);
   const next = all.find(({ id }) => !done.includes(id));
+  const total = all.length;
   const count = all.filter(({ id }) => done.includes(id)).length;
   return (
     <Dialog title={t`Learn`} onClose={() => usePanels.getState().set({ dialog: null })} width="w-[760px]">
       <p className="mb-4 text-t2">
-        {t`Each lesson has its own swarm, and ends the present world. You do things; the lesson looks at what comes of them.`}
-        {count > 0 && t` Done: ${count} of ${all.length}.`}
+        {t`Each lesson replaces the current cluster with its own. You run the commands, and the lesson checks the result.`}{' '}
+        {count > 0 && t`You have completed ${count} of ${total}.`}
       </p>
       <p className="mb-4 flex flex-wrap gap-2">
-        <button
-          type="button"
-          onClick={() => document.getElementById('own-lessons')?.focus()}
-          className="h-9 rounded-control border border-line2 px-3 hover:bg-raise max-[720px]:h-11"
-        >
-          {t`Your own lessons`}
-        </button>
-        <button
-          type="button"
-          onClick={startPresenting}
-          className="h-9 rounded-control border border-line2 px-3 hover:bg-raise max-[720px]:h-11"
-        >
-          {t`Present to a class`}
-        </button>
+        <Button onClick={() => document.getElementById('own-lessons')?.focus()}>{t`Your own lessons`}</Button>
+        <Button onClick={startPresenting}>{t`Present to a class`}</Button>
       </p>
       {chapters.map((chapter, chapterIndex) => (
         <section key={chapter.id} aria-labelledby={`chapter-${chapter.id}`} className="mb-4">
@@ -53,11 +43,11 @@ export default function ChooserDialog() {
                   data-begin-here={lesson === next ? '' : undefined}
                   aria-current={lesson.id === current ? 'true' : undefined}
                   onClick={() => void beginLesson(lesson)}
-                  className="flex w-full items-center gap-3 px-3 py-[7px] text-left hover:bg-raise aria-[current]:shadow-[inset_3px_0_0_var(--t1)] max-[720px]:min-h-11"
+                  className="flex w-full items-center gap-3 px-3 py-[7px] text-left hover:bg-raise aria-[current]:shadow-[inset_3px_0_0_var(--accent)] max-[720px]:min-h-11"
                 >
                   <span aria-hidden="true" className="w-6 flex-none font-mono text-small text-t3">
                     {done.includes(lesson.id) ? (
-                      <Check size={16} strokeWidth={2.5} className="text-t1" />
+                      <Check size={16} strokeWidth={2.5} className="text-accent" />
                     ) : (
                       `${chapterIndex + 1}.${index + 1}`
                     )}
@@ -67,9 +57,7 @@ export default function ChooserDialog() {
                       {lesson.title}
                       {done.includes(lesson.id) && <span className="sr-only"> {t`(done)`}</span>}
                       {!done.includes(lesson.id) && (steps[lesson.id] ?? 0) > 0 && (
-                        <span className="ml-2 text-caption font-normal text-t3">
-                          {t`came to step`} {(steps[lesson.id] ?? 0) + 1} {t`of`} {lesson.steps.length}
-                        </span>
+                        <StepReached number={(steps[lesson.id] ?? 0) + 1} total={lesson.steps.length} />
                       )}
                     </span>
                     <span className="block text-small text-t2">{lesson.about}</span>
@@ -80,42 +68,39 @@ export default function ChooserDialog() {
           </ul>
         </section>
       ))}
-      <Incidents mended={done.filter((id) => id.startsWith('incident-')).length} points={points} />
+      <Incidents fixed={done.filter((id) => id.startsWith('incident-')).length} points={points} />
       <OwnLessons />
     </Dialog>
   );
 }
 
-const levels = [t`easy`, t`harder`, t`hard`];
+function StepReached({ number, total }: { number: number; total: number }) {
+  return <span className="ml-2 text-caption font-normal text-t3">{t`Step ${number} of ${total}`}</span>;
+}
 
-/** Exercises without an end: something is broken, and nobody says what. */
-function Incidents({ mended, points }: { mended: number; points: number }) {
-  const button = 'h-9 rounded-control border border-line2 px-3 text-t1 hover:bg-raise max-[720px]:h-11';
+const levels = [t`Easy incident`, t`Medium incident`, t`Hard incident`];
+
+/** Offers generated troubleshooting exercises. */
+function Incidents({ fixed, points }: { fixed: number; points: number }) {
   return (
     <section aria-labelledby="incidents">
       <h3 id="incidents" className="mb-1 flex items-baseline gap-2 font-[650]">
         {t`Incidents`}
-        {mended > 0 && (
-          <span className="font-mono text-caption font-normal text-t3">
-            {mended} {t`mended,`} {points} {t`points`}
-          </span>
+        {fixed > 0 && (
+          <span className="font-mono text-caption font-normal text-t3">{t`Fixed: ${fixed}. Points: ${points}.`}</span>
         )}
       </h3>
       <p className="mb-2 text-t2">
-        {t`Something is broken, and nobody says what. Find it and mend it. Harder ones bring more points; after a minute of virtual time they begin to melt.`}
+        {t`Something is broken, and you have to find and fix it. Harder incidents earn more points, which start to decrease after one minute of simulated time.`}
       </p>
       <div className="flex flex-wrap gap-2">
-        <button
-          type="button"
-          className={button}
-          onClick={() => void beginIncident(undefined, incidentOfDay(Date.now()))}
-        >
-          {t`The one of today`}
-        </button>
+        <Button onClick={() => void beginIncident(undefined, incidentOfDay(Date.now()))}>
+          {t`Incident of the day`}
+        </Button>
         {levels.map((level, index) => (
-          <button key={level} type="button" className={button} onClick={() => void beginIncident(index + 1)}>
-            {t`Any,`} {level}
-          </button>
+          <Button key={level} onClick={() => void beginIncident(index + 1)}>
+            {level}
+          </Button>
         ))}
       </div>
     </section>

@@ -18,7 +18,7 @@ export function Labelled({ name, children }: { name: string; children: (id: stri
   );
 }
 
-/** The check itself, for who wants another number or another machine. It is taken when the field is left. */
+/** Edits a check as JSON. The change applies when the field loses the focus. */
 export function CheckField({ check, onChange }: { check: Check; onChange: (check: Check) => void }) {
   const [text, setText] = useState(() => JSON.stringify(check));
   const [failure, setFailure] = useState('');
@@ -33,9 +33,9 @@ export function CheckField({ check, onChange }: { check: Check; onChange: (check
   };
   return (
     <details className="mt-1 text-small">
-      <summary className="cursor-pointer max-[720px]:min-h-11">{t`What is looked at`}</summary>
+      <summary className="cursor-pointer max-[720px]:min-h-11">{t`Check (JSON)`}</summary>
       <textarea
-        aria-label={t`What is looked at`}
+        aria-label={t`Check (JSON)`}
         rows={2}
         value={text}
         onChange={(event) => setText(event.target.value)}
@@ -43,7 +43,7 @@ export function CheckField({ check, onChange }: { check: Check; onChange: (check
         className={`${field} mt-1 block font-mono break-all`}
       />
       {failure && (
-        <p role="alert" className="mt-1 text-t1">
+        <p role="alert" className="mt-1 text-danger">
           {failure}
         </p>
       )}

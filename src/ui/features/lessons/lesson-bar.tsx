@@ -1,4 +1,4 @@
-/** On a phone, above a terminal or whatever else has the lesson's place: the way back to the step, and on when it is done. */
+/** On a phone, shows the current step above the panel that has replaced the lesson, with a Next button once it is done. */
 
 import { t } from '@lingui/core/macro';
 import { usePanels } from '../../state/panels.ts';
@@ -18,7 +18,7 @@ export default function LessonBar() {
         {title}
       </button>
       {isDone && (
-        <button type="button" onClick={goOn} className="flex-none bg-inverse px-5 font-semibold text-on-inverse">
+        <button type="button" onClick={goOn} className="flex-none bg-accent px-5 font-semibold text-on-inverse">
           {t`Next`}
         </button>
       )}

@@ -1,8 +1,8 @@
-/** A lesson being made, in the place where it will be read: title, texts and goals, step by step. */
+/** Edits a lesson's title, texts and goals, step by step, in the column in which it will be shown. */
 import { t } from '@lingui/core/macro';
 import { Trash2, X } from 'lucide-react';
 import type { Goal } from '../../../scenarios/lessons/lesson.ts';
-import { IconButton } from '../../components/icon-button.tsx';
+import { Button } from '../../components/button.tsx';
 import { CheckField, field, Labelled } from './editor-fields.tsx';
 import { Hints, Question } from './hints-and-question.tsx';
 import { saveAsFile } from './lesson-files.ts';
@@ -21,44 +21,32 @@ import {
 } from './lesson-recorder.ts';
 import { useOwnLessons, whatLacks } from './own-lessons.ts';
 
-const quiet =
-  'h-9 rounded-control border border-line2 px-3 text-t1 hover:bg-raise disabled:text-t3 disabled:hover:bg-transparent max-[720px]:h-11';
-
 export function LessonEditor() {
   const { lesson, stepIndex, isRecording, notice } = useRecorder();
   const isLost = useOwnLessons((state) => state.isLost);
   const step = lesson?.steps[stepIndex];
   if (!lesson || !step) return null;
   const lacks = whatLacks(lesson);
+  const [number, total] = [stepIndex + 1, lesson.steps.length];
   return (
-    <section
-      aria-label={t`Making a lesson`}
-      className="flex max-h-[calc(100%-150px)] min-h-0 flex-none flex-col border-b border-line max-[720px]:max-h-full max-[720px]:flex-1 max-[720px]:border-b-0"
-    >
+    <section aria-label={t`Lesson editor`} className="flex min-h-0 flex-1 flex-col">
       <header className="flex items-center gap-3 px-5 pt-3 pb-2 max-[720px]:px-[14px] max-[720px]:pt-0">
-        <p className="min-w-0 flex-1 text-caption text-t3">
-          {t`Step`} {stepIndex + 1} {t`of`} {lesson.steps.length}
-        </p>
+        <p className="min-w-0 flex-1 text-caption text-t3">{t`Step ${number} of ${total}`}</p>
         <label className="flex items-center gap-2 text-small max-[720px]:min-h-11">
           <input
             type="checkbox"
             checked={isRecording}
             onChange={(event) => setRecording(event.target.checked)}
-            className="size-4 accent-(--t1)"
+            className="size-4 accent-accent"
           />
-          {t`Record what I do`}
+          {t`Record my actions`}
         </label>
-        <IconButton
-          icon={X}
-          name={t`Close the editor; the lesson is kept`}
-          onClick={closeRecorder}
-          className="-mr-2 size-8 max-[720px]:size-11"
-        />
+        <Button variant="quiet" icon={X} aria-label={t`Save and close the editor`} onClick={closeRecorder} />
       </header>
       <div className="min-h-0 flex-1 space-y-2 overflow-y-auto px-5 pb-3 text-t2 max-[720px]:px-[14px]">
         {stepIndex === 0 && (
           <>
-            <Labelled name={t`Title of the lesson`}>
+            <Labelled name={t`Lesson title`}>
               {(id) => (
                 <input
                   id={id}
@@ -69,7 +57,7 @@ export function LessonEditor() {
                 />
               )}
             </Labelled>
-            <Labelled name={t`What it is about, in a line`}>
+            <Labelled name={t`One-line summary`}>
               {(id) => (
                 <input
                   id={id}
@@ -82,7 +70,7 @@ export function LessonEditor() {
             </Labelled>
           </>
         )}
-        <Labelled name={t`Title of the step`}>
+        <Labelled name={t`Step title`}>
           {(id) => (
             <input
               id={id}
@@ -93,14 +81,14 @@ export function LessonEditor() {
             />
           )}
         </Labelled>
-        <Labelled name={t`Text; in brackets what buttons do`}>
+        <Labelled name={t`Text, with buttons in square brackets`}>
           {(id) => (
             <textarea
               id={id}
               rows={Math.min(12, Math.max(3, step.text.length + 1))}
               value={step.text.join('\n')}
               onChange={(event) => changeStep({ text: event.target.value.split('\n') })}
-              placeholder={t`Write what is to be done, and do it: each command or fault becomes a button here.`}
+              placeholder={t`Write the instructions, then carry them out. Each command or fault is added here as a button.`}
               className={`${field} block leading-[21px]`}
             />
           )}
@@ -109,39 +97,26 @@ export function LessonEditor() {
         <Hints />
         <Question />
         <p role="status" className={notice || isLost ? 'border-l-2 border-t1 pl-3 text-t1' : 'sr-only'}>
-          {notice || (isLost && t`This browser does not keep the lesson: save it as a file.`)}
+          {notice || (isLost && t`This browser cannot store the lesson. Save it as a file.`)}
         </p>
       </div>
       <footer className="flex flex-none flex-wrap items-center gap-2 border-t border-line px-5 py-[10px] max-[720px]:px-[14px]">
-        <button
-          type="button"
-          onClick={() => goToStep(stepIndex + 1)}
-          className="h-9 rounded-control bg-inverse px-4 font-semibold text-on-inverse focus-visible:outline-offset-2 max-[720px]:h-11"
-        >
+        <Button variant="primary" onClick={() => goToStep(stepIndex + 1)}>
           {t`Next step`}
-        </button>
-        <button type="button" disabled={lacks !== null} onClick={() => void tryLesson()} className={quiet}>
-          {t`Try it`}
-        </button>
-        <button type="button" disabled={lacks !== null} onClick={() => saveAsFile(lesson)} className={quiet}>
+        </Button>
+        <Button disabled={lacks !== null} onClick={() => void tryLesson()}>
+          {t`Preview`}
+        </Button>
+        <Button disabled={lacks !== null} onClick={() => saveAsFile(lesson)}>
           {t`Save as a file`}
-        </button>
+        </Button>
         <span className="ml-auto flex">
           {stepIndex > 0 && (
-            <button
-              type="button"
-              onClick={() => goToStep(stepIndex - 1)}
-              className="h-9 rounded-control px-2 text-t2 hover:bg-raise max-[720px]:h-11"
-            >
+            <Button variant="quiet" onClick={() => goToStep(stepIndex - 1)}>
               {t`Back`}
-            </button>
+            </Button>
           )}
-          <IconButton
-            icon={Trash2}
-            name={t`Remove this step`}
-            onClick={removeStep}
-            className="size-9 max-[720px]:size-11"
-          />
+          <Button variant="quiet" icon={Trash2} aria-label={t`Remove this step`} onClick={removeStep} />
         </span>
         {lacks && <p className="basis-full text-small text-t2">{lacks}</p>}
       </footer>
@@ -149,7 +124,7 @@ export function LessonEditor() {
   );
 }
 
-/** Those of the step, and those that it could have. They keep their places when they are ticked. */
+/** Lists the step's goals and the proposed ones in a fixed order, so that ticking one does not move it. */
 function Goals() {
   const { lesson, stepIndex, proposed } = useRecorder();
   const goals = lesson?.steps[stepIndex]?.goals ?? [];
@@ -157,9 +132,9 @@ function Goals() {
   const all = [...goals, ...others].toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
   return (
     <fieldset>
-      <legend className="mb-1 text-caption text-t2">{t`Goals: what has changed since the step began`}</legend>
+      <legend className="mb-1 text-caption text-t2">{t`Goals: changes since the step started`}</legend>
       {all.length === 0 && (
-        <p className="text-small text-t3">{t`Do something. Without a goal the step is only read.`}</p>
+        <p className="text-small text-t3">{t`Change the cluster to get suggestions. A step without goals is text only.`}</p>
       )}
       {all.map((goal) => (
         <GoalLine key={keyOf(goal)} goal={goal} isGoal={goals.includes(goal)} />
@@ -171,19 +146,20 @@ function Goals() {
 const keyOf = ({ check }: Goal): string => JSON.stringify(check);
 
 function GoalLine({ goal, isGoal }: { goal: Goal; isGoal: boolean }) {
+  const { say } = goal;
   return (
     <div className="flex items-start gap-2 py-[3px] max-[720px]:min-h-11">
       <input
         type="checkbox"
-        aria-label={t`Goal: ${goal.say}`}
+        aria-label={t`Goal: ${say}`}
         checked={isGoal}
         onChange={(event) => tickGoal(goal, event.target.checked)}
-        className={`size-4 flex-none accent-(--t1) ${isGoal ? 'mt-[9px]' : 'mt-[2px]'}`}
+        className={`size-4 flex-none accent-accent ${isGoal ? 'mt-[9px]' : 'mt-[2px]'}`}
       />
       {isGoal ? (
         <div className="min-w-0 flex-1">
           <input
-            aria-label={t`What the goal says`}
+            aria-label={t`Goal text`}
             maxLength={200}
             value={goal.say}
             onChange={(event) => changeGoal(goal, { say: event.target.value })}

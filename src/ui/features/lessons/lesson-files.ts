@@ -18,7 +18,7 @@ export function saveAsFile(lesson: Lesson): void {
 
 /** Takes a file among the lessons that are kept here. Returns why not, in words; null: it is there. */
 export async function openLessonFile(file: Blob): Promise<string | null> {
-  if (file.size > MAX_LESSON * 4) return t`This lesson is too long to be read.`;
+  if (file.size > MAX_LESSON * 4) return t`This lesson file is too large.`;
   try {
     const lesson = readLesson(await file.text(), newId());
     const same = useOwnLessons.getState().lessons.find((other) => writeLesson(other) === writeLesson(lesson));

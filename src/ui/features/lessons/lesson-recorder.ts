@@ -181,7 +181,7 @@ function record(text: string | null, what: string, waited: number): void {
   const step = lesson?.steps[stepIndex];
   if (!step) return;
   if (text === null || /[\]\n]/.test(text)) {
-    set({ notice: t`A lesson has no button for this: ${what}` });
+    set({ notice: t`This action cannot be recorded in a lesson: ${what}` });
     return;
   }
   const paragraphs = step.text.at(-1) === '' ? step.text.slice(0, -1) : step.text;

@@ -1,65 +1,66 @@
-/** A paragraph of a lesson: words, code, and buttons that do what stands on them. */
-import { t } from '@lingui/core/macro';
+/** A paragraph of a lesson: text, code, and buttons that run a command, cause a fault or skip time. */
+import { plural, t } from '@lingui/core/macro';
 import { Clock3, CornerDownLeft, Zap } from 'lucide-react';
-import { Fragment } from 'react';
+import { Fragment, type JSX } from 'react';
 import { type Move, piecesOf } from '../../../scenarios/lessons/lesson.ts';
 import { perform } from './lesson-state.ts';
 
-export function LessonText({ paragraph }: { paragraph: string }) {
-  const pieces = piecesOf(paragraph);
+export function LessonText({ paragraph }: { paragraph: string }): JSX.Element {
   return (
-    <p className="mb-3 leading-[21px]">
-      {pieces.map((piece, index) => {
-        // The text never changes, so a place in it is a name.
-        const key = index;
-        if (piece.kind === 'move') return <MoveButton key={key} move={piece.move} />;
-        if (piece.kind === 'code')
-          return (
-            <code key={key} className="text-small text-t1">
-              {piece.text}
-            </code>
-          );
-        return <span key={key}>{piece.text}</span>;
+    <p className="mb-2 wrap-anywhere">
+      {[...piecesOf(paragraph).entries()].map(([index, piece]) => {
+        if (piece.kind === 'move') return <MoveButton key={index} move={piece.move} />;
+        return piece.kind === 'code' ? <Code key={index} text={piece.text} /> : <span key={index}>{piece.text}</span>;
       })}
     </p>
   );
 }
 
+/** Renders the `code` spans of a text that cannot contain buttons. */
+export function InlineText({ text }: { text: string }): JSX.Element[] {
+  return [...text.split(/`([^`]+)`/).entries()].map(([index, part]) =>
+    index % 2 === 1 ? <Code key={index} text={part} /> : <Fragment key={index}>{part}</Fragment>,
+  );
+}
+
+function Code({ text }: { text: string }): JSX.Element {
+  return <code className="rounded-[3px] bg-raise px-0.5 text-[0.88em]">{text}</code>;
+}
+
 const icons = { command: CornerDownLeft, fault: Zap, wait: Clock3 };
 
-function MoveButton({ move }: { move: Move }) {
+function MoveButton({ move }: { move: Move }): JSX.Element {
   const Icon = icons[move.kind];
-  const label = wordsOf(move);
-  // A token is long and says nothing to a reader; the button types the real one.
-  const shown = label.replace(/\{\{[a-z]+-token\}\}/, 'SWMTKN-1-…');
+  const host = move.kind === 'command' ? move.host : null;
+  // A join token is long and means nothing to a reader. The button types the real one.
+  const command = labelOf(move).replace(/\{\{[a-z]+-token\}\}/, 'SWMTKN-1-…');
   return (
     <button
       type="button"
       onClick={() => void perform(move)}
-      aria-label={move.kind === 'command' ? t`Type on ${move.host}: ${shown}` : label}
-      title={move.kind === 'command' ? t`Type this on ${move.host}` : undefined}
-      className="my-[3px] flex w-full items-start gap-2 rounded-control border border-line2 bg-stage px-[10px] py-[6px] text-left text-t1 hover:bg-raise max-[720px]:min-h-11 max-[720px]:items-center"
+      aria-label={host === null ? undefined : t`Run on ${host}: ${command}`}
+      className="flex w-full items-start gap-2 rounded-control border border-line2 bg-stage px-2.5 py-1.5 text-left hover:border-accent hover:bg-accent-soft max-[720px]:min-h-11 max-[720px]:items-center"
     >
-      <Icon size={14} strokeWidth={2} aria-hidden="true" className="mt-[2px] flex-none text-t2 max-[720px]:mt-0" />
-      {move.kind === 'command' ? (
-        <span className="min-w-0 font-mono text-small break-words">
-          <span className="text-t3">{move.host}$ </span>
-          {shown.split(' ').map((word, index) => (
-            // A flag is not broken at its dashes. The words of a command never change places.
-            // biome-ignore lint/suspicious/noArrayIndexKey: see above.
+      <Icon size={14} aria-hidden="true" className="mt-0.5 flex-none text-accent max-[720px]:mt-0" />
+      {host === null ? (
+        <span className="text-body font-semibold">{command}</span>
+      ) : (
+        <span className="min-w-0 font-mono text-small">
+          <span className="text-t3">{host}$ </span>
+          {/* Each word is a block, so that a flag does not break at its dashes. */}
+          {[...command.split(' ').entries()].map(([index, word]) => (
             <Fragment key={index}>
-              <span className="inline-block max-w-full break-words">{word}</span>{' '}
+              <span className="inline-block max-w-full">{word}</span>{' '}
             </Fragment>
           ))}
         </span>
-      ) : (
-        <span className="text-small font-semibold">{label}</span>
       )}
     </button>
   );
 }
 
-function wordsOf(move: Move): string {
-  if (move.kind === 'wait') return t`Let ${move.seconds} seconds pass`;
-  return move.kind === 'fault' ? move.words : move.command;
+function labelOf(move: Move): string {
+  if (move.kind !== 'wait') return move.kind === 'fault' ? move.words : move.command;
+  const { seconds } = move;
+  return plural(seconds, { one: 'Wait # second', other: 'Wait # seconds' });
 }

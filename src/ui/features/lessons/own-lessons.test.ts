@@ -24,7 +24,7 @@ describe('kept lessons', () => {
 describe('a lesson that is being written', () => {
   it('can be taken when it has something in it and all its buttons do something', () => {
     expect(whatLacks(lesson)).toBeNull();
-    expect(whatLacks({ ...lesson, steps: [{ title: '', text: ['', ' '] }] })).toBe('There is nothing in it yet.');
+    expect(whatLacks({ ...lesson, steps: [{ title: '', text: ['', ' '] }] })).toBe('The lesson is still empty.');
     expect(whatLacks({ ...lesson, steps: [{ title: 'a', text: ['[node 1 off]'] }] })).toContain(
       '[node 1 off] is no button',
     );

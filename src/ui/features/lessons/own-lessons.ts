@@ -73,7 +73,7 @@ export function tidied(lesson: Lesson): Lesson {
     .map(withoutEmptyExtras)
     .filter(({ title, text, goals }) => title.trim() !== '' || text.length > 0 || (goals?.length ?? 0) > 0)
     .map((step, index): Step => ({ ...step, title: step.title.trim() || t`Step ${index + 1}` }));
-  return { ...lesson, title: lesson.title.trim() || t`A lesson`, steps };
+  return { ...lesson, title: lesson.title.trim() || t`Untitled lesson`, steps };
 }
 
 /** A hint that says nothing is none, and neither is a question without a choice. */
@@ -91,7 +91,7 @@ function withoutEmptyExtras({ hints = [], predict, ...step }: Step): Step {
 
 /** Why it cannot be taken yet; null: it can. */
 export function whatLacks(lesson: Lesson): string | null {
-  if (tidied(lesson).steps.length === 0) return t`There is nothing in it yet.`;
+  if (tidied(lesson).steps.length === 0) return t`The lesson is still empty.`;
   const button = unreadableButton(lesson.steps.flatMap(({ text }) => text));
-  return button && t`${button} is no button. Write [node1: docker node ls], [!power-off node1] or [wait 30].`;
+  return button && t`${button} is not a valid button. Write [node1: docker node ls], [!power-off node1] or [wait 30].`;
 }

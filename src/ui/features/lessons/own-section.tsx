@@ -1,21 +1,20 @@
-/** In the course: lessons that were made or opened here, and the ways to get another. */
+/** Lists the user's own lessons, with controls to record a new one or open one from a file. */
 import { t } from '@lingui/core/macro';
 import { Download, Pencil, Trash2 } from 'lucide-react';
 import { type ChangeEvent, type FormEvent, useId, useState } from 'react';
 import type { Lesson } from '../../../scenarios/lessons/lesson.ts';
 import { starts } from '../../../scenarios/starts.ts';
-import { IconButton } from '../../components/icon-button.tsx';
+import { Button } from '../../components/button.tsx';
 import { openLessonFile, saveAsFile } from './lesson-files.ts';
 import { editOwn, recordLesson } from './lesson-recorder.ts';
 import { beginLesson } from './lesson-state.ts';
 import { dropOwn, keepOwn, tidied, useOwnLessons, whatLacks } from './own-lessons.ts';
 
-const button = 'h-9 rounded-control border border-line2 px-3 text-t1 hover:bg-raise max-[720px]:h-11';
-
 export function OwnLessons() {
   const lessons = useOwnLessons((state) => state.lessons);
   const [failure, setFailure] = useState('');
   const [removed, setRemoved] = useState<Lesson | null>(null);
+  const title = removed ? tidied(removed).title : '';
   return (
     <section aria-labelledby="own-lessons" className="mt-4">
       <h3 id="own-lessons" tabIndex={-1} className="mb-1 font-[650] outline-none">
@@ -30,23 +29,21 @@ export function OwnLessons() {
       )}
       {removed && (
         <p role="status" className="mb-3">
-          {tidied(removed).title} {t`is removed.`}{' '}
-          <button
-            type="button"
+          {t`Removed ${title}.`}{' '}
+          <Button
             onClick={() => {
               keepOwn(removed);
               setRemoved(null);
             }}
-            className={button}
           >
-            {t`Bring it back`}
-          </button>
+            {t`Undo`}
+          </Button>
         </p>
       )}
       <RecordForm onFailure={setFailure} />
       <OpenFile onFailure={setFailure} />
       {failure && (
-        <p role="alert" className="mt-3 border-l-2 border-t1 pl-3 font-semibold">
+        <p role="alert" className="mt-3 border-l-2 border-danger pl-3 font-semibold text-danger">
           {failure}
         </p>
       )}
@@ -56,7 +53,6 @@ export function OwnLessons() {
 
 function OwnLesson({ lesson, onRemoved }: { lesson: Lesson; onRemoved: (lesson: Lesson) => void }) {
   const { title } = tidied(lesson);
-  const icon = 'size-8 max-[720px]:size-11';
   const remove = () => {
     dropOwn(lesson.id);
     onRemoved(lesson);
@@ -71,14 +67,14 @@ function OwnLesson({ lesson, onRemoved }: { lesson: Lesson; onRemoved: (lesson: 
         <span className="block font-semibold">{title}</span>
         <span className="block text-small text-t2">{lesson.about}</span>
       </button>
-      <IconButton icon={Pencil} name={t`Change ${title}`} onClick={() => editOwn(lesson.id)} className={icon} />
-      <IconButton
+      <Button variant="quiet" icon={Pencil} aria-label={t`Edit ${title}`} onClick={() => editOwn(lesson.id)} />
+      <Button
+        variant="quiet"
         icon={Download}
-        name={t`Save ${title} as a file`}
+        aria-label={t`Save ${title} as a file`}
         onClick={() => saveAsFile(lesson)}
-        className={icon}
       />
-      <IconButton icon={Trash2} name={t`Remove ${title}`} onClick={remove} className={icon} />
+      <Button variant="quiet" icon={Trash2} aria-label={t`Remove ${title}`} onClick={remove} />
     </li>
   );
 }
@@ -93,20 +89,18 @@ function RecordForm({ onFailure }: { onFailure: (words: string) => void }) {
     recordLesson(starts.find(({ name }) => name === from) ?? null).catch((error: Error) => onFailure(error.message));
   };
   return (
-    <form onSubmit={submit} className="flex flex-wrap items-end gap-2">
-      <button type="submit" className={button}>
-        {t`Make a lesson`}
-      </button>
+    <form onSubmit={submit} className="flex flex-wrap items-center gap-2">
+      <Button type="submit">{t`Make a lesson`}</Button>
       <label htmlFor={id} className="flex h-9 items-center text-t2 max-[720px]:h-11">
-        {t`that begins in`}
+        {t`Starting from:`}
       </label>
       <select
         id={id}
         value={from}
         onChange={(event) => setFrom(event.target.value)}
-        className="h-9 min-w-0 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
+        className="h-8 min-w-0 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
       >
-        <option value={here}>{t`the world as it stands`}</option>
+        <option value={here}>{t`The current cluster`}</option>
         {starts.map(({ name, title }) => (
           <option key={name} value={name}>
             {title}
@@ -132,7 +126,7 @@ function OpenFile({ onFailure }: { onFailure: (words: string) => void }) {
         type="file"
         accept="application/json,.json"
         onChange={(event) => void open(event)}
-        className="block w-full text-small text-t2 file:mr-3 file:h-9 file:rounded-control file:border file:border-solid file:border-line2 file:bg-transparent file:px-3 file:text-t1 max-[720px]:file:h-11"
+        className="block w-full text-small text-t2 file:mr-3 file:h-8 file:rounded-control file:border file:border-solid file:border-line2 file:bg-transparent file:px-3 file:text-t1 max-[720px]:file:h-11"
       />
     </label>
   );
