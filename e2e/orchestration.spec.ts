@@ -1,16 +1,16 @@
-/** The Orchestration lens: slots as lanes, an update that goes through them, the scheduler's receipt, and the way back in time. */
+/** The Scheduler view: decisions, the task history and node heartbeats. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
+import { expectCleanLayout, laptopSizes, phoneSize } from './layout-checks.ts';
 import { test } from './swarm-page.ts';
 
 test('an update goes through the slots, two at a time; what failed is replaced', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
-  await swarm.leaveText();
-  await page.keyboard.press('4');
+  await swarm.view('Scheduler').click();
   const lane = (slot: number) => page.getByRole('button', { name: new RegExp(`^web\\.${slot}: `) });
   await expect(lane(6)).toBeVisible();
-  await expect(lane(1)).toHaveAccessibleName(/^web\.1: running on node\d$/);
+  await expect(lane(1)).toHaveAccessibleName(/^web\.1: Running on node\d$/);
 
   const command = 'docker service update -d --image nginx:1.27 --update-parallelism 2 --update-delay 3s web';
   await page.evaluate((line) => window.swarmscope.run('node1', line), command);
@@ -20,13 +20,13 @@ test('an update goes through the slots, two at a time; what failed is replaced',
     const names = await page
       .getByRole('button', { name: /^web\.\d: / })
       .evaluateAll((all) => all.map((one) => one.ariaLabel));
-    return names.filter((name) => name?.includes(', then ')).length;
+    return names.filter((name) => name?.includes('; ')).length;
   };
   await expect.poll(changing).toBe(2);
   await swarm.advance(40);
   await swarm.painted();
-  await expect(page.getByText('completed update completed')).toBeVisible();
-  await expect(page.getByRole('complementary', { name: 'The scheduler' })).toContainText(/A place for web\.\d/);
+  await expect(page.getByText('update completed', { exact: true })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Scheduling decision' })).toContainText(/Why web\.\d went to node\d/);
 
   await lane(3).click();
   await expect(swarm.selected).toContainText('web.3');
@@ -37,34 +37,62 @@ test('an update goes through the slots, two at a time; what failed is replaced',
   );
   await swarm.advance(12);
   await swarm.painted();
-  await expect(lane(3)).toHaveAccessibleName(/failed on node\d, then running on node\d$/);
+  await expect(lane(3)).toHaveAccessibleName(/Failed on node\d; Running on node\d$/);
 });
 
-test('a global service has a lane for each machine; nothing serious for axe', async ({ swarm }) => {
+test('a global service has a lane for each node; nothing serious for axe', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await page.evaluate(() =>
     window.swarmscope.run('node1', 'docker service create -d --name agent --mode global redis:7'),
   );
   await swarm.advance(10);
-  await page.getByRole('tab', { name: 'Orchestration' }).click();
+  await page.getByRole('tab', { name: 'Scheduler' }).click();
   await page.getByRole('button', { name: /^agent 5\/5/ }).click();
-  await expect(page.getByRole('button', { name: 'node5: running on node5' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'node5: Running on node5' })).toBeVisible();
   const { violations } = await new AxeBuilder({ page }).analyze();
   expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical').map(({ id }) => id)).toEqual(
     [],
   );
 });
 
-test('a machine that falls silent misses heartbeats, until it is Down', async ({ swarm }) => {
+test('a node that misses heartbeats counts down to Down', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
-  await page.keyboard.press('4');
+  await swarm.view('Scheduler').click();
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
   await swarm.advance(11);
-  const ladder = page.getByRole('region', { name: 'Stage' }).locator('text');
-  await expect(ladder.filter({ hasText: /^node5\s*Down in \d+ s$/ })).toBeVisible();
-  await expect(page.getByRole('region', { name: 'Stage' }).locator('circle')).toHaveCount(2);
+  await page.getByRole('tab', { name: 'Node heartbeats' }).click();
+  const chart = page.getByRole('region', { name: 'Node heartbeats' });
+  await expect(chart.getByRole('button', { name: /^node5 Down in \d+ s$/ })).toBeVisible();
+  await expect(chart.locator('[data-missed]')).toHaveCount(2);
   await swarm.advance(8);
-  await expect(ladder.filter({ hasText: /^node5\s*Down$/ })).toBeVisible();
+  await expect(chart.getByRole('button', { name: 'node5 Down', exact: true })).toBeVisible();
 });
+
+test('a task without a suitable node is explained, and the filter narrows services and nodes', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open('./?lens=orchestration');
+  await swarm.run('node1', 'docker service create -d --name gpu --constraint node.labels.gpu==yes redis:7');
+  await swarm.advance(2);
+  await page.getByRole('button', { name: 'Filter', exact: true }).click();
+  await page.keyboard.type('gpu node2');
+  await page.keyboard.press('Enter');
+  const decision = page.getByRole('region', { name: 'Scheduling decision' });
+  await expect(decision).toContainText('Why gpu.1 has no node');
+  await expect(decision).toContainText('Eligible nodes: 0 of 5');
+  await expect(decision.locator('tbody tr')).toHaveText([/^node2Constraints: The task requires node.labels.gpu==yes/]);
+  await expect(page.getByRole('button', { name: /^web 6/ })).toBeHidden();
+});
+
+for (const start of ['first-swarm', 'voting-app', '10x40']) {
+  test(`nothing overlaps or is cut off in ${start}`, async ({ swarm }) => {
+    await swarm.open(`./?lens=orchestration&start=${start}`);
+    await swarm.advance(20);
+    await expect(swarm.page.getByRole('region', { name: 'Scheduling decision' })).toContainText('Rank');
+    for (const size of [...laptopSizes, phoneSize]) {
+      await swarm.page.setViewportSize(size);
+      await expectCleanLayout(swarm.page.locator('#stage'), `${size.width} px`, { mayScroll: true });
+    }
+  });
+}

@@ -13,8 +13,8 @@ import { Overview } from '../views/overview/overview-view.tsx';
 
 /** Loaded on demand. */
 const SideBySide = part(() => import('../features/comparison/side-by-side.tsx'));
-const Stage = part(() => import('../views/canvas/stage.tsx'));
 const ApplicationView = part(() => import('../views/application/application-view.tsx'));
+const RaftView = part(() => import('../views/raft/raft-view.tsx'));
 const NetworkView = part(() => import('../views/network/network-view.tsx'));
 const CutStrip = part(() => import('../views/canvas/tools/cut-strip.tsx'));
 const ViewOverlays = part(() => import('../views/canvas/view-overlays.tsx'));
@@ -56,6 +56,10 @@ export function StageView() {
       leave();
     };
   }, [afterPicture]);
+  useEffect(() => {
+    // The Raft view's sequence chart also shows the messages from before it was opened.
+    if (afterPicture) void retrying(() => import('../views/raft/message-log.ts')).then((log) => log.startMessageLog());
+  }, [afterPicture]);
   useEffect(noteStage, []);
   return (
     <div className="relative flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
@@ -94,7 +98,7 @@ function CurrentView() {
       return <ApplicationView />;
 
     case 'raft':
-      return <Stage />;
+      return <RaftView />;
 
     case 'network':
       return <NetworkView />;

@@ -5,6 +5,11 @@ export interface Point {
   y: number;
 }
 
+export interface Box extends Point {
+  w: number;
+  h: number;
+}
+
 /** Zoom and pan: screen = world * k + (x, y). */
 export interface View {
   k: number;

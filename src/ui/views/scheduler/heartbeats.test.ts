@@ -1,9 +1,9 @@
-/** The ladder of heartbeats: which rungs there are, and what a silent one says. */
+/** The ladder of heartbeats: which rows there are, and what a silent one says. */
 import { expect, it } from 'vitest';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Beat } from '../../state/pulse.ts';
-import { rungWords } from './heartbeat-ladder.tsx';
-import { heartbeatRungs } from './heartbeats.ts';
+import { rowWords } from './heartbeat-ladder.tsx';
+import { heartbeatRows } from './heartbeats.ts';
 
 const SECOND = 1_000_000;
 const swarm = (count: number, silent: string): Snapshot => {
@@ -31,16 +31,16 @@ it('has the beats that agents sent, and rings for those that were missed', () =>
     beat('node3', 21, { lost: 'cut' }),
     beat('node2', 22, { isRaft: true }),
   ];
-  const rungs = heartbeatRungs(swarm(3, 'node2'), beats, 10 * SECOND);
-  expect(rungs.map(({ machine, beats }) => [machine, beats.map(({ at, isLost }) => [at / SECOND, isLost])])).toEqual([
+  const rows = heartbeatRows(swarm(3, 'node2'), beats, 10 * SECOND);
+  expect(rows.map(({ machine, beats }) => [machine, beats.map(({ at, isLost }) => [at / SECOND, isLost])])).toEqual([
     ['node1', []],
     ['node2', [[20, false]]],
     ['node3', [[21, true]]],
   ]);
-  expect(rungs.map(({ grace }) => grace?.missed.map((at) => at / SECOND))).toEqual([undefined, [25, 30], undefined]);
-  expect(rungs.map((rung) => rungWords(rung, 31 * SECOND))).toEqual(['', 'Down in 4 s', '']);
+  expect(rows.map(({ grace }) => grace?.missed.map((at) => at / SECOND))).toEqual([undefined, [25, 30], undefined]);
+  expect(rows.map((row) => rowWords(row, 31 * SECOND))).toEqual(['', 'Down in 4 s', '']);
 });
 
 it('of many machines only the silent ones', () => {
-  expect(heartbeatRungs(swarm(50, 'node17'), [], 0).map(({ machine }) => machine)).toEqual(['node17']);
+  expect(heartbeatRows(swarm(50, 'node17'), [], 0).map(({ machine }) => machine)).toEqual(['node17']);
 });

@@ -1,26 +1,30 @@
 /**
- * Heartbeats of the agents, machine by machine: those that were sent, and of a node that is silent those that its manager has missed. Three in a
- * row, six after a change of leaders, and it counts as Down. `swarmkit: manager/dispatcher/dispatcher.go`
+ * Lists the heartbeats that each agent sent, and those that the dispatcher missed. A node is marked Down after three missed
+ * heartbeats, or six after an election. Source: SwarmKit `manager/dispatcher/dispatcher.go`.
  */
 import type { Micros } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Beat } from '../../state/pulse.ts';
 
-/** Of more machines only the silent ones are shown, as many. */
+/** In a cluster with more nodes than this, only those that miss heartbeats are shown. */
 const MOST = 7;
 
-export interface Rung {
+export interface HeartbeatRow {
   machine: string;
   beats: readonly { at: Micros; isLost: boolean }[];
-  /** When beats were due that did not come, and when the node counts as Down; null while it is heard. */
+  /** When the missed heartbeats were due, and when the node will be marked Down. Null while heartbeats arrive. */
   grace: { missed: readonly Micros[]; downAt: Micros } | null;
-  /** Its agent talks to the manager on the same machine: there is nothing to see on a wire. */
+  /** Its agent reports to the manager on the same node, so no heartbeat crosses the network. */
   isOwn: boolean;
   isDown: boolean;
 }
 
-/** The rungs to show, in the order in which the machines were made. */
-export function heartbeatRungs({ nodes, machines, now }: Snapshot, beats: readonly Beat[], from: Micros): Rung[] {
+/** Returns one row per node, in the order of their creation. */
+export function heartbeatRows(
+  { nodes, machines, now }: Snapshot,
+  beats: readonly Beat[],
+  from: Micros,
+): HeartbeatRow[] {
   const isShown = nodes.length <= MOST ? () => true : ({ silence }: Snapshot['nodes'][number]) => silence !== undefined;
   const byMachine = new Map<string, { at: Micros; isLost: boolean }[]>();
   for (const { at, from: machine, isRaft, lost } of beats) {
@@ -33,7 +37,7 @@ export function heartbeatRungs({ nodes, machines, now }: Snapshot, beats: readon
   return machines
     .flatMap((machine) => {
       const node = nodeOf.get(machine.name);
-      // Of a real swarm nobody sees them.
+      // A real swarm does not expose its heartbeats.
       if (!node || machine.known === 'node' || !isShown(node)) return [];
       const { silence } = node;
       return {

@@ -76,7 +76,7 @@ describe('a slot as a lane', () => {
     expect(old).toMatchObject({ end: { state: 'shutdown', at: 34 }, isNew: false });
     expect(next).toMatchObject({ isNew: true, isBeside: true });
     expect(lanes[0]!.isChanging).toBe(true);
-    expect(marks.map(({ text }) => text)).toEqual(['changed: image']);
+    expect(marks.map(({ text }) => text)).toEqual(['New image']);
   });
 
   it('tells a new number of replicas from a new spec', () => {

@@ -1,17 +1,16 @@
 /**
- * A service as lanes: a row for each slot (of a global service: for each machine), in it the tasks that have filled it, one after the
- * other or, while one starts first, beside each other; each task a bar of the states it has been in. Made of the trace, and
- * for what the page no longer remembers of the task's own row.
+ * Arranges a service's tasks in lanes: one per slot, or one per node for a global service. Each task is a bar of the states that
+ * it went through, built from the trace, or from the snapshot where the trace no longer reaches back.
  */
 import { t } from '@lingui/core/macro';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { ServiceView, Snapshot, TaskStateName, TaskView } from '../../../protocol/snapshot.ts';
-import { reasonText } from '../../narration/reason-text.ts';
+import { taskReasonText } from '../../narration/reasons.ts';
 
-/** How a state is drawn: on paper only; an agent works on it; it runs; wanted down and not yet ended. */
+/** How a state is drawn: not on a node yet, being started by an agent, running, or running with desired state Shutdown. */
 export type Phase = 'planned' | 'working' | 'running' | 'stopping';
 
-/** A part of a bar. `to` null: it goes on. */
+/** A part of a bar. `to` is null while it continues. */
 export interface Stretch {
   phase: Phase;
   state: TaskStateName;
@@ -23,14 +22,14 @@ export interface Stretch {
 export interface Bar {
   task: string;
   machine: string | null;
-  /** Made after the service was last changed. */
+  /** It was created after the last change of the service's image or a forced update. */
   isNew: boolean;
   stretches: Stretch[];
   /** How it ended. */
   end: { state: TaskStateName; at: Micros } | null;
-  /** Why it was made, in the orchestrator's words. */
+  /** Why the orchestrator created it. */
   why: string;
-  /** Starts beside another one of its slot: it is drawn in the lower half. */
+  /** It overlaps its predecessor in time, so it is drawn in the lower half of the row. */
   isBeside: boolean;
 }
 
@@ -43,7 +42,7 @@ export interface Lane {
   isChanging: boolean;
 }
 
-/** Something that was done to the service. */
+/** A change to the service, marked on the time axis. */
 export interface Mark {
   at: Micros;
   text: string;
@@ -59,29 +58,29 @@ const planned: readonly TaskStateName[] = ['new', 'allocated', 'pending', 'assig
 const working: readonly TaskStateName[] = ['accepted', 'preparing', 'ready', 'starting'];
 const ended: readonly TaskStateName[] = ['complete', 'shutdown', 'failed', 'rejected', 'orphaned', 'remove'];
 
-/** What is known of a task while the events are gone through. */
-interface Story {
+/** Collects the facts about one task while the events are replayed. */
+interface History {
   task: string;
   slot: number;
   machine: string | null;
   why: string;
   createdAt: Micros;
   changes: { state: TaskStateName; at: Micros }[];
-  /** `changes` is what the task's row says of its last state; the trace says it of all that it knows. */
+  /** `changes` holds only the snapshot's latest state, because no event for the task has been seen yet. */
   isFromRow: boolean;
   wantedDownAt: Micros | null;
   goneAt: Micros | null;
 }
 
-/** The lanes of a service from `from` on. `events`: in their order, up to now. */
+/** Returns the lanes of a service from the time `from` on. `events` must be in order. */
 export function slotLanes(
   snapshot: Pick<Snapshot, 'tasks'>,
   service: ServiceView,
   events: readonly TraceEvent[],
   from: Micros,
 ): SlotLanes {
-  const stories = new Map<string, Story>();
-  for (const task of snapshot.tasks) if (task.serviceId === service.id) stories.set(task.id, ofRow(task));
+  const histories = new Map<string, History>();
+  for (const task of snapshot.tasks) if (task.serviceId === service.id) histories.set(task.id, ofRow(task));
   const ref = `service:${service.id}`;
   const marks: Mark[] = [];
   let changedAt = Number.NEGATIVE_INFINITY;
@@ -89,17 +88,17 @@ export function slotLanes(
     if (!event.objects.some((object) => object === ref)) continue;
     const mark = markOf(event);
     if (mark) marks.push(mark);
-    if (event.kind === 'service.updated' && isNewSpec(event)) changedAt = event.at;
-    tell(stories, event);
+    if (event.kind === 'service.updated' && (event.data.image || event.data.forced)) changedAt = event.at;
+    applyEvent(histories, event);
   }
   const global = service.mode.startsWith('global');
   const lanes = new Map<string, Lane>();
-  for (const story of [...stories.values()].sort((a, b) => a.createdAt - b.createdAt)) {
-    const end = endOf(story);
+  for (const history of [...histories.values()].sort((a, b) => a.createdAt - b.createdAt)) {
+    const end = endOf(history);
     if (end && end.at < from) continue;
-    const key = global ? (story.machine ?? t`no machine yet`) : String(story.slot);
+    const key = global ? (history.machine ?? t`No node yet`) : String(history.slot);
     const lane = lanes.get(key) ?? { key, label: global ? key : `${service.name}.${key}`, bars: [], isChanging: false };
-    lane.bars.push(barOf(story, end, story.createdAt >= changedAt, lane.bars));
+    lane.bars.push(barOf(history, end, history.createdAt >= changedAt, lane.bars));
     lanes.set(key, lane);
   }
   for (const lane of lanes.values()) lane.isChanging = isChanging(lane);
@@ -111,22 +110,23 @@ export function slotLanes(
 
 const compareKeys = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
 
-function ofRow({ id, slot, machine, createdAt, state, since }: TaskView): Story {
+function ofRow({ id, slot, machine, createdAt, state, since }: TaskView): History {
   const changes = state === 'new' ? [] : [{ state, at: since }];
   return { task: id, slot, machine, why: '', createdAt, changes, isFromRow: true, wantedDownAt: null, goneAt: null };
 }
 
-function tell(stories: Map<string, Story>, event: TraceEvent): void {
+function applyEvent(histories: Map<string, History>, event: TraceEvent): void {
   const id = event.objects.find((object) => object.startsWith('task:'))?.slice('task:'.length);
   if (!id) return;
-  const { data, at, kind } = event;
-  const known = stories.get(id);
-  if (kind === 'task.created') {
-    stories.set(id, {
+  const { at } = event;
+  const known = histories.get(id);
+  if (event.kind === 'task.created') {
+    const { slot, reasonCode } = event.data;
+    histories.set(id, {
       task: id,
-      slot: Number(data?.slot ?? 0),
+      slot,
       machine: known?.machine ?? null,
-      why: reasonText(String(data?.why ?? '')),
+      why: reasonCode ? taskReasonText(reasonCode) : '',
       createdAt: at,
       changes: [],
       isFromRow: false,
@@ -136,34 +136,32 @@ function tell(stories: Map<string, Story>, event: TraceEvent): void {
     return;
   }
   if (!known) return;
-  if (kind === 'task.state') {
-    const state = data?.state as TaskStateName;
+  if (event.kind === 'task.state') {
+    const { state, from, since = known.createdAt, hostname } = event.data;
     if (known.isFromRow) {
+      // The trace starts after the task was created.
       known.isFromRow = false;
-      // The trace begins in the middle of its life.
-      const { from, since = known.createdAt } = (data ?? {}) as { from?: TaskStateName; since?: Micros };
       known.changes = from === undefined || from === 'new' ? [] : [{ state: from, at: since }];
     }
     known.changes.push({ state, at });
-    if (typeof data?.hostname === 'string') known.machine = data.hostname;
-  } else if (kind === 'task.desired' && isDown(data?.to)) known.wantedDownAt ??= at;
-  else if (kind === 'task.removed' || kind === 'task.reaped') known.goneAt = at;
+    known.machine = hostname ?? known.machine;
+  } else if (event.kind === 'task.desired' && isDown(event.data.to)) known.wantedDownAt ??= at;
+  else if (event.kind === 'task.removed' || event.kind === 'task.reaped') known.goneAt = at;
 }
 
-const isDown = (state: unknown): boolean => state === 'shutdown' || state === 'remove';
+const isDown = (state: TaskStateName): boolean => state === 'shutdown' || state === 'remove';
 
-function endOf({ changes, goneAt }: Story): Bar['end'] {
+function endOf({ changes, goneAt }: History): Bar['end'] {
   const end = changes.find(({ state }) => ended.includes(state));
   if (end) return end;
   return goneAt === null ? null : { state: 'remove', at: goneAt };
 }
 
-function barOf(story: Story, end: Bar['end'], isNew: boolean, before: readonly Bar[]): Bar {
-  const { task, machine, why, createdAt, wantedDownAt } = story;
+function barOf(history: History, end: Bar['end'], isNew: boolean, before: readonly Bar[]): Bar {
+  const { task, machine, why, createdAt, wantedDownAt } = history;
   const stretches: Stretch[] = [];
   const add = (state: TaskStateName, from: Micros, to: Micros | null): void => {
     const phase = phaseOf(state);
-    // A task that runs and is wanted down is another sight than one that runs.
     const cut =
       phase === 'running' && wantedDownAt !== null && (to === null || wantedDownAt < to) ? wantedDownAt : null;
     if (cut === null) stretches.push({ phase, state, from, to });
@@ -172,13 +170,12 @@ function barOf(story: Story, end: Bar['end'], isNew: boolean, before: readonly B
       stretches.push({ phase: 'stopping', state, from: Math.max(cut, from), to });
     }
   };
-  const steps = [{ state: 'new' as const, at: createdAt }, ...story.changes];
+  const steps = [{ state: 'new' as const, at: createdAt }, ...history.changes];
   steps.forEach(({ state, at }, index) => {
     const to = steps[index + 1]?.at ?? end?.at ?? null;
     if (!ended.includes(state) && (to === null || to > at)) add(state, at, to);
   });
   const last = before.at(-1);
-  // As long as the one before it is not wanted down, it starts beside it.
   const isBeside = last !== undefined && !last.isBeside && (last.end === null || last.end.at > createdAt);
   return { task, machine, isNew, stretches, end, why, isBeside };
 }
@@ -188,7 +185,7 @@ function phaseOf(state: TaskStateName): Phase {
   return working.includes(state) ? 'working' : 'running';
 }
 
-/** The newest task is not running yet, or another one is still on its way out. */
+/** Returns true if the newest task is not running yet, or an older one has not stopped yet. */
 function isChanging({ bars }: Lane): boolean {
   const open = bars.filter(({ end }) => end === null);
   if (open.length > 1) return true;
@@ -196,30 +193,27 @@ function isChanging({ bars }: Lane): boolean {
   return phase !== undefined && phase !== 'running';
 }
 
-function isNewSpec({ data }: TraceEvent): boolean {
-  const { name: _, replicas: __, ...changes } = (data ?? {}) as Record<string, unknown>;
-  return Object.keys(changes).length > 0;
+function markOf(event: TraceEvent): Mark | null {
+  const text = markText(event);
+  return text === null ? null : { at: event.at, event: event.id, text };
 }
 
-function markOf(event: TraceEvent): Mark | null {
-  const { data, at, id } = event;
+function markText(event: TraceEvent): string | null {
   switch (event.kind) {
     case 'service.created':
-      return { at, event: id, text: t`created` };
-    case 'service.updated':
-      return {
-        at,
-        event: id,
-        text: t`changed: ${
-          Object.keys(data ?? {})
-            .filter((key) => key !== 'name')
-            .join(', ') || t`anew`
-        }`,
-      };
+      return t`Created`;
+    case 'service.updated': {
+      if (event.data.image) return t`New image`;
+      if (event.data.forced) return t`Forced update`;
+      const replicas = event.data.replicas?.to;
+      return replicas === undefined ? t`Updated` : t`Scaled to ${replicas}`;
+    }
     case 'service.update-status':
-      // That the change is being carried out goes without saying.
-      if (data?.state === 'updating') return null;
-      return { at, event: id, text: String(data?.state ?? '').replaceAll('_', ' ') };
+      if (event.data.state === 'completed') return t`Update completed`;
+      if (event.data.state === 'paused') return t`Update paused`;
+      if (event.data.state === 'rollback_started') return t`Rollback started`;
+      if (event.data.state === 'rollback_paused') return t`Rollback paused`;
+      return event.data.state === 'rollback_completed' ? t`Rollback completed` : null;
     default:
       return null;
   }

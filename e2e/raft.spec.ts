@@ -1,0 +1,73 @@
+/** The Raft view: the ring, the message sequence chart and the replicated log. */
+import AxeBuilder from '@axe-core/playwright';
+import { expect } from '@playwright/test';
+import { expectCleanLayout, laptopSizes, phoneSize } from './layout-checks.ts';
+import { test } from './swarm-page.ts';
+
+test('killing the leader runs down the timers and shows the election as a sequence', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open('./?lens=raft');
+  const status = page.locator('[data-raft-status]');
+  await expect(status).toContainText('node1 leads term 2');
+  await page.getByRole('button', { name: 'Kill node1' }).click();
+  await expect(page.getByRole('button', { name: 'node1, Powered off' })).toBeVisible();
+  await expect(status).toHaveText('No leader2 of 3 running, quorum is 2');
+
+  const secondsLeft = async () => Number.parseFloat(await page.locator('[data-election-timer]').first().innerText());
+  const before = await secondsLeft();
+  await swarm.advance(4);
+  await expect.poll(secondsLeft).toBeLessThan(before - 3);
+
+  await swarm.advanceUntil('a new leader', ({ quorum }) => Boolean(quorum?.leader));
+  const leader = await swarm.leader();
+  await expect(status).toContainText(`${leader} leads term 3`);
+  await expect(page.getByRole('region', { name: 'Message sequence chart' }).getByRole('listitem')).toContainText([
+    'node1: Powered off',
+    `${leader}: Candidate, term 3`,
+    new RegExp(`RequestVote, term 3.*from ${leader} to node1, lost`),
+    'Vote granted',
+    `${leader}: Leader, 2 of 3 votes`,
+  ]);
+  const { violations } = await new AxeBuilder({ page }).include('#stage').analyze();
+  expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')).toEqual([]);
+
+  await page.getByRole('tab', { name: 'Replicated log' }).click();
+  const row = page.getByRole('region', { name: 'Replicated log' }).getByRole('row', { name: /^node1/ });
+  await expect(row).toContainText('No reply for');
+  await expect(row).not.toContainText('Term 3');
+  await page.getByRole('button', { name: 'Start node1' }).click();
+  await swarm.advance(15);
+  await expect(page.getByRole('button', { name: 'node1, Follower, term 3' })).toBeVisible();
+  await expect(row).toContainText('Term 3');
+});
+
+test('a manager can be selected, has a context menu, and its links can be cut', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open('./?lens=raft');
+  await page.locator('[data-link="node2 node3"]').click();
+  await expect(page.getByRole('slider', { name: 'Delay' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await page.evaluate(() => window.swarmscope.fault('link-cut', 'node2', 'node3'));
+  await expect(page.locator('[data-link="node2 node3"]')).toHaveAttribute('data-state', 'cut');
+  await swarm.clickOn('machine:node2', 'right');
+  await page.getByRole('menuitem', { name: /^Disconnect/ }).click();
+  await expect(swarm.object('machine:node2')).toContainText('Disconnected');
+  await swarm.clickOn('machine:node3');
+  await expect(swarm.selected).toContainText('node3');
+});
+
+for (const managers of [1, 3, 5, 7]) {
+  test(`nothing overlaps or is cut off with ${managers} managers`, async ({ swarm }) => {
+    const { page } = swarm;
+    await swarm.open(`./?lens=raft&start=${managers}+0`);
+    await page.getByRole('button', { name: 'Kill node1' }).click();
+    await swarm.advance(20);
+    for (const size of laptopSizes) {
+      await page.setViewportSize(size);
+      await expectCleanLayout(page.getByRole('region', { name: 'Managers' }), `the ring at ${size.width}`);
+      await expectCleanLayout(page.locator('#stage'), `the view at ${size.width}`, { mayScroll: true });
+    }
+    await page.setViewportSize(phoneSize);
+    await expectCleanLayout(page.locator('#stage'), 'a phone', { mayScroll: true, smallestTarget: 44 });
+  });
+}

@@ -1,0 +1,53 @@
+/** Names of Raft roles and messages, as in the Raft paper. */
+import { plural, t } from '@lingui/core/macro';
+import type { ManagerStatus } from './managers.ts';
+import type { MessageType } from './message-log.ts';
+
+export function statusLabel(status: ManagerStatus): string {
+  switch (status) {
+    case 'leader':
+      return t`Leader`;
+    case 'candidate':
+      return t`Candidate`;
+    case 'follower':
+      return t`Follower`;
+    case 'off':
+      return t`Powered off`;
+    case 'stopped':
+      return t`Stopped`;
+    case 'locked':
+      return t`Locked`;
+    case 'paused':
+      return t`Paused`;
+    case 'starting':
+      return t`Starting`;
+  }
+}
+
+/** `entries` is the number of log entries in an AppendEntries, where it is known. */
+export function messageLabel(type: MessageType, ok: boolean | undefined, entries = 0): string {
+  switch (type) {
+    case 'vote-request':
+      return 'RequestVote';
+    case 'pre-vote-request':
+      return 'PreVote';
+    case 'vote-reply':
+      return ok ? t`Vote granted` : t`Vote denied`;
+    case 'pre-vote-reply':
+      return ok ? t`Pre-vote granted` : t`Pre-vote denied`;
+    case 'append':
+      return entries > 0
+        ? plural(entries, { one: 'AppendEntries (# entry)', other: 'AppendEntries (# entries)' })
+        : 'AppendEntries';
+    case 'append-reply':
+      return ok ? t`Appended` : t`Log mismatch`;
+    case 'heartbeat':
+      return t`Heartbeat`;
+    case 'heartbeat-reply':
+      return t`Heartbeat reply`;
+    case 'snapshot':
+      return 'InstallSnapshot';
+    case 'timeout-now':
+      return 'TimeoutNow';
+  }
+}

@@ -1,0 +1,83 @@
+/** Reads the managers and the state of their election from a snapshot. */
+import type { Micros } from '../../../protocol/events.ts';
+import type { MachineView, RaftRole, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
+
+/** A manager's Raft role, or the reason why it runs no Raft. */
+export type ManagerStatus = RaftRole | 'off' | 'stopped' | 'locked' | 'paused' | 'starting';
+
+export interface Manager {
+  name: string;
+  status: ManagerStatus;
+  connected: boolean;
+  raft: RaftView | null;
+}
+
+/** A candidate's votes, or the managers that a leader still hears. */
+export interface Tally {
+  yes: readonly string[];
+  no: readonly string[];
+  members: readonly string[];
+  quorum: number;
+}
+
+/** Returns the managers and any other members of the Raft configuration, in the order of their creation. */
+export function managersOf({ machines, quorum }: Pick<Snapshot, 'machines' | 'quorum'>): Manager[] {
+  const members = new Set(quorum?.members.map(({ machine }) => machine));
+  return machines
+    .filter(({ name, role }) => role === 'manager' || members.has(name))
+    .map((machine) => ({
+      name: machine.name,
+      status: statusOf(machine),
+      connected: machine.cable,
+      raft: machine.raft,
+    }));
+}
+
+function statusOf({ power, daemon, swarm, troubles, raft }: MachineView): ManagerStatus {
+  if (!power) return 'off';
+  if (daemon === 'starting') return 'starting';
+  if (swarm === 'locked') return 'locked';
+  if (troubles?.paused) return 'paused';
+  if (daemon === 'running' && raft) return raft.role;
+  return daemon === 'running' && swarm === 'pending' ? 'starting' : 'stopped';
+}
+
+export const isRunning = ({ status }: Manager): boolean =>
+  status === 'leader' || status === 'candidate' || status === 'follower';
+
+/** Returns the manager with this role in the highest term. A partition can leave a stale one in a lower term. */
+export function newestWithRole(managers: readonly Manager[], role: RaftRole): (Manager & { raft: RaftView }) | null {
+  let newest: (Manager & { raft: RaftView }) | null = null;
+  for (const manager of managers) {
+    const { status, raft } = manager;
+    if (status === role && raft && raft.term > (newest?.raft.term ?? -1)) newest = { ...manager, raft };
+  }
+  return newest;
+}
+
+export const quorumOf = (members: number): number => Math.floor(members / 2) + 1;
+
+export function voteTally({ votesGranted, votesRejected, members }: RaftView): Tally {
+  return { yes: votesGranted, no: votesRejected, members, quorum: quorumOf(members.length) };
+}
+
+/** A follower answers every heartbeat, so two missed answers mean that the leader has lost contact. */
+export const SILENCE: Micros = 2_200_000;
+
+/** Counts the leader and the followers that answer its heartbeats. */
+export function contactTally(leader: string, { peers, members }: RaftView, now: Micros): Tally {
+  const answers = (name: string): boolean =>
+    name === leader || peers.some(({ machine, lastHeard }) => machine === name && now - lastHeard <= SILENCE);
+  return {
+    yes: members.filter(answers),
+    no: members.filter((name) => !answers(name)),
+    members,
+    quorum: quorumOf(members.length),
+  };
+}
+
+/** Returns the time until a follower or candidate starts an election, or null if it runs no election timer. */
+export function timeLeft({ status, raft }: Manager, now: Micros): Micros | null {
+  if (!raft || (status !== 'follower' && status !== 'candidate') || raft.electionTimeout <= 0) return null;
+  return Math.max(0, Math.min(raft.electionTimeout, raft.electionTimerStarted + raft.electionTimeout - now));
+}

@@ -1,0 +1,176 @@
+/** The Raft view: the ring of managers beside the message sequence chart and the replicated log. */
+import { t } from '@lingui/core/macro';
+import { type JSX, useMemo, useRef, useState } from 'react';
+import type { Micros } from '../../../protocol/events.ts';
+import type { RaftView as RaftState } from '../../../protocol/snapshot.ts';
+import { TabList } from '../../components/tabs.tsx';
+import { useFilter, useFiltered } from '../../state/filter.ts';
+import { useWorld } from '../../state/world.ts';
+import { useElementSize } from '../canvas/element-size.ts';
+import { FilterControl } from '../canvas/filter-control.tsx';
+import { LogTable } from './log-table.tsx';
+import { type Manager, managersOf } from './managers.ts';
+import { startMessageLog } from './message-log.ts';
+import { RaftStatus } from './raft-status.tsx';
+import { Ring } from './ring.tsx';
+import { SequenceChart } from './sequence-chart.tsx';
+
+/** In a narrower region, the chart stands below the ring. */
+const TWO_COLUMNS = 820;
+/** In a taller region, the chart and the log are both shown. */
+const BOTH_PANELS = 620;
+
+startMessageLog();
+
+export default function RaftView(): JSX.Element {
+  const [root, { width, height }] = useElementSize<HTMLDivElement>();
+  const machines = useWorld((state) => state.snapshot?.machines);
+  const quorum = useWorld((state) => state.snapshot?.quorum ?? null);
+  // Followers count as silent after two seconds, so half-second steps are precise enough.
+  const now = useWorld((state) => Math.floor((state.snapshot?.now ?? 0) / 500_000) * 500_000);
+  const managers = useMemo(() => managersOf({ machines: machines ?? [], quorum }), [machines, quorum]);
+  const isWide = width >= TWO_COLUMNS;
+  return (
+    <div ref={root} data-view="raft" className={`h-full bg-stage ${isWide ? 'flex' : 'overflow-y-auto'}`}>
+      {managers.length === 0 ? (
+        <div className="grid size-full place-content-center gap-2 px-6 text-center">
+          <p className="text-large font-semibold">{t`There are no managers yet.`}</p>
+          <p className="text-t2">{t`Run docker swarm init to create the first one.`}</p>
+        </div>
+      ) : (
+        width > 0 && (
+          <>
+            <RingPanel managers={managers} now={now} isWide={isWide} />
+            <Details
+              managers={managers}
+              now={now}
+              width={isWide ? width * 0.48 : width}
+              showsBoth={isWide && height >= BOTH_PANELS}
+              className={isWide ? 'w-[48%] border-l' : 'h-[min(100%,440px)] min-h-72 border-t'}
+            />
+          </>
+        )
+      )}
+    </div>
+  );
+}
+
+function RingPanel({ managers, now, isWide }: { managers: Manager[]; now: Micros; isWide: boolean }): JSX.Element {
+  const [area, { width, height }] = useElementSize<HTMLDivElement>();
+  const matching = new Set(useFiltered((snapshot) => snapshot?.machines)?.map(({ name }) => name));
+  const isFiltered = useFilter((state) => state.text.trim() !== '');
+  return (
+    <section aria-label={t`Managers`} className={`flex min-w-0 flex-col ${isWide ? 'flex-1' : ''}`}>
+      <div className="flex flex-none items-center justify-between pr-2">
+        <RaftStatus managers={managers} now={now} />
+        {isFiltered && <FilterControl />}
+      </div>
+      <div ref={area} className={isWide ? 'min-h-0 flex-1 overflow-auto' : 'overflow-x-auto'}>
+        {width > 0 && <Ring managers={managers} matching={matching} width={width} height={isWide ? height : 290} />}
+      </div>
+      <Legend />
+    </section>
+  );
+}
+
+function Legend(): JSX.Element {
+  const item = 'flex items-center gap-1.5';
+  return (
+    <ul
+      aria-label={t`Legend`}
+      className="flex flex-none flex-wrap justify-center gap-x-4 px-4 pb-1 text-caption text-t2"
+    >
+      <li className={item}>
+        <span className="size-3.5 rotate-45 rounded-full border-[3px] border-accent border-l-line" />
+        {t`Time left until it starts an election`}
+      </li>
+      <li className={item}>
+        <span className="size-2.5 rounded-full bg-accent" />
+        {t`Heartbeat`}
+      </li>
+      <li className={item}>
+        <span className="size-2.5 rounded-full border-2 border-accent" />
+        {t`Reply`}
+      </li>
+      <li className={item}>
+        <b aria-hidden="true" className="text-danger">
+          ✕
+        </b>
+        {t`Lost`}
+      </li>
+    </ul>
+  );
+}
+
+interface DetailsProps {
+  managers: Manager[];
+  now: Micros;
+  width: number;
+  showsBoth: boolean;
+  className: string;
+}
+
+function Details({ managers, now, width, showsBoth, className }: DetailsProps): JSX.Element {
+  const [tab, setTab] = useState<'messages' | 'log'>('messages');
+  const [collapse, setCollapse] = useState(true);
+  const logs = useLastKnownLogs(managers, now);
+  const showsChart = showsBoth || tab === 'messages';
+  const chart = <SequenceChart names={managers.map(({ name }) => name).join(' ')} collapse={collapse} />;
+  const log = <LogTable managers={managers} logs={logs} now={now} width={width} />;
+  const heading = 'flex h-8 items-center px-3 font-semibold';
+  return (
+    <div className={`flex min-w-0 flex-none flex-col border-line ${className}`}>
+      <div className="flex flex-none flex-wrap items-center justify-between pr-3">
+        {showsBoth ? (
+          <h2 className={heading}>{t`Messages`}</h2>
+        ) : (
+          <TabList
+            name={t`Raft details`}
+            tabs={[
+              { id: 'messages', label: t`Messages` },
+              { id: 'log', label: t`Replicated log` },
+            ]}
+            active={tab}
+            onChange={setTab}
+            controls="raft-details"
+            className="flex gap-4 px-3"
+            tabClass={(active) =>
+              `h-8 border-b-2 max-[720px]:h-11 ${active ? 'border-accent font-semibold' : 'border-transparent text-t2 hover:text-t1'}`
+            }
+          />
+        )}
+        {showsChart && (
+          <label className="flex min-h-6 cursor-pointer items-center gap-1.5 pl-3 text-small text-t2 max-[720px]:min-h-11">
+            <input
+              type="checkbox"
+              checked={collapse}
+              onChange={({ target }) => setCollapse(target.checked)}
+              className="size-4 accent-accent"
+            />
+            {t`Collapse repeats`}
+          </label>
+        )}
+      </div>
+      <div id="raft-details" role={showsBoth ? undefined : 'tabpanel'} className="flex min-h-0 flex-1 flex-col pt-1">
+        {showsChart ? chart : log}
+      </div>
+      {showsBoth && (
+        <div className="flex max-h-1/2 flex-none flex-col border-t border-line">
+          <h2 className={`${heading} flex-none`}>{t`Replicated log`}</h2>
+          {log}
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** Keeps each manager's last Raft state while it is down. Another cluster or a jump back in time discards them. */
+function useLastKnownLogs(managers: readonly Manager[], now: Micros): ReadonlyMap<string, RaftState> {
+  const history = useWorld((state) => `${state.worldNumber} ${state.branch}`);
+  const known = useRef({ history, now, logs: new Map<string, RaftState>() });
+  const { logs } = known.current;
+  if (known.current.history !== history || now < known.current.now) logs.clear();
+  known.current = { history, now, logs };
+  for (const { name, raft } of managers) if (raft) logs.set(name, raft);
+  return logs;
+}

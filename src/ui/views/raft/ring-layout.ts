@@ -1,0 +1,107 @@
+/** Places the managers on an ellipse, as large as the region allows, with room for each one's power button. */
+import type { Box, Point } from '../../state/geometry.ts';
+
+export interface RingPosition {
+  center: Point;
+  button: Box;
+}
+
+export interface RingLayout {
+  /** Larger than the region if the managers do not fit; the ring then scrolls. */
+  width: number;
+  height: number;
+  /** Radius of a manager, including its election timer. */
+  radius: number;
+  positions: RingPosition[];
+}
+
+const LARGEST_RADIUS = 84;
+const SMALLEST_RADIUS = 40;
+const MARGIN = 6;
+/** The timer's label sits on the lower rim and reaches this far beyond it. */
+const TIMER_LABEL = 9;
+const BUTTON_WIDTH = 72;
+const BUTTON_GAP = 6;
+/** The ellipse is at most this many times as wide as it is high, or the reverse. */
+const MAX_ASPECT = 1.9;
+
+export function layoutRing(count: number, width: number, height: number, buttonHeight: number): RingLayout {
+  for (let extra = 0; ; extra += 40) {
+    // A narrow region grows downwards first, because it scrolls that way anyway.
+    const size = { width: width + Math.max(0, extra - 320), height: height + extra };
+    for (let radius = LARGEST_RADIUS; radius >= SMALLEST_RADIUS; radius -= 2) {
+      for (const side of ['beside', 'below'] as const) {
+        const positions = place(count, size, radius, side, buttonHeight);
+        if (positions && isClear(positions, radius)) return { ...size, radius, positions };
+      }
+    }
+  }
+}
+
+function place(
+  count: number,
+  { width, height }: { width: number; height: number },
+  radius: number,
+  side: 'beside' | 'below',
+  buttonHeight: number,
+): RingPosition[] | null {
+  const start = count === 2 ? Math.PI : -Math.PI / 2;
+  const units = Array.from({ length: count }, (_, index): Point => {
+    const angle = start + (index * 2 * Math.PI) / count;
+    return count === 1 ? { x: 0, y: 0 } : { x: Math.cos(angle), y: Math.sin(angle) };
+  });
+  const top = Math.min(0, ...units.map(({ y }) => y));
+  const bottom = Math.max(0, ...units.map(({ y }) => y));
+  const widest = Math.max(0.01, ...units.map(({ x }) => Math.abs(x)));
+  const above = radius + MARGIN;
+  const below = above + TIMER_LABEL + (side === 'below' ? BUTTON_GAP + buttonHeight : 0);
+  const freeWidth = width / 2 - above - (side === 'beside' ? BUTTON_GAP + BUTTON_WIDTH : 0);
+  const freeHeight = height - above - below;
+  if (freeWidth < 0 || freeHeight < 0) return null;
+  const maxX = freeWidth / widest;
+  const maxY = freeHeight / Math.max(0.01, bottom - top);
+  const radiusX = Math.min(maxX, maxY * MAX_ASPECT);
+  const radiusY = Math.min(maxY, maxX * MAX_ASPECT);
+  const centerY = above - top * radiusY + (freeHeight - (bottom - top) * radiusY) / 2;
+  return units.map((unit) => {
+    const center = { x: Math.round(width / 2 + unit.x * radiusX), y: Math.round(centerY + unit.y * radiusY) };
+    const corner =
+      side === 'below'
+        ? { x: center.x - BUTTON_WIDTH / 2, y: center.y + radius + TIMER_LABEL + BUTTON_GAP }
+        : {
+            x: unit.x < -0.01 ? center.x - radius - BUTTON_GAP - BUTTON_WIDTH : center.x + radius + BUTTON_GAP,
+            // The top manager's button stays high, clear of its right-hand neighbour.
+            y: count > 5 && unit.y < -0.99 ? center.y - radius : center.y - buttonHeight / 2,
+          };
+    return { center, button: { ...corner, w: BUTTON_WIDTH, h: buttonHeight } };
+  });
+}
+
+/** Returns true if nothing overlaps and the links are long enough to watch a message travel. */
+function isClear(positions: readonly RingPosition[], radius: number): boolean {
+  const link = positions.length <= 3 ? 2.2 * radius : positions.length <= 5 ? 0.9 * radius : 0.5 * radius;
+  return positions.every((a) =>
+    positions.every(
+      (b) =>
+        a === b ||
+        (Math.hypot(a.center.x - b.center.x, a.center.y - b.center.y) >= 2 * radius + link &&
+          distanceToBox(a.center, b.button) >= radius + 4 &&
+          !boxesOverlap(a.button, b.button)),
+    ),
+  );
+}
+
+export function distanceToBox(point: Point, { x, y, w, h }: Box): number {
+  return Math.hypot(Math.max(x - point.x, 0, point.x - x - w), Math.max(y - point.y, 0, point.y - y - h));
+}
+
+export const boxesOverlap = (a: Box, b: Box): boolean =>
+  a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
+
+/** Returns the point at `share` of the way between two managers' rims, `offset` pixels to the right of their link. */
+export function pointOnLink(from: Point, to: Point, radius: number, share: number, offset = 0): Point {
+  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
+  const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
+  const distance = radius + (length - 2 * radius) * share;
+  return { x: from.x + dx * distance - dy * offset, y: from.y + dy * distance + dx * offset };
+}

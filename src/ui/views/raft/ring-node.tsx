@@ -1,0 +1,108 @@
+/** One manager on the ring: its name, role and term inside its election timer, and its power button. */
+import { t } from '@lingui/core/macro';
+import { Crown, Power, Unplug } from 'lucide-react';
+import { type JSX, useEffect, useRef } from 'react';
+import { toggleNodePower } from '../../actions/quick-actions.ts';
+import { Button } from '../../components/button.tsx';
+import { onBeat } from '../../state/frames.ts';
+import { virtualNow } from '../../state/virtual-now.ts';
+import { objectProps, useEmphasis } from '../canvas/object-props.ts';
+import { statusLabel } from './labels.ts';
+import { isRunning, type Manager, timeLeft } from './managers.ts';
+import type { RingPosition } from './ring-layout.ts';
+
+interface Props {
+  manager: Manager;
+  position: RingPosition;
+  radius: number;
+  /** The manager does not match the filter. */
+  isDimmed: boolean;
+}
+
+export function RingNode({ manager, position, radius, isDimmed }: Props): JSX.Element {
+  const { name, status, raft, connected } = manager;
+  const { center, button } = position;
+  const emphasis = useEmphasis(`machine:${name}`);
+  const role = statusLabel(status);
+  const term = raft?.term;
+  const isLarge = radius >= 54;
+  const hasTimer = timeLeft(manager, 0) !== null;
+  const colors =
+    status === 'leader'
+      ? 'bg-accent text-on-inverse'
+      : status === 'candidate'
+        ? 'bg-accent-soft text-accent'
+        : isRunning(manager)
+          ? 'bg-node text-t1'
+          : 'border-2 border-dashed border-danger bg-danger-soft text-danger';
+  const isOff = status === 'off';
+  return (
+    <div className={isDimmed ? 'opacity-35' : undefined}>
+      <button
+        type="button"
+        {...objectProps(`machine:${name}`)}
+        aria-label={term === undefined ? `${name}, ${role}` : t`${name}, ${role}, term ${term}`}
+        className={`absolute flex flex-col items-center justify-center rounded-full outline-offset-2 outline-t1 transition-colors duration-200 ${colors} ${emphasis === 'selected' ? 'outline-2' : emphasis === 'hovered' ? 'outline-1' : ''}`}
+        style={{ left: center.x - radius, top: center.y - radius, width: 2 * radius, height: 2 * radius }}
+      >
+        {status === 'leader' && <Crown size={isLarge ? 20 : 13} fill="currentColor" aria-hidden="true" />}
+        <span className={`max-w-[82%] truncate font-bold ${isLarge ? 'text-heading' : 'text-lens/4'}`}>{name}</span>
+        <span className={`font-semibold ${isLarge ? 'text-body' : 'text-caption/3.5'}`}>{role}</span>
+        {term !== undefined && <span className={isLarge ? 'text-body' : 'text-caption/3.5'}>{t`Term ${term}`}</span>}
+        {hasTimer && <ElectionTimer manager={manager} radius={radius} />}
+        {!connected && (
+          <span className="absolute -top-1 left-1/2 flex -translate-x-1/2 items-center gap-1 rounded-full border border-danger bg-stage px-1.5 text-caption whitespace-nowrap text-danger">
+            <Unplug size={12} aria-hidden="true" />
+            {t`Disconnected`}
+          </span>
+        )}
+      </button>
+      <div
+        className="absolute flex items-center justify-center"
+        style={{ left: button.x, top: button.y, width: button.w, height: button.h }}
+      >
+        <Button
+          variant={isOff ? 'default' : 'danger'}
+          icon={Power}
+          aria-label={isOff ? t`Start ${name}` : t`Kill ${name}`}
+          onClick={() => toggleNodePower(name)}
+        >
+          {isOff ? t`Start` : t`Kill`}
+        </Button>
+      </div>
+    </div>
+  );
+}
+
+/** A ring that empties as the election timeout runs out. Each heartbeat from the leader fills it again. */
+function ElectionTimer({ manager, radius }: { manager: Manager; radius: number }): JSX.Element {
+  const arc = useRef<SVGCircleElement>(null);
+  const text = useRef<HTMLSpanElement>(null);
+  useEffect(() => {
+    const draw = (): void => {
+      const left = timeLeft(manager, virtualNow()) ?? 0;
+      const seconds = (left / 1e6).toFixed(1);
+      const label = t`${seconds} s`;
+      if (!text.current || text.current.textContent === label) return;
+      text.current.textContent = label;
+      arc.current?.setAttribute('stroke-dasharray', `${left / (manager.raft?.electionTimeout ?? 1)} 1`);
+    };
+    draw();
+    return onBeat(draw);
+  }, [manager]);
+  const width = Math.max(5, Math.round(radius / 7));
+  const circle = { cx: radius, cy: radius, r: radius - width / 2, strokeWidth: width, fill: 'none' };
+  return (
+    <>
+      <svg aria-hidden="true" className="absolute inset-0 size-full -rotate-90">
+        <circle {...circle} className="stroke-line" />
+        <circle {...circle} ref={arc} pathLength={1} className="stroke-accent" />
+      </svg>
+      <span
+        ref={text}
+        data-election-timer=""
+        className="absolute -bottom-2 left-1/2 min-w-12 -translate-x-1/2 rounded-full border border-line2 bg-stage px-1 text-caption font-semibold whitespace-nowrap text-t1"
+      />
+    </>
+  );
+}

@@ -1,0 +1,76 @@
+/** The message sequence chart: one lifeline per manager, with time running downwards. */
+import { t } from '@lingui/core/macro';
+import { type JSX, memo, useCallback, useLayoutEffect, useRef } from 'react';
+import { useThrottled } from '../../state/hooks.ts';
+import { eventsShown, useWorld } from '../../state/world.ts';
+import { loggedMessages } from './message-log.ts';
+import { type Row, sequenceRows } from './sequence.ts';
+import { Lifelines, SequenceRow } from './sequence-row.tsx';
+
+const MAX_ROWS = 120;
+const REFRESH_MS = 250;
+
+function subscribe(listener: () => void): () => void {
+  return useWorld.subscribe((state, before) => {
+    if (state.snapshot !== before.snapshot || state.eventsVersion !== before.eventsVersion) listener();
+  });
+}
+
+const signature = (row: Row): string =>
+  `${row.until} ${[...row.lifelines]} ${'peers' in row ? [...row.peers] : row.note.type}`;
+
+/** Rows are rebuilt on every refresh, but only the last few change. */
+const StableRow = memo(
+  SequenceRow,
+  (a, b) => a.managers.join() === b.managers.join() && signature(a.row) === signature(b.row),
+);
+
+/** `names` lists the managers, separated by spaces, so that the chart does not render for every snapshot. */
+export const SequenceChart = memo(function SequenceChart(props: { names: string; collapse: boolean }): JSX.Element {
+  const { names, collapse } = props;
+  const read = useCallback((): Row[] => {
+    const state = useWorld.getState();
+    const source = { events: eventsShown(state), messages: loggedMessages(), now: state.snapshot?.now ?? 0 };
+    return sequenceRows({ ...source, managers: names.split(' '), collapse }).slice(-MAX_ROWS);
+  }, [names, collapse]);
+  const rows = useThrottled(subscribe, read, REFRESH_MS);
+  const managers = names.split(' ');
+
+  const scroller = useRef<HTMLElement>(null);
+  const followsEnd = useRef(true);
+  useLayoutEffect(() => {
+    if (followsEnd.current && rows.length > 0) scroller.current?.scrollTo({ top: scroller.current.scrollHeight });
+  }, [rows]);
+
+  return (
+    <section
+      ref={scroller}
+      aria-label={t`Message sequence chart`}
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the chart.
+      tabIndex={0}
+      onScroll={({ currentTarget: { scrollHeight, scrollTop, clientHeight } }) => {
+        followsEnd.current = scrollHeight - scrollTop - clientHeight < 24;
+      }}
+      className="relative min-h-0 flex-1 overflow-auto [scrollbar-gutter:stable]"
+    >
+      <div className="flex min-h-full flex-col pr-2" style={{ minWidth: 64 + managers.length * 44 }}>
+        <div className="sticky top-0 z-10 flex border-b border-line bg-stage py-0.5">
+          <span className="w-14 flex-none text-right text-caption/5 text-t3">{t`Time`}</span>
+          {managers.map((name) => (
+            <b key={name} className="min-w-0 flex-1 truncate text-center text-small/5">
+              {name}
+            </b>
+          ))}
+        </div>
+        <ol>
+          {rows.map((row) => (
+            <StableRow key={row.key} row={row} managers={managers} />
+          ))}
+        </ol>
+        <div className="relative ml-14 min-h-2 flex-1">
+          <Lifelines managers={managers} lifelines={rows.at(-1)?.lifelines ?? new Map()} />
+        </div>
+      </div>
+    </section>
+  );
+});

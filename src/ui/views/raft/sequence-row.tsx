@@ -1,0 +1,184 @@
+/** One row of the message sequence chart: a note on a lifeline, or labelled arrows between lifelines. */
+import { plural, t } from '@lingui/core/macro';
+import type { JSX, ReactNode } from 'react';
+import { timeText } from '../../narration/time-text.ts';
+import { messageLabel } from './labels.ts';
+import { isReply } from './message-log.ts';
+import type { Lifeline, MessageRow, Note, NoteRow, Row } from './sequence.ts';
+
+const lifelineStyles: Record<Lifeline, string> = {
+  follower: 'border-l border-line2',
+  candidate: 'border-l-4 border-dotted border-accent/50',
+  leader: 'border-l-4 border-accent/50',
+  down: 'border-l border-dashed border-danger/60',
+};
+
+/** A row that covers more time than this shows its end, too. */
+const LONG_ROW = 900_000;
+
+export function SequenceRow({ row, managers }: { row: Row; managers: readonly string[] }): JSX.Element {
+  const xOf = (name: string): number => ((managers.indexOf(name) + 0.5) / managers.length) * 100;
+  const isLong = row.until - row.at > LONG_ROW;
+  const end = timeText(row.until, 0);
+  return (
+    <li className="flex">
+      <span className="flex w-14 flex-none flex-col justify-center text-right text-caption/3.5 text-t3">
+        <span>{timeText(row.at, isLong ? 0 : 2)}</span>
+        {isLong && <span>{t`to ${end}`}</span>}
+      </span>
+      <div className="relative min-w-0 flex-1">
+        <Lifelines managers={managers} lifelines={row.lifelines} />
+        {'note' in row ? <NoteBadge row={row} x={xOf(row.node)} /> : <Arrows row={row} xOf={xOf} isLong={isLong} />}
+      </div>
+    </li>
+  );
+}
+
+export function Lifelines(props: { managers: readonly string[]; lifelines: Row['lifelines'] }): JSX.Element {
+  return (
+    <div className="absolute inset-0 flex">
+      {props.managers.map((name) => (
+        <div key={name} className="flex flex-1 justify-center">
+          <div className={lifelineStyles[props.lifelines.get(name) ?? 'follower']} />
+        </div>
+      ))}
+    </div>
+  );
+}
+
+/** Centres its content on `x` percent, or as near to it as the chart's edges allow. */
+function Centered({ x, children }: { x: number; children: ReactNode }): JSX.Element {
+  return (
+    <div
+      className={`relative flex min-w-fit justify-center text-center ${x > 50 ? 'ml-auto' : ''}`}
+      style={{ width: `${2 * Math.min(x, 100 - x)}%` }}
+    >
+      {children}
+    </div>
+  );
+}
+
+function NoteBadge({ row: { node, note }, x }: { row: NoteRow; x: number }): JSX.Element {
+  const colors =
+    note.type === 'leader'
+      ? 'border-accent bg-accent font-semibold text-on-inverse'
+      : note.type === 'candidate'
+        ? 'border-accent bg-accent-soft font-semibold text-accent'
+        : note.type === 'killed' || note.type === 'stopped' || note.type === 'paused'
+          ? 'border-danger bg-danger-soft font-semibold text-danger'
+          : 'border-line2 bg-stage text-t2';
+  return (
+    <Centered x={x}>
+      <span className={`my-[3px] rounded-control border px-2 text-small ${colors}`}>
+        <span className="sr-only">{node}: </span>
+        {noteText(note)}
+      </span>
+    </Centered>
+  );
+}
+
+function noteText(note: Note): string {
+  switch (note.type) {
+    case 'candidate': {
+      const { term } = note;
+      return t`Candidate, term ${term}`;
+    }
+    case 'leader': {
+      const { votes, members } = note;
+      return t`Leader, ${votes} of ${plural(members, { one: '# vote', other: '# votes' })}`;
+    }
+    case 'follower': {
+      const { term } = note;
+      return t`Follower, term ${term}`;
+    }
+    case 'committed': {
+      const { first, last } = note;
+      return first === last ? t`Committed entry ${first}` : t`Committed up to entry ${last}`;
+    }
+    case 'killed':
+      return t`Powered off`;
+    case 'stopped':
+      return t`Stopped`;
+    case 'started':
+      return t`Started`;
+    case 'paused':
+      return t`Paused`;
+    case 'resumed':
+      return t`Resumed`;
+  }
+}
+
+function arrowText({ type, term, ok, detail }: MessageRow, isLong: boolean): string {
+  if (type === 'vote-request' && term !== undefined) return t`RequestVote, term ${term}`;
+  if (type === 'heartbeat' && isLong) return t`Heartbeats`;
+  if (type === 'append') return messageLabel(type, ok, Number(detail));
+  return detail ? `${messageLabel(type, ok)}. ${detail}` : messageLabel(type, ok);
+}
+
+/** The arrow of a lost message ends this many pixels short of its receiver. */
+const LOST_GAP = 16;
+
+function Arrows(props: { row: MessageRow; xOf: (name: string) => number; isLong: boolean }): JSX.Element {
+  const { row, xOf, isLong } = props;
+  const arrows = [...row.peers].map(([peer, delivery]) => {
+    const [from, to] = isReply(row.type) ? [peer, row.node] : [row.node, peer];
+    return { from, to, delivery };
+  });
+  // The label stands over the side on which most arrows are.
+  const own = xOf(row.node);
+  const peers = [...row.peers.keys()].map(xOf);
+  const [left, right] = [Math.min(own, ...peers), Math.max(own, ...peers)];
+  const labelX = own - left > right - own ? (left + own) / 2 : (own + right) / 2;
+  const color = row.ok === false ? 'text-danger' : row.type.includes('vote') ? 'text-accent' : 'text-t2';
+  return (
+    <div className={color}>
+      <Centered x={labelX}>
+        <span className={`bg-stage px-1 text-small/4 ${row.type.includes('vote') ? 'font-semibold' : ''}`}>
+          {arrowText(row, isLong)}
+        </span>
+      </Centered>
+      <span className="sr-only">
+        {arrows
+          .map(({ from, to, delivery }) =>
+            delivery === 'lost' ? t`from ${from} to ${to}, lost` : t`from ${from} to ${to}`,
+          )
+          .join('; ')}
+      </span>
+      <svg aria-hidden="true" className="relative block h-3 w-full overflow-visible" fill="currentColor">
+        {arrows.map(({ from, to, delivery }) => {
+          const [start, target] = [xOf(from), xOf(to)];
+          const sign = Math.sign(target - start);
+          const isLost = delivery === 'lost';
+          const end = delivery === 'in-flight' ? target - (sign * 50) / (peers.length + 2) / 2 : target;
+          return (
+            <g key={`${from} ${to}`} data-delivery={delivery}>
+              <line
+                x1={`${start}%`}
+                x2={`${end}%`}
+                y1={4}
+                y2={4}
+                transform={isLost ? undefined : `translate(${-2 * sign})`}
+                stroke="currentColor"
+                strokeWidth={1.5}
+                strokeDasharray={isReply(row.type) ? '5 3' : undefined}
+              />
+              <circle cx={`${start}%`} cy={4} r={3} />
+              <svg aria-hidden="true" x={`${end}%`} y={4} className="overflow-visible">
+                <g transform={`scale(${sign} 1)`}>
+                  {isLost ? (
+                    <>
+                      <rect x={-LOST_GAP} y={-2} width={LOST_GAP} height={4} className="fill-stage" />
+                      <path d={`M${-LOST_GAP} -4.5l9 9m0 -9l-9 9`} strokeWidth={2.2} className="stroke-danger" />
+                    </>
+                  ) : (
+                    <path d="M0 0l-10 -4.5v9z" />
+                  )}
+                </g>
+              </svg>
+            </g>
+          );
+        })}
+      </svg>
+    </div>
+  );
+}

@@ -1,0 +1,63 @@
+import { describe, expect, it } from 'vitest';
+import { testEvent } from '../../../protocol/test-event.ts';
+import { type SequenceInput, sequenceRows } from './sequence.ts';
+
+const message = (type: string, from: string, to: string, departs: number, rest = {}) => ({
+  id: departs,
+  kind: `raft.${type}`,
+  from,
+  to,
+  departs,
+  arrives: departs + 300,
+  term: 3,
+  ...rest,
+});
+const lines = (input: Partial<SequenceInput>) =>
+  sequenceRows({ managers: ['a', 'b', 'c'], events: [], messages: [], now: 99e6, collapse: true, ...input }).map(
+    (row) => ('note' in row ? `${row.node} ${row.note.type}` : `${row.node} ${row.type} ${[...row.peers].join(' ')}`),
+  );
+
+const election = [
+  testEvent('machine.power-off', {}, { at: 1, machine: 'a' }),
+  testEvent('raft.election.started', { term: 3 }, { at: 1000, machine: 'b' }),
+  testEvent('net.dropped', { message: 'raft.vote-request', to: 'a' }, { at: 1200, machine: 'b' }),
+  testEvent('raft.vote.asked', { candidate: 'b', term: 3 }, { at: 1300, machine: 'c' }),
+  testEvent('raft.vote', { voter: 'c', term: 3, granted: true }, { at: 1600, machine: 'b' }),
+  testEvent('raft.leader', { term: 3, votes: ['b', 'c'], members: 3 }, { at: 1600, machine: 'b' }),
+];
+const electionLines = [
+  'a killed',
+  'b candidate',
+  'b vote-request a,lost c,delivered',
+  'b vote-reply c,delivered',
+  'b leader',
+];
+const heartbeats = [1e6, 2e6, 3e6].flatMap((at) => [
+  message('heartbeat', 'a', 'b', at),
+  message('heartbeat', 'a', 'c', at, at === 3e6 ? { dropped: { at, reason: '' } } : {}),
+  message('heartbeat-reply', 'b', 'a', at + 300),
+]);
+
+describe('the sequence chart', () => {
+  it('shows an election from the trace alone', () => {
+    expect(lines({ events: election })).toEqual(electionLines);
+  });
+
+  it('shows a vote once if it was also logged', () => {
+    const messages = [message('vote-reply', 'c', 'b', 1300, { ok: true })];
+    const rows = lines({ events: election, messages, collapse: false });
+    expect(rows.filter((row) => row.includes('vote-reply'))).toHaveLength(1);
+  });
+
+  it('collapses heartbeats until one is lost', () => {
+    expect(lines({ messages: heartbeats })).toEqual(['a heartbeat b,delivered c,delivered', 'a heartbeat c,lost']);
+  });
+
+  it('can show every broadcast and reply', () => {
+    expect(lines({ messages: heartbeats, collapse: false })).toHaveLength(6);
+  });
+
+  it('shows nothing that lies ahead of an earlier moment', () => {
+    expect(lines({ messages: heartbeats, now: 1e6 + 100 })).toEqual(['a heartbeat b,in-flight c,in-flight']);
+  });
+});

@@ -1,0 +1,198 @@
+/**
+ * Builds the rows of the message sequence chart. Role changes, commits and votes come from the trace, so they are complete for
+ * any moment. The other messages come from the message log.
+ */
+import type { Micros, TraceEvent } from '../../../protocol/events.ts';
+import type { MessageView } from '../../../protocol/snapshot.ts';
+import { voteRefusalText } from '../../narration/reasons.ts';
+import { isReply, type MessageType, messageType } from './message-log.ts';
+
+export type Delivery = 'delivered' | 'lost' | 'in-flight';
+
+/** How a manager's lifeline is drawn. */
+export type Lifeline = 'follower' | 'candidate' | 'leader' | 'down';
+
+export type Note =
+  | { type: 'candidate' | 'follower'; term: number }
+  | { type: 'leader'; term: number; votes: number; members: number }
+  | { type: 'killed' | 'stopped' | 'started' | 'paused' | 'resumed' }
+  | { type: 'committed'; first: number; last: number };
+
+interface RowBase {
+  key: string;
+  at: Micros;
+  /** A collapsed row covers the time up to here. */
+  until: Micros;
+  /** The manager that the note is about, that sent the requests, or that received the replies. */
+  node: string;
+  lifelines: ReadonlyMap<string, Lifeline>;
+}
+
+export interface NoteRow extends RowBase {
+  note: Note;
+}
+
+export interface MessageRow extends RowBase {
+  type: MessageType;
+  term: number | undefined;
+  ok: boolean | undefined;
+  /** The reason for a denied vote, or the number of entries in a single AppendEntries. */
+  detail: string;
+  peers: Map<string, Delivery>;
+}
+
+export type Row = NoteRow | MessageRow;
+
+interface Message extends Pick<MessageView, 'from' | 'to' | 'term' | 'ok' | 'note'> {
+  at: Micros;
+  type: MessageType;
+  delivery: Delivery;
+}
+
+type Item = Message | { at: Micros; node: string; change: Note };
+
+export interface SequenceInput {
+  managers: readonly string[];
+  events: readonly TraceEvent[];
+  messages: Iterable<MessageView>;
+  now: Micros;
+  /** Merges the repeated messages between two role changes into one row each, and leaves out heartbeat replies. */
+  collapse: boolean;
+}
+
+/** Messages that one manager sends within this time are one broadcast. */
+const BROADCAST: Micros = 50;
+
+export function sequenceRows(input: SequenceInput): Row[] {
+  const rows: Row[] = [];
+  let lifelines: ReadonlyMap<string, Lifeline> = new Map();
+  /** Rows that later items can still join. A role change closes them all. */
+  const open = new Map<string, Row>();
+  const add = (key: string, row: Row): void => {
+    rows.push(row);
+    open.set(key, row);
+  };
+  for (const item of itemsOf(input)) {
+    const { at } = item;
+    if ('change' in item) {
+      const { node, change } = item;
+      const key = `${change.type} ${node}`;
+      const earlier = open.get(key);
+      if (change.type === 'committed') {
+        if (input.collapse && earlier && 'note' in earlier && earlier.note.type === 'committed') {
+          Object.assign(earlier, { until: at, note: { ...earlier.note, last: change.last } });
+          continue;
+        }
+      } else {
+        if (change.type === 'stopped' && lifelines.get(node) === 'down') continue;
+        lifelines = new Map(lifelines).set(node, lifelineAfter(change, lifelines.get(node)));
+        open.clear();
+      }
+      add(key, { key: `${key} ${at}`, at, until: at, node, lifelines, note: change });
+      continue;
+    }
+    const { type, term, ok, delivery } = item;
+    if (input.collapse && type === 'heartbeat-reply') continue;
+    const [node, peer] = isReply(type) ? [item.to, item.from] : [item.from, item.to];
+    const detail = ok === false || (type === 'append' && !input.collapse) ? (item.note ?? '') : '';
+    const key = `${type} ${node} ${term} ${ok} ${detail}`;
+    const earlier = open.get(key);
+    if (earlier && 'peers' in earlier && canJoin(earlier, peer, item, input.collapse)) {
+      earlier.until = at;
+      earlier.peers.set(peer, delivery);
+    } else {
+      const peers = new Map([[peer, delivery]]);
+      add(key, { key: `${key} ${peer} ${at}`, at, until: at, node, lifelines, type, term, ok, detail, peers });
+    }
+  }
+  return rows;
+}
+
+function canJoin(row: MessageRow, peer: string, { at, type, delivery }: Message, collapse: boolean): boolean {
+  const before = row.peers.get(peer);
+  if (!collapse) return before === undefined && !isReply(type) && at - row.at <= BROADCAST;
+  // A link that starts or stops losing messages gets a new row.
+  return before === undefined || (before === 'lost') === (delivery === 'lost');
+}
+
+function lifelineAfter({ type }: Note, before: Lifeline = 'follower'): Lifeline {
+  if (type === 'candidate' || type === 'leader') return type;
+  if (type === 'paused' || type === 'resumed') return before;
+  return type === 'killed' || type === 'stopped' ? 'down' : 'follower';
+}
+
+/** Merges both sources in order of time. A vote that is in both is taken from the message log. */
+function itemsOf({ managers, events, messages, now }: SequenceInput): Item[] {
+  const logged: Message[] = [];
+  for (const { kind, departs, arrives, dropped, from, to, term, ok, note } of messages) {
+    const type = messageType(kind);
+    if (!type || departs > now) continue;
+    const delivery = dropped && dropped.at <= now ? 'lost' : dropped || arrives > now ? 'in-flight' : 'delivered';
+    // Only the trace has the reason for a denied vote as a code.
+    if (type === 'vote-reply' && !ok && delivery === 'delivered') continue;
+    logged.push({ at: departs, type, from, to, term, ok, note: type === 'append' ? note : undefined, delivery });
+  }
+  const keyOf = ({ type, from, to, term }: Message): string => `${type} ${from} ${to} ${term}`;
+  const loggedVotes = new Set(logged.filter(({ type }) => type.startsWith('vote')).map(keyOf));
+  const campaigns = new Map<string, number>();
+  const traced: Item[] = [];
+  for (const event of events) {
+    const item = tracedItem(event, campaigns);
+    if (item && ('change' in item || !loggedVotes.has(keyOf(item)))) traced.push(item);
+  }
+  const isShown = (item: Item): boolean =>
+    'change' in item ? managers.includes(item.node) : managers.includes(item.from) && managers.includes(item.to);
+  return [...traced, ...logged].filter(isShown).sort((a, b) => a.at - b.at);
+}
+
+/** `campaigns` tracks the term of each manager's latest election, which the event of a lost request does not carry. */
+function tracedItem(event: TraceEvent, campaigns: Map<string, number>): Item | null {
+  const { at, machine: node = '' } = event;
+  const note = (change: Note): Item => ({ at, node, change });
+  switch (event.kind) {
+    case 'raft.election.started':
+      campaigns.set(node, event.data.term);
+      return note({ type: 'candidate', term: event.data.term });
+    case 'raft.leader': {
+      const { term, votes, members } = event.data;
+      return note({ type: 'leader', term, votes: votes.length, members });
+    }
+    case 'raft.stepped-down':
+      return note({ type: 'follower', term: event.data.term });
+    case 'store.commit':
+      return note({ type: 'committed', first: event.data.index, last: event.data.index });
+    case 'machine.power-off':
+      return note({ type: 'killed' });
+    case 'daemon.stopped':
+    case 'manager.failed':
+    case 'manager.removed':
+      return note({ type: 'stopped' });
+    case 'manager.started':
+      return note({ type: 'started' });
+    case 'daemon.paused':
+      return note({ type: 'paused' });
+    case 'daemon.resumed':
+      return note({ type: 'resumed' });
+    case 'raft.vote.asked': {
+      const { candidate, term } = event.data;
+      return { at, type: 'vote-request', from: candidate, to: node, term, delivery: 'delivered' };
+    }
+    case 'raft.vote': {
+      const { voter, term, granted, reasonCode } = event.data;
+      const reply = {
+        at,
+        from: voter,
+        to: node,
+        term,
+        ok: granted,
+        note: reasonCode ? voteRefusalText(reasonCode) : undefined,
+      };
+      return { ...reply, type: 'vote-reply', delivery: 'delivered' };
+    }
+    case 'net.dropped':
+      if (event.data.message !== 'raft.vote-request') return null;
+      return { at, type: 'vote-request', from: node, to: event.data.to, term: campaigns.get(node), delivery: 'lost' };
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,91 @@
+/** The heartbeats that each node's agent sends to its manager, and the countdown to Down for a node that misses them. */
+import { t } from '@lingui/core/macro';
+import { X } from 'lucide-react';
+import { type JSX, useEffect } from 'react';
+import type { Micros } from '../../../protocol/events.ts';
+import { pulse, startPulse } from '../../state/pulse.ts';
+import { useWorld } from '../../state/world.ts';
+import { objectProps } from '../canvas/object-props.ts';
+import { type HeartbeatRow, heartbeatRows } from './heartbeats.ts';
+import { TimeChart } from './time-chart.tsx';
+import { useTimeWindow } from './time-window.ts';
+
+const LABEL_WIDTH = 160;
+const RIGHT_MARGIN = 24;
+
+const sentMark = 'h-3 w-0.5 bg-t2';
+const missedMark = 'size-2.5 rounded-full border-2 border-danger';
+
+export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; width: number }): JSX.Element {
+  useEffect(startPulse, []);
+  const window = useTimeWindow(width - LABEL_WIDTH - RIGHT_MARGIN);
+  const { from, now, x } = window;
+  const { snapshot } = useWorld.getState();
+  const matching = snapshot && { ...snapshot, nodes: snapshot.nodes.filter(({ machine }) => nodes.has(machine)) };
+  const rows = matching ? heartbeatRows(matching, pulse.beats, from) : [];
+  const centered = 'absolute top-1/2 -translate-1/2';
+  const item = 'flex items-center gap-1';
+  return (
+    <>
+      <TimeChart name={t`Node heartbeats`} window={window} labelWidth={LABEL_WIDTH}>
+        {rows.map((row) => (
+          <div key={row.machine} className="flex h-8 border-t border-line max-[720px]:h-[45px]">
+            <button
+              type="button"
+              {...objectProps(`machine:${row.machine}`)}
+              className="flex-none pl-4 text-left text-small/3.5 hover:bg-raise"
+              style={{ width: LABEL_WIDTH }}
+            >
+              {row.machine} <b className="text-danger">{statusText(row, now)}</b>
+            </button>
+            <div className="relative flex-1">
+              {row.isOwn && !row.grace && (
+                <span className="absolute top-1/2 -translate-y-1/2 bg-stage px-1 text-caption text-t2">
+                  {t`Reports to its own manager`}
+                </span>
+              )}
+              {!row.isOwn &&
+                row.beats.map(({ at, isLost }) =>
+                  isLost ? (
+                    <X key={at} size={12} className={`${centered} text-danger`} style={{ left: x(at) }} />
+                  ) : (
+                    <span key={at} className={`${centered} ${sentMark}`} style={{ left: x(at) }} />
+                  ),
+                )}
+              {row.grace?.missed.map((at) => (
+                <span key={at} data-missed="" className={`${centered} ${missedMark}`} style={{ left: x(at) }} />
+              ))}
+            </div>
+          </div>
+        ))}
+        {rows.length === 0 && (
+          <p className="relative bg-stage px-4 py-2 text-t2">
+            {t`No node is missing heartbeats. Filter the nodes to see up to seven of them here.`}
+          </p>
+        )}
+      </TimeChart>
+      <ul aria-label={t`Legend`} className="flex flex-none flex-wrap gap-x-3 px-4 py-1 text-caption text-t2">
+        <li className={item}>
+          <span className={sentMark} />
+          {t`Heartbeat`}
+        </li>
+        <li className={item}>
+          <X size={12} aria-hidden="true" className="text-danger" />
+          {t`Lost`}
+        </li>
+        <li className={item}>
+          <span className={missedMark} />
+          {t`Missed`}
+        </li>
+        <li>{t`When a node is marked Down, its tasks are rescheduled.`}</li>
+      </ul>
+    </>
+  );
+}
+
+function statusText({ grace, isDown }: HeartbeatRow, now: Micros): string {
+  if (isDown) return 'Down';
+  if (!grace) return '';
+  const seconds = Math.max(0, Math.ceil((grace.downAt - now) / 1e6));
+  return t`Down in ${seconds} s`;
+}

@@ -1,0 +1,126 @@
+/** The nodes of a scheduling decision: the eligible ones in rank order, then those that a filter rejected. */
+import { plural, t } from '@lingui/core/macro';
+import { Check, X } from 'lucide-react';
+import type { JSX } from 'react';
+import type { Identity } from '../../look/identity.ts';
+import { objectProps } from '../canvas/object-props.ts';
+import type { Criterion, Placement, RankedNode } from './placement.ts';
+
+interface Props {
+  placement: Placement;
+  service: string;
+  nodes: ReadonlySet<string>;
+  look: Identity;
+}
+
+/** A count above this is shown as a number only. */
+const MAX_SQUARES = 6;
+
+export function NodeTable({ placement, service, nodes, look }: Props): JSX.Element {
+  const { ranked, rejected, eligible, chosen, task, decidedBy } = placement;
+  const columns: { criterion: Criterion; title: string }[] = [
+    ...(ranked.some(({ failures }) => failures > 0) ? [{ criterion: 'failures', title: t`Failures` } as const] : []),
+    { criterion: 'serviceTasks', title: t`${service} tasks` },
+    { criterion: 'allTasks', title: t`All tasks` },
+  ];
+  const unlisted = eligible - ranked.length;
+  const filters = placement.filters.join(', ');
+  const cell = 'border-t border-line px-2';
+  const count = (node: RankedNode, criterion: Criterion): JSX.Element => (
+    <td key={criterion} className={cell}>
+      <span className={`flex items-center gap-0.5 ${criterion === decidedBy ? 'font-bold' : ''}`}>
+        <span className="min-w-4">{node[criterion]}</span>
+        {criterion === 'serviceTasks' && <Squares count={node.serviceTasks} look={look} />}
+      </span>
+    </td>
+  );
+  return (
+    <>
+      <table className="w-full border-separate border-spacing-0 text-left text-small">
+        <thead className="text-caption text-t2">
+          <tr className="h-6 *:px-2 *:font-normal">
+            <th scope="col">{t`Node`}</th>
+            <th scope="col">{t`Filter`}</th>
+            {ranked.length > 0 &&
+              columns.map(({ criterion, title }) => (
+                <th key={criterion} scope="col" className="wrap-anywhere">
+                  {title}
+                </th>
+              ))}
+            {ranked.length > 0 && <th scope="col">{t`Assigned`}</th>}
+          </tr>
+        </thead>
+        <tbody>
+          {ranked
+            .filter(({ node }) => nodes.has(node) || node === chosen)
+            .map((row) => (
+              <tr key={row.node} className={row.node === chosen ? 'bg-accent-soft' : undefined}>
+                <NodeName name={row.node} />
+                <td className={`${cell} whitespace-nowrap text-t2`}>
+                  <Check size={14} aria-hidden="true" className="mr-1 inline" />
+                  {t`Eligible`}
+                </td>
+                {columns.map(({ criterion }) => count(row, criterion))}
+                <td className={cell}>
+                  {row.node === chosen && (
+                    <b
+                      className="inline-block rounded-control border px-1.5 wrap-anywhere"
+                      style={{ background: look.fill, borderColor: look.edge, color: look.ink }}
+                    >
+                      {task}
+                    </b>
+                  )}
+                </td>
+              </tr>
+            ))}
+          {rejected
+            .filter(({ node }) => nodes.has(node))
+            .map(({ node, filter, reason, otherFilters }) => {
+              const others = otherFilters.join(', ');
+              return (
+                <tr key={node}>
+                  <NodeName name={node} />
+                  <td colSpan={ranked.length > 0 ? columns.length + 2 : 1} className={`${cell} w-full wrap-anywhere`}>
+                    <b className="text-danger">
+                      <X size={14} aria-hidden="true" className="mr-1 inline" />
+                      {filter}:
+                    </b>{' '}
+                    {reason} {others && <span className="text-t2">{t`It would also fail: ${others}.`}</span>}
+                  </td>
+                </tr>
+              );
+            })}
+        </tbody>
+      </table>
+      <p className="border-t border-line px-2 pt-1 text-caption text-t2">
+        {unlisted > 0 &&
+          `${plural(unlisted, { one: '# more node is eligible.', other: '# more nodes are eligible.' })} `}
+        {t`Filters applied: ${filters}. Counts are from just before the decision.`}
+      </p>
+    </>
+  );
+}
+
+function NodeName({ name }: { name: string }): JSX.Element {
+  return (
+    <th scope="row" className="border-t border-line p-0">
+      <button
+        type="button"
+        {...objectProps(`machine:${name}`)}
+        className="h-6 px-2 font-semibold whitespace-nowrap hover:underline max-[720px]:h-11"
+      >
+        {name}
+      </button>
+    </th>
+  );
+}
+
+function Squares({ count, look }: { count: number; look: Identity }): JSX.Element[] {
+  return Array.from({ length: count > MAX_SQUARES ? 0 : count }, (_, index) => index).map((index) => (
+    <span
+      key={index}
+      className="hidden size-3 rounded-[2px] border @lg:block"
+      style={{ background: look.fill, borderColor: look.edge }}
+    />
+  ));
+}

@@ -1,0 +1,136 @@
+/** Shows how the scheduler chose a node for one task of a service, and steps through its earlier decisions. */
+import { t } from '@lingui/core/macro';
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import { type JSX, type ReactNode, useCallback, useMemo, useState } from 'react';
+import type { EventId } from '../../../protocol/events.ts';
+import type { ServiceView } from '../../../protocol/snapshot.ts';
+import { Button } from '../../components/button.tsx';
+import { serviceIdentity } from '../../look/identity.ts';
+import { timeText } from '../../narration/time-text.ts';
+import { useThrottled } from '../../state/hooks.ts';
+import { useWatched } from '../../state/watched.ts';
+import { eventsShown, subscribeToEvents, useWorld } from '../../state/world.ts';
+import { NodeTable } from './node-table.tsx';
+import { decisionsOf, filterText, type Placement, placementOf, rankText } from './placement.ts';
+
+const REFRESH_MS = 250;
+
+interface Props {
+  service: ServiceView;
+  /** Names of the nodes that match the filter. */
+  nodes: ReadonlySet<string>;
+  className: string;
+}
+
+export function PlacementPanel({ service, nodes, className }: Props): JSX.Element {
+  const { id, name } = service;
+  const read = useCallback(() => decisionsOf(eventsShown(useWorld.getState()), id), [id]);
+  const decisions = useThrottled(subscribeToEvents, read, REFRESH_MS);
+  /** Null follows the newest decision. */
+  const [pinned, setPinned] = useState<EventId | null>(null);
+  const index = pinned === null ? decisions.length - 1 : decisions.findLastIndex((event) => event.id <= pinned);
+  const event = decisions[index] ?? decisions[0];
+  const placement = useMemo(() => event && placementOf(event, useWorld.getState().snapshot, name), [event, name]);
+  const watched = useWatched();
+  const look = serviceIdentity(
+    service.hueIndex,
+    useWorld((state) => state.theme),
+  );
+  const label = t`Scheduling decision`;
+  if (watched || !placement) {
+    return (
+      <section aria-label={label} className={`grid place-content-center px-6 py-4 text-center text-t2 ${className}`}>
+        {watched
+          ? t`A real swarm reports where its tasks run, but not how the scheduler chose those nodes.`
+          : service.mode.startsWith('global')
+            ? t`${name} is a global service. It gets one task on every eligible node, so the scheduler has no nodes to rank.`
+            : t`There is no recent scheduling decision for ${name}. Scale it up to see one.`}
+      </section>
+    );
+  }
+  const { task, chosen } = placement;
+  const [number, total] = [Math.max(0, index) + 1, decisions.length];
+  const go = (to: number): void => setPinned(to >= total - 1 ? null : (decisions[to]?.id ?? null));
+  const time = timeText(placement.event.at, 0);
+  return (
+    <section aria-label={label} className={`@container flex min-w-0 flex-col ${className}`}>
+      <div className="flex min-h-8 flex-none flex-wrap items-center gap-x-2 px-4">
+        <h2 className="mr-auto text-large font-semibold wrap-anywhere">
+          {chosen === null ? t`Why ${task} has no node` : t`Why ${task} went to ${chosen}`}
+        </h2>
+        <span className="text-small text-t2">{t`Decision ${number} of ${total}, at ${time}`}</span>
+        <Button
+          size="small"
+          icon={ChevronLeft}
+          aria-label={t`Previous decision`}
+          disabled={number === 1}
+          onClick={() => go(number - 2)}
+        />
+        <Button
+          size="small"
+          icon={ChevronRight}
+          aria-label={t`Next decision`}
+          disabled={number === total}
+          onClick={() => go(number)}
+        />
+        <Button size="small" onClick={() => useWorld.getState().select(`event:${placement.event.id}`)}>
+          {t`Details`}
+        </Button>
+      </div>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the table. */}
+      <div tabIndex={0} className="relative min-h-0 flex-1 overflow-y-auto px-4 pb-2">
+        <Stages placement={placement} service={name} />
+        <NodeTable placement={placement} service={name} nodes={nodes} look={look} />
+      </div>
+    </section>
+  );
+}
+
+function Stages({ placement, service }: { placement: Placement; service: string }): JSX.Element {
+  const { task, requirements, chosen, error } = placement;
+  const list = requirements.join(', ');
+  return (
+    <>
+      <ol className="grid grid-cols-2 gap-2 py-1 @lg:grid-cols-4 @lg:gap-x-4">
+        <Stage number={1} title={t`Pending`}>
+          {requirements.length === 0 ? t`${task} has no constraints or reservations` : t`${task} requires: ${list}`}
+        </Stage>
+        <Stage number={2} title={t`Filter`} tone={chosen === null ? 'danger' : undefined}>
+          {filterText(placement)}
+        </Stage>
+        <Stage number={3} title={t`Rank`}>
+          {rankText(placement, service)}
+        </Stage>
+        <Stage number={4} title={t`Assign`} tone={chosen === null ? undefined : 'accent'}>
+          {chosen === null ? t`${task} stays Pending` : t`${task} is assigned to ${chosen}`}
+        </Stage>
+      </ol>
+      {chosen === null && <p className="py-1 font-mono text-caption text-danger">{error}</p>}
+    </>
+  );
+}
+
+const tones = {
+  plain: 'border-line bg-chrome',
+  accent: 'border-accent bg-accent-soft',
+  danger: 'border-danger bg-danger-soft',
+} as const;
+
+function Stage(props: { number: number; title: string; tone?: keyof typeof tones; children: ReactNode }): JSX.Element {
+  const { number, title, tone = 'plain', children } = props;
+  return (
+    <li className={`relative rounded-card border px-2.5 py-1.5 ${tones[tone]}`}>
+      {number > 1 && (
+        <ChevronRight
+          size={16}
+          aria-hidden="true"
+          className="absolute top-1/2 -left-[17px] hidden -translate-y-1/2 text-t2 @lg:block"
+        />
+      )}
+      <b className="block">
+        {number}. {title}
+      </b>
+      <span className="block text-small/4 text-t2 wrap-anywhere">{children}</span>
+    </li>
+  );
+}

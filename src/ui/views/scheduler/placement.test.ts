@@ -1,0 +1,29 @@
+import { describe, expect, it } from 'vitest';
+import { testEvent } from '../../../protocol/test-event.ts';
+import { filterText, placementOf, rankText } from './placement.ts';
+
+const place = (ranking, rest = {}) =>
+  placementOf(
+    testEvent('scheduler.decision', { node: 'a', candidates: ranking.length, ranking, ...rest }),
+    null,
+    'web',
+  );
+
+describe('a scheduling decision', () => {
+  it.each([
+    ['Fewest web tasks wins', ['b', 0, 2, 2]],
+    ['Fewest tasks in total wins', ['b', 0, 1, 4]],
+    ['Fewest recent failures wins', ['b', 5, 0, 0]],
+    // Fewer than five failures do not count.
+    ['A tie, broken at random', ['b', 4, 1, 3]],
+  ])('names what decided: %s', (text, second) => {
+    expect(rankText(place([['a', 0, 1, 3], second]), 'web')).toBe(text);
+  });
+
+  it('counts the rejected nodes and says why', () => {
+    const refused = [['b', 'ready', '', [], [{ code: 'availability', availability: 'drain' }]]];
+    const placement = place([['a', 0, 0, 0]], { refused });
+    expect(filterText(placement)).toBe('Eligible nodes: 1 of 2');
+    expect(placement.rejected).toMatchObject([{ node: 'b', reason: 'Its availability is Drain.' }]);
+  });
+});

@@ -1,0 +1,65 @@
+/** Chooses the service that the Scheduler view shows: buttons while they fit on one line, otherwise a menu. */
+import { t } from '@lingui/core/macro';
+import { ChevronDown } from 'lucide-react';
+import type { JSX } from 'react';
+import type { ServiceView } from '../../../protocol/snapshot.ts';
+import { Button } from '../../components/button.tsx';
+import { Menu } from '../../components/menu.tsx';
+import { serviceIdentity } from '../../look/identity.ts';
+import { countText } from '../../state/service-count.ts';
+import { useWorld } from '../../state/world.ts';
+import { objectProps } from '../canvas/object-props.ts';
+
+interface Props {
+  services: readonly ServiceView[];
+  shown: ServiceView;
+  onChoose(id: string): void;
+  /** The room for the buttons. */
+  width: number;
+}
+
+export function ServicePicker({ services, shown, onChoose, width }: Props): JSX.Element {
+  const needed = services.reduce((sum, { name }) => sum + name.length * 8 + 84, 0);
+  if (services.length > 1 && needed > width) {
+    const items = services.map((service) => ({
+      label: `${service.name} ${countText(service)}`,
+      checked: service === shown,
+      onAction: () => onChoose(service.id),
+    }));
+    return (
+      <Menu sections={[{ title: t`Services`, selection: 'single', items }]}>
+        <ServiceLabel service={shown} />
+        <ChevronDown size={14} aria-hidden="true" />
+      </Menu>
+    );
+  }
+  return (
+    <>
+      {services.map((service) => (
+        <Button
+          key={service.id}
+          {...objectProps(`service:${service.id}`)}
+          variant={service === shown ? 'default' : 'quiet'}
+          aria-pressed={service === shown}
+          // The first click shows the service here; the second also opens the inspector.
+          onClick={() =>
+            service === shown ? useWorld.getState().select(`service:${service.id}`) : onChoose(service.id)
+          }
+        >
+          <ServiceLabel service={service} />
+        </Button>
+      ))}
+    </>
+  );
+}
+
+function ServiceLabel({ service }: { service: ServiceView }): JSX.Element {
+  const theme = useWorld((state) => state.theme);
+  const { fill, edge } = serviceIdentity(service.hueIndex, theme);
+  return (
+    <>
+      <span className="size-3 rounded-[3px] border" style={{ background: fill, borderColor: edge }} />
+      <b>{service.name}</b> {countText(service)}
+    </>
+  );
+}

@@ -1,0 +1,87 @@
+/** A service's tasks over time: one row per slot, one bar per task. It is `docker service ps` as a chart. */
+import { plural, t } from '@lingui/core/macro';
+import { type JSX, useMemo } from 'react';
+import type { ServiceView } from '../../../protocol/snapshot.ts';
+import { serviceIdentity } from '../../look/identity.ts';
+import { eventsShown, useWorld } from '../../state/world.ts';
+import { objectProps } from '../canvas/object-props.ts';
+import { type Lane, slotLanes } from './slot-lanes.ts';
+import { BarLegend, barSummary, TaskBar } from './task-bar.tsx';
+import { TimeChart, textWidth } from './time-chart.tsx';
+import { useTimeWindow } from './time-window.ts';
+
+/** Slots beyond this number are counted, not drawn. */
+const MAX_LANES = 60;
+const RIGHT_MARGIN = 24;
+/** The axis and the legend take this much of the height. */
+const FRAME_HEIGHT = 80;
+
+interface Props {
+  service: ServiceView;
+  /** Names of the nodes that match the filter, or null if all do. */
+  nodes: ReadonlySet<string> | null;
+  width: number;
+  height: number;
+}
+
+export function TaskHistory({ service, nodes, width, height }: Props): JSX.Element {
+  const { name } = service;
+  const labelWidth = Math.min(width * 0.4, Math.max(76, textWidth(`${name}.00`) + 28));
+  const window = useTimeWindow(width - labelWidth - RIGHT_MARGIN);
+  const theme = useWorld((state) => state.theme);
+  const look = serviceIdentity(service.hueIndex, theme);
+  const tasks = useWorld((state) => state.snapshot?.tasks);
+  const version = useWorld((state) => `${state.branch} ${state.time.newest} ${state.events.dropped}`);
+  const from = Math.floor(window.from / 1e6) * 1e6;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the event log is edited in place, and `version` stands for it.
+  const { lanes, marks } = useMemo(
+    () => slotLanes({ tasks: tasks ?? [] }, service, eventsShown(useWorld.getState()), from),
+    [tasks, service, from, version],
+  );
+  const matching = lanes.filter(({ bars }) => !nodes || bars.some(({ machine }) => !machine || nodes.has(machine)));
+  const shown = matching.slice(0, MAX_LANES);
+  const hidden = matching.length - shown.length;
+  const rowHeight = Math.max(34, Math.min(56, Math.floor((height - FRAME_HEIGHT) / Math.max(1, shown.length))));
+  return (
+    <>
+      <TimeChart name={t`Task history of ${name}`} window={window} labelWidth={labelWidth} marks={marks}>
+        {shown.map((lane) => (
+          <div
+            key={lane.key}
+            className="flex border-t border-line max-[720px]:min-h-[45px]"
+            style={{ height: rowHeight }}
+          >
+            <LaneLabel lane={lane} width={labelWidth} />
+            <div className="relative flex-1">
+              {lane.bars.map((bar) => (
+                <TaskBar key={bar.task} bar={bar} lane={lane} window={window} look={look} />
+              ))}
+            </div>
+          </div>
+        ))}
+        {shown.length === 0 && <p className="relative bg-stage px-4 py-2 text-t2">{t`No tasks to show.`}</p>}
+        {hidden > 0 && (
+          <p className="relative bg-stage px-4 py-2 text-small text-t2">
+            {plural(hidden, { one: '# more slot is not shown.', other: '# more slots are not shown.' })}
+          </p>
+        )}
+      </TimeChart>
+      <BarLegend look={look} />
+    </>
+  );
+}
+
+/** The label selects the slot's newest task, and describes the row for screen readers. */
+function LaneLabel({ lane, width }: { lane: Lane; width: number }): JSX.Element {
+  return (
+    <button
+      type="button"
+      {...objectProps(`task:${lane.bars.at(-1)?.task}`)}
+      aria-label={`${lane.label}: ${lane.bars.map(barSummary).join('; ')}`}
+      className={`flex-none pr-1 pl-4 text-left text-small/3.5 wrap-anywhere hover:bg-raise ${lane.isChanging ? 'font-bold' : ''}`}
+      style={{ width }}
+    >
+      {lane.label}
+    </button>
+  );
+}

@@ -1,0 +1,26 @@
+/** The span of virtual time that the task history and the heartbeat chart show. */
+import { type ScaleLinear, scaleLinear } from 'd3-scale';
+import { useEffect, useState } from 'react';
+import type { Micros } from '../../../protocol/events.ts';
+import { onBeat } from '../../state/frames.ts';
+import { virtualNow } from '../../state/virtual-now.ts';
+import { useWorld } from '../../state/world.ts';
+
+export interface TimeWindow {
+  from: Micros;
+  now: Micros;
+  /** Maps a time to pixels from the chart's left edge, clamped to the chart. */
+  x: ScaleLinear<number, number>;
+}
+
+const SHORTEST: Micros = 12e6;
+const USUAL: Micros = 60e6;
+
+/** The window ends now. It widens at high speed, so that bars do not rush past. */
+export function useTimeWindow(width: number): TimeWindow {
+  const [now, setNow] = useState(virtualNow);
+  useEffect(() => onBeat(() => setNow(virtualNow())), []);
+  const speed = useWorld((state) => Math.max(1, state.time.speed));
+  const from = Math.max(0, now - USUAL * speed ** 0.7);
+  return { from, now, x: scaleLinear([from, Math.max(now, SHORTEST)], [0, width]).clamp(true) };
+}
