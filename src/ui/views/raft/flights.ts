@@ -50,7 +50,13 @@ export class Flights {
   }
 
   #startOf({ from, to }: MessageView, type: MessageType, clock: number): number {
-    if (!isReply(type)) return clock;
+    if (!isReply(type)) {
+      // A new leader's first messages must not overtake the votes that elected it.
+      const votes = type.includes('vote')
+        ? []
+        : [...this.active.values()].filter((other) => other.type.includes('vote'));
+      return Math.max(clock, ...votes.map((vote) => vote.startsAt + durationOf(vote.type)));
+    }
     const base = type.slice(0, -'-reply'.length);
     const request = this.active.get(`${to} ${from} ${base}`) ?? this.active.get(`${to} ${from} ${base}-request`);
     return request ? Math.max(clock, request.startsAt + durationOf(request.type)) : clock;

@@ -51,7 +51,7 @@ export function LogTable({ managers, logs, now, width }: Props): JSX.Element {
               </th>
             ))}
             <th scope="col" className="pl-2 text-left font-normal" style={{ width: PROGRESS_WIDTH }}>
-              {t`Match index, next index`}
+              {t`Match index`}
             </th>
           </tr>
         </thead>
@@ -61,11 +61,17 @@ export function LogTable({ managers, logs, now, width }: Props): JSX.Element {
               <th scope="row" className={`truncate text-left ${isRunning(manager) ? '' : 'text-danger'}`}>
                 {manager.name}
               </th>
-              {indexes.map((index) => (
-                <td key={index} data-log-index={index} className={`p-0.5 ${commitLine(index)}`}>
-                  <Entry raft={logs.get(manager.name)} index={index} />
+              {(logs.get(manager.name)?.lastIndex ?? 0) < last - count + 1 ? (
+                <td colSpan={count} className={`px-1 text-t2 ${commitLine(last)}`}>
+                  {behindText(logs.get(manager.name))}
                 </td>
-              ))}
+              ) : (
+                indexes.map((index) => (
+                  <td key={index} data-log-index={index} className={`p-0.5 ${commitLine(index)}`}>
+                    <Entry raft={logs.get(manager.name)} index={index} />
+                  </td>
+                ))
+              )}
               <td className="pl-2 text-caption/3.5 text-t2">
                 <Progress manager={manager} leader={leader?.raft ?? null} now={now} />
               </td>
@@ -78,6 +84,12 @@ export function LogTable({ managers, logs, now, width }: Props): JSX.Element {
       </p>
     </section>
   );
+}
+
+function behindText(raft: RaftView | undefined): string {
+  if (!raft) return t`Its log cannot be read while it is down.`;
+  const { lastIndex } = raft;
+  return t`Its log ends at index ${lastIndex}.`;
 }
 
 function stateText(state: Exclude<EntryState, 'missing'>): string {
@@ -111,13 +123,14 @@ function Entry({ raft, index }: { raft: RaftView | undefined; index: number }): 
 function Progress({ manager, leader, now }: { manager: Manager; leader: RaftView | null; now: Micros }): JSX.Element {
   const peer = leader?.peers.find(({ machine }) => machine === manager.name);
   if (!peer || manager.raft === leader) return <b>{statusLabel(manager.status)}</b>;
+  const next = peer.nextIndex;
   const silence = spanText(now - peer.lastHeard);
   const { restored, firstIndex } = manager.raft ?? {};
   const index = restored?.index;
   return (
     <>
       <span className="block">
-        <b className="text-t1">{peer.matchIndex}</b>, {peer.nextIndex}
+        <b className="text-small text-t1">{peer.matchIndex}</b> {t`(next: ${next})`}
       </span>
       {now - peer.lastHeard > SILENCE ? (
         <span className="text-danger">{t`No reply for ${silence}`}</span>

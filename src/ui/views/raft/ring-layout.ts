@@ -45,11 +45,7 @@ function place(
   side: 'beside' | 'below',
   buttonHeight: number,
 ): RingPosition[] | null {
-  const start = count === 2 ? Math.PI : -Math.PI / 2;
-  const units = Array.from({ length: count }, (_, index): Point => {
-    const angle = start + (index * 2 * Math.PI) / count;
-    return count === 1 ? { x: 0, y: 0 } : { x: Math.cos(angle), y: Math.sin(angle) };
-  });
+  const units = unitPositions(count, width > height * 1.5 && count > 5 ? MAX_ASPECT : 1);
   const top = Math.min(0, ...units.map(({ y }) => y));
   const bottom = Math.max(0, ...units.map(({ y }) => y));
   const widest = Math.max(0.01, ...units.map(({ x }) => Math.abs(x)));
@@ -74,6 +70,18 @@ function place(
             y: count > 5 && unit.y < -0.99 ? center.y - radius : center.y - buttonHeight / 2,
           };
     return { center, button: { ...corner, w: BUTTON_WIDTH, h: buttonHeight } };
+  });
+}
+
+/** Spaces points on the unit circle so that they are about evenly spaced once it is stretched to `aspect`. */
+function unitPositions(count: number, aspect: number): Point[] {
+  if (count === 1) return [{ x: 0, y: 0 }];
+  const start = count === 2 ? Math.PI : -Math.PI / 2;
+  return Array.from({ length: count }, (_, index) => {
+    const even = start + (index * 2 * Math.PI) / count;
+    // This first-order correction moves points away from the tightly curved ends of the ellipse.
+    const angle = even + ((aspect - 1) / (aspect + 1) / 2) * Math.sin(2 * even);
+    return { x: Math.cos(angle), y: Math.sin(angle) };
   });
 }
 

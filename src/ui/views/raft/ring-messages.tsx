@@ -101,7 +101,7 @@ function createSprite({ type, message }: Flight, layer: HTMLElement): Sprite {
   const root = append(layer, 'group absolute top-0 left-0 will-change-transform');
   root.dataset.message = type;
   const dot = append(root, `${shape} ${isHeartbeat(type) ? 'size-2.5' : 'size-4'}`);
-  append(root, 'absolute hidden -translate-1/2 text-heading font-bold text-danger group-data-lost:block', '✕');
+  append(root, 'absolute hidden -translate-1/2 text-[26px] font-bold text-danger group-data-lost:block', '✕');
   if (isHeartbeat(type)) return { root, dot, label: null, labelWidth: 0 };
   const { term = 0 } = message;
   const text = type === 'vote-request' ? t`RequestVote, term ${term}` : messageLabel(type, message.ok);

@@ -19,13 +19,16 @@ interface Props {
   isDimmed: boolean;
 }
 
+/** From this radius on, a manager has room for larger text. */
+const LARGE_RADIUS = 54;
+
 export function RingNode({ manager, position, radius, isDimmed }: Props): JSX.Element {
   const { name, status, raft, connected } = manager;
   const { center, button } = position;
   const emphasis = useEmphasis(`machine:${name}`);
   const role = statusLabel(status);
   const term = raft?.term;
-  const isLarge = radius >= 54;
+  const isLarge = radius >= LARGE_RADIUS;
   const hasTimer = timeLeft(manager, 0) !== null;
   const colors =
     status === 'leader'
@@ -101,7 +104,7 @@ function ElectionTimer({ manager, radius }: { manager: Manager; radius: number }
       <span
         ref={text}
         data-election-timer=""
-        className="absolute -bottom-2 left-1/2 min-w-12 -translate-x-1/2 rounded-full border border-line2 bg-stage px-1 text-caption font-semibold whitespace-nowrap text-t1"
+        className={`absolute -bottom-2 left-1/2 -translate-x-1/2 rounded-full border border-line2 bg-stage px-1 font-semibold whitespace-nowrap text-t1 ${radius >= LARGE_RADIUS ? 'min-w-15 text-lens' : 'min-w-12 text-caption'}`}
       />
     </>
   );

@@ -18,17 +18,12 @@ const LONG_ROW = 900_000;
 
 export function SequenceRow({ row, managers }: { row: Row; managers: readonly string[] }): JSX.Element {
   const xOf = (name: string): number => ((managers.indexOf(name) + 0.5) / managers.length) * 100;
-  const isLong = row.until - row.at > LONG_ROW;
-  const end = timeText(row.until, 0);
   return (
     <li className="flex">
-      <span className="flex w-14 flex-none flex-col justify-center text-right text-caption/3.5 text-t3">
-        <span>{timeText(row.at, isLong ? 0 : 2)}</span>
-        {isLong && <span>{t`to ${end}`}</span>}
-      </span>
+      <span className="w-14 flex-none self-center pr-1 text-right text-caption text-t3">{timeText(row.at)}</span>
       <div className="relative min-w-0 flex-1">
         <Lifelines managers={managers} lifelines={row.lifelines} />
-        {'note' in row ? <NoteBadge row={row} x={xOf(row.node)} /> : <Arrows row={row} xOf={xOf} isLong={isLong} />}
+        {'note' in row ? <NoteBadge row={row} x={xOf(row.node)} /> : <Arrows row={row} xOf={xOf} />}
       </div>
     </li>
   );
@@ -108,23 +103,27 @@ function noteText(note: Note): string {
   }
 }
 
-function arrowText({ type, term, ok, detail }: MessageRow, isLong: boolean): string {
+function arrowText({ type, term, ok, detail, at, until }: MessageRow): string {
   if (type === 'vote-request' && term !== undefined) return t`RequestVote, term ${term}`;
-  if (type === 'heartbeat' && isLong) return t`Heartbeats`;
+  const end = timeText(until, 0);
+  if (type === 'heartbeat' && until - at > LONG_ROW) return t`Heartbeats until ${end}`;
+  if (type === 'append' && until - at > LONG_ROW) return t`AppendEntries until ${end}`;
   if (type === 'append') return messageLabel(type, ok, Number(detail));
   return detail ? `${messageLabel(type, ok)}. ${detail}` : messageLabel(type, ok);
 }
 
 /** The arrow of a lost message ends this many pixels short of its receiver. */
 const LOST_GAP = 16;
+/** The arrow of a message in flight ends this many percent of the chart's width short of its receiver. */
+const IN_FLIGHT_GAP = 6;
 
-function Arrows(props: { row: MessageRow; xOf: (name: string) => number; isLong: boolean }): JSX.Element {
-  const { row, xOf, isLong } = props;
+function Arrows(props: { row: MessageRow; xOf: (name: string) => number }): JSX.Element {
+  const { row, xOf } = props;
   const arrows = [...row.peers].map(([peer, delivery]) => {
     const [from, to] = isReply(row.type) ? [peer, row.node] : [row.node, peer];
     return { from, to, delivery };
   });
-  // The label stands over the side on which most arrows are.
+  // The label stands over the longer side. Arrows on one side share the line of the longest.
   const own = xOf(row.node);
   const peers = [...row.peers.keys()].map(xOf);
   const [left, right] = [Math.min(own, ...peers), Math.max(own, ...peers)];
@@ -134,7 +133,7 @@ function Arrows(props: { row: MessageRow; xOf: (name: string) => number; isLong:
     <div className={color}>
       <Centered x={labelX}>
         <span className={`bg-stage px-1 text-small/4 ${row.type.includes('vote') ? 'font-semibold' : ''}`}>
-          {arrowText(row, isLong)}
+          {arrowText(row)}
         </span>
       </Centered>
       <span className="sr-only">
@@ -149,19 +148,21 @@ function Arrows(props: { row: MessageRow; xOf: (name: string) => number; isLong:
           const [start, target] = [xOf(from), xOf(to)];
           const sign = Math.sign(target - start);
           const isLost = delivery === 'lost';
-          const end = delivery === 'in-flight' ? target - (sign * 50) / (peers.length + 2) / 2 : target;
+          const end = delivery === 'in-flight' ? target - sign * IN_FLIGHT_GAP : target;
           return (
             <g key={`${from} ${to}`} data-delivery={delivery}>
-              <line
-                x1={`${start}%`}
-                x2={`${end}%`}
-                y1={4}
-                y2={4}
-                transform={isLost ? undefined : `translate(${-2 * sign})`}
-                stroke="currentColor"
-                strokeWidth={1.5}
-                strokeDasharray={isReply(row.type) ? '5 3' : undefined}
-              />
+              {[left, right].includes(start === own ? target : start) && (
+                <line
+                  x1={`${start}%`}
+                  x2={`${end}%`}
+                  y1={4}
+                  y2={4}
+                  transform={isLost ? undefined : `translate(${-2 * sign})`}
+                  stroke="currentColor"
+                  strokeWidth={1.5}
+                  strokeDasharray={isReply(row.type) ? '5 3' : undefined}
+                />
+              )}
               <circle cx={`${start}%`} cy={4} r={3} />
               <svg aria-hidden="true" x={`${end}%`} y={4} className="overflow-visible">
                 <g transform={`scale(${sign} 1)`}>

@@ -15,7 +15,7 @@ describe('a scheduling decision', () => {
     ['Fewest tasks in total wins', ['b', 0, 1, 4]],
     ['Fewest recent failures wins', ['b', 5, 0, 0]],
     // Fewer than five failures do not count.
-    ['A tie, broken at random', ['b', 4, 1, 3]],
+    ['Fewest tasks wins; the tie was broken at random', ['b', 4, 1, 3]],
   ])('names what decided: %s', (text, second) => {
     expect(rankText(place([['a', 0, 1, 3], second]), 'web')).toBe(text);
   });

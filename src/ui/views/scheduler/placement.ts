@@ -121,7 +121,7 @@ export function rankText({ decidedBy, chosen }: Placement, service: string): str
     case 'allTasks':
       return t`Fewest tasks in total wins`;
     case 'tie':
-      return t`A tie, broken at random`;
+      return t`Fewest tasks wins; the tie was broken at random`;
     case 'preference':
       return t`The placement preference comes first`;
     case 'batch':

@@ -6,7 +6,7 @@ import type { TaskStateName } from '../../../protocol/snapshot.ts';
 import type { Identity } from '../../look/identity.ts';
 import { taskStateText } from '../../narration/docker-terms.ts';
 import { objectProps, useEmphasis } from '../canvas/object-props.ts';
-import type { Bar, Lane, Phase } from './slot-lanes.ts';
+import type { Bar, Lane, Phase, Stretch } from './slot-lanes.ts';
 import { textWidth } from './time-chart.tsx';
 import type { TimeWindow } from './time-window.ts';
 
@@ -46,6 +46,16 @@ function EndMark({ state, className = '' }: { state: TaskStateName; className?: 
   return <Icon size={14} strokeWidth={3} aria-hidden="true" className={`${colors} ${className}`} />;
 }
 
+/** Joins neighbouring stretches of one phase, which keep the later state. */
+function mergePhases(stretches: readonly Stretch[]): Stretch[] {
+  const merged: Stretch[] = [];
+  for (const stretch of stretches) {
+    const previous = merged.at(-1)?.phase === stretch.phase ? merged.pop() : undefined;
+    merged.push({ ...stretch, from: previous?.from ?? stretch.from });
+  }
+  return merged;
+}
+
 export function TaskBar(props: { bar: Bar; lane: Lane; window: TimeWindow; look: Identity }): JSX.Element {
   const { bar, lane, window, look } = props;
   const { x, now } = window;
@@ -61,7 +71,7 @@ export function TaskBar(props: { bar: Bar; lane: Lane; window: TimeWindow; look:
       className={`absolute cursor-pointer outline-t1 ${position} ${emphasis === 'selected' ? 'outline-2' : emphasis ? 'outline-1' : ''}`}
       style={{ left, width: Math.max(2, x(bar.end?.at ?? now) - left) }}
     >
-      {bar.stretches
+      {mergePhases(bar.stretches)
         .filter(({ to }) => to === null || to > window.from)
         .map(({ phase, state, from, to }) => {
           const width = Math.max(2, x(to ?? now) - x(from));

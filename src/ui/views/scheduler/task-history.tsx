@@ -73,15 +73,17 @@ export function TaskHistory({ service, nodes, width, height }: Props): JSX.Eleme
 
 /** The label selects the slot's newest task, and describes the row for screen readers. */
 function LaneLabel({ lane, width }: { lane: Lane; width: number }): JSX.Element {
+  const node = lane.bars.at(-1)?.machine;
   return (
     <button
       type="button"
       {...objectProps(`task:${lane.bars.at(-1)?.task}`)}
       aria-label={`${lane.label}: ${lane.bars.map(barSummary).join('; ')}`}
-      className={`flex-none pr-1 pl-4 text-left text-small/3.5 wrap-anywhere hover:bg-raise ${lane.isChanging ? 'font-bold' : ''}`}
+      className={`flex-none pr-1 pl-4 text-left text-small/3.5 wrap-anywhere hover:bg-raise ${lane.isChanging ? 'font-bold text-accent' : 'font-semibold'}`}
       style={{ width }}
     >
       {lane.label}
+      {node !== lane.label && <span className="block text-caption/3.5 font-normal text-t2">{node}</span>}
     </button>
   );
 }
