@@ -332,6 +332,10 @@ for (const start of ['first-swarm', 'voting-app', '7+0', '10x40'])
         const rules = { mayScroll: size === phoneSize || hasTable, ignore: 'thead' };
         await expectCleanLayout(network.view, `${depth} at ${size.width} px`, rules);
       }
+      await network.showNetworks();
+      await expectCleanLayout(network.view, `networks at ${size.width} px`, { mayScroll: true, ignore: 'thead' });
+      const back = network.view.getByRole('button', { name: 'Show this request' });
+      if (await back.isVisible()) await back.click();
     }
   });
 

@@ -20,17 +20,18 @@ test('a moment exports as images, events, a script, an asciicast and a handout',
   await page.getByRole('button', { name: 'Share this moment' }).click();
   const dialog = page.getByRole('dialog', { name: 'Share this moment' });
 
-  const svg = await saved(page, 'View as SVG');
+  const svg = await saved(page, 'SVG image');
   expect(svg.name).toMatch(/^swarmscope-first-swarm-\d+s\.svg$/);
   expect(svg.text).toContain('>node1<');
   expect(svg.text).toContain('Leader');
+  expect(svg.text.includes('data:font/woff2;base64,'), 'the fonts are embedded').toBe(true);
   expect(
     await page.evaluate(
       (text) => new DOMParser().parseFromString(text, 'image/svg+xml').querySelector('parsererror') === null,
       svg.text,
     ),
   ).toBe(true);
-  const png = await saved(page, 'View as PNG');
+  const png = await saved(page, 'PNG image');
   expect(png.bytes.subarray(1, 4).toString()).toBe('PNG');
   expect(png.bytes.length).toBeGreaterThan(10_000);
 
@@ -85,8 +86,8 @@ test('every view exports as PNG and SVG', async ({ swarm }) => {
   for (const view of ['Application', 'Raft', 'Network', 'Scheduler'] as const) {
     await swarm.view(view).click();
     await page.getByRole('button', { name: 'Share this moment' }).click();
-    expect((await saved(page, 'View as SVG')).text, view).toContain(view === 'Raft' ? 'node1' : 'web');
-    expect((await saved(page, 'View as PNG')).bytes.length, view).toBeGreaterThan(20_000);
+    expect((await saved(page, 'SVG image')).text, view).toContain(view === 'Raft' ? 'node1' : 'web');
+    expect((await saved(page, 'PNG image')).bytes.length, view).toBeGreaterThan(20_000);
     await page.keyboard.press('Escape');
   }
 });
@@ -95,7 +96,7 @@ test('the canvas of a large cluster exports as vector graphics', async ({ swarm 
   const { page } = swarm;
   await swarm.open('./?start=40x80');
   await page.getByRole('button', { name: 'Share this moment' }).click();
-  const { text } = await saved(page, 'View as SVG');
+  const { text } = await saved(page, 'SVG image');
   expect(text).not.toContain('foreignObject');
   expect(text.match(/<(path|text|rect)/g)!.length).toBeGreaterThan(40);
 });
@@ -107,7 +108,7 @@ test('an export waits for a view that is still loading', async ({ swarm }) => {
   await swarm.view('Network').click();
   await page.getByRole('button', { name: 'Share this moment' }).click();
   const waiting = page.waitForEvent('download');
-  await page.getByRole('dialog').getByRole('button', { name: 'View as SVG' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'SVG image' }).click();
   release();
   expect(await readFile(await (await waiting).path(), 'utf8')).toContain('Routing mesh');
 });

@@ -5,6 +5,7 @@ import { listenToKeys } from '../actions/keyboard.ts';
 import { part } from '../components/part.tsx';
 import { DifferenceMarks } from '../features/comparison/difference-marks.tsx';
 import { differences, marked } from '../features/comparison/differences.ts';
+import { followParentBreakpoints } from '../features/comparison/parent-breakpoints.ts';
 import { useAfterFirstPicture } from '../state/first-picture.ts';
 import { useThrottled } from '../state/hooks.ts';
 import { useWorld } from '../state/world.ts';
@@ -16,6 +17,7 @@ const ActionMenu = part(() => import('../actions/action-menu.tsx'));
 export default function BesideApp() {
   useEffect(() => window.parent.swarmscopeBeside?.attach(useWorld), []);
   useEffect(listenToKeys, []);
+  useEffect(followParentBreakpoints, []);
   const afterPicture = useAfterFirstPicture();
   const isInspecting = useWorld((state) => state.isInspecting);
   const hasMenu = useWorld((state) => state.menu !== null);

@@ -1,12 +1,16 @@
 /** Hooks that several panels use. */
 import { useEffect, useState, useSyncExternalStore } from 'react';
+import { isBeside } from './is-beside.ts';
 import { throttled } from './throttle.ts';
+
+/** In a comparison's iframe the outer window decides, so that both sides get the same layout. */
+const mediaList = (query: string): MediaQueryList => (isBeside() ? window.parent : window).matchMedia(query);
 
 /** Whether a media query holds, now and later. */
 export function useMedia(query: string): boolean {
-  const [matches, setMatches] = useState(() => matchMedia(query).matches);
+  const [matches, setMatches] = useState(() => mediaList(query).matches);
   useEffect(() => {
-    const list = matchMedia(query);
+    const list = mediaList(query);
     const update = () => setMatches(list.matches);
     update();
     list.addEventListener('change', update);

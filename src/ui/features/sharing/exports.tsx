@@ -56,13 +56,13 @@ export function Exports() {
       </h3>
       <div className="flex flex-wrap gap-2">
         <Button icon={Image} onClick={run(t`Image saved.`, async () => downloadBlob(`${name}.png`, await viewAsPng()))}>
-          {t`View as PNG`}
+          {t`PNG image`}
         </Button>
         <Button
           icon={Image}
           onClick={run(t`Image saved.`, async () => downloadText(`${name}.svg`, await viewAsSvg(), 'image/svg+xml'))}
         >
-          {t`View as SVG`}
+          {t`SVG image`}
         </Button>
         {canRecord() && (
           <Button icon={Video} onClick={run('', record)}>

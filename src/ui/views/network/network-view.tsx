@@ -33,7 +33,7 @@ import { type Depth, flowRef, shownFlow, useNetworkView } from './shown-request.
 const PUBLISH_COMMAND = 'docker service create --name hello --replicas 3 -p 8080:80 nginx';
 /** From this height on, the second depth has space for both the steps and the table of networks. */
 const TALL = 480;
-const NARROW = 560;
+const NARROW = 440;
 
 export default function NetworkView(): JSX.Element | null {
   const snapshot = useNetworkSnapshot();
@@ -96,7 +96,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         id="network-depth"
         role="tabpanel"
         aria-labelledby={`network-depth-tab-${depth}`}
-        className="flex min-h-0 flex-1 flex-col overflow-x-hidden overflow-y-auto @max-[560px]:flex-none"
+        className="flex min-h-0 flex-1 flex-col overflow-x-hidden overflow-y-auto @max-[440px]:flex-none"
       >
         {depth === 'route' && size.width > 0 && (
           <RoutePicture
@@ -201,7 +201,7 @@ function Summary({ snapshot, route, port, canSend, isTraced, children }: Summary
         // Samples of the background traffic change every few seconds and would talk over everything else.
         aria-live={isTraced ? 'polite' : 'off'}
         aria-label={t`Outcome of the request`}
-        className="min-w-0 flex-1 basis-80 text-large leading-5 @max-[900px]:text-lens @max-[560px]:min-h-[60px]"
+        className="min-w-0 flex-1 basis-80 text-large leading-5 @max-[900px]:text-lens @max-[440px]:min-h-[60px]"
       >
         <b className={hasFailed ? 'text-danger' : ''}>{text.lead}</b> {text.explanation}
       </p>

@@ -54,10 +54,11 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
     <section aria-label={t`Overlay networks`} className="flex min-h-40 flex-1 flex-col border-t border-line">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard. */}
       <div tabIndex={0} className="relative min-h-0 flex-1 overflow-auto px-4">
-        <table className="w-full border-collapse text-left text-small">
-          <thead className="sticky top-0 z-10 bg-stage">
+        {/* Where the view is narrow, the cells of a row are stacked. */}
+        <table className="w-full border-collapse text-left text-small @max-[760px]:[&_:is(th,td)]:block @max-[760px]:[&_th]:w-auto">
+          <thead className="top-0 z-10 bg-stage @min-[760px]:sticky">
             <tr>
-              <th scope="col" className="w-px py-1 pr-4 font-normal text-t2">{t`Node`}</th>
+              <th scope="col" className="w-px py-1 pr-4 font-normal text-t2 @max-[760px]:sr-only">{t`Node`}</th>
               {networks.map((overlay) => (
                 <NetworkHeading key={overlay.network} overlay={overlay} color={colorOf(overlay.name)} />
               ))}
@@ -90,12 +91,17 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
                   </div>
                   <NodeProblems snapshot={snapshot} machine={machine} loads={metered.map(({ load }) => load)} />
                 </th>
-                {networks.map(({ network }) => (
-                  <td key={network} className="py-1 pr-3">
+                {networks.map(({ network, name }) => (
+                  <td key={network} className="pr-3">
                     {machine.power && (
                       <Members
                         snapshot={snapshot}
                         network={network}
+                        label={
+                          <b className="@min-[760px]:hidden" style={{ color: colorOf(name) }}>
+                            {name}
+                          </b>
+                        }
                         rates={rates}
                         balancers={balancers.filter(
                           (one) =>
@@ -168,17 +174,21 @@ function NodeProblems(props: { snapshot: Snapshot; machine: MachineView; loads: 
 interface MembersProps {
   snapshot: Snapshot;
   network: string;
+  /** Names the network where the table has no columns. */
+  label: JSX.Element;
   balancers: readonly BalancerView[];
   endpoints: readonly EndpointView[];
   rates: ReadonlyMap<string, number>;
 }
 
-function Members({ snapshot, network, balancers, endpoints, rates }: MembersProps) {
+function Members({ snapshot, network, label, balancers, endpoints, rates }: MembersProps) {
   const theme = useWorld((state) => state.theme);
   const highlight = useHighlight();
   const count = endpoints.length - MAX_CONTAINERS;
+  if (balancers.length + endpoints.length === 0) return null;
   return (
-    <div className="flex flex-wrap items-center gap-1">
+    <div className="flex flex-wrap items-center gap-1 py-1">
+      {label}
       {balancers.map((balancer) => (
         <Balancer key={balancer.key} snapshot={snapshot} balancer={balancer} />
       ))}

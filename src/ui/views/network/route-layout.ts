@@ -28,13 +28,15 @@ export interface RouteLayout {
   nodes: NodeLayout[];
   overlay: [Point, Point];
   /** The boxes for captions; null where there is no space for one. */
-  overlayLabel: Box;
+  overlayLabel: Box | null;
   tasksLabel: Box | null;
   portLabel: Box | null;
   moreNodes: { count: number; box: Box } | null;
 }
 
-const COLUMN_BELOW = 560;
+const COLUMN_BELOW = 440;
+/** Below this width the client stands above the row of nodes, and the captions at the left are dropped. */
+const COMPACT_BELOW = 720;
 const MIN_NODE_WIDTH = 84;
 const MAX_COLUMN_NODES = 12;
 const MARGIN = 16;
@@ -58,13 +60,19 @@ const keepTasks = ({ tasks }: PictureNode, route: Route | null, cells: number): 
   keep(tasks, tasks.length > cells ? cells - 1 : cells, ({ ref }) => ref === route?.task?.ref);
 
 function layoutRow(model: RouteModel, route: Route | null, width: number, height: number): RouteLayout {
-  const left = width < 900 ? 152 : 212;
-  const client = { x: MARGIN, y: 2, w: left - MARGIN - 24, h: 68 };
+  const isCompact = width < COMPACT_BELOW;
+  const left = isCompact ? MARGIN : width < 900 ? 152 : 212;
+  const client = isCompact
+    ? { x: MARGIN, y: 0, w: Math.min(300, width - 190), h: 28 }
+    : { x: MARGIN, y: 2, w: left - MARGIN - 24, h: 68 };
   const gap = width / Math.max(1, model.nodes.length) < 150 ? 6 : 14;
   const space = width - left - MARGIN + gap;
   const shown = keepNodes(model, route, Math.max(2, Math.floor(space / (MIN_NODE_WIDTH + gap))));
   const pitch = Math.min(300, space / Math.max(1, shown.length));
-  const [busY, top] = [16, 48];
+  const [busY, top] = isCompact ? [38, 62] : [16, 48];
+  const exit = isCompact
+    ? [client.h, busY].map((y) => ({ x: client.x + 12, y }))
+    : [{ x: client.x + client.w, y: busY }];
   const bottom = height - 8;
   const labelHeight = pitch < 190 && shown.some(({ problem }) => problem !== '') ? 46 : 32;
   const tasksHeight = bottom - labelHeight - top - 62;
@@ -108,28 +116,31 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, height
       }),
       more:
         tasks.length < node.tasks.length ? { count: node.tasks.length - tasks.length, box: cell(tasks.length) } : null,
-      access: [
-        { x: client.x + client.w, y: busY },
-        { x: middle, y: busY },
-        { x: middle, y: top - 15 },
-      ],
+      access: [...exit, { x: middle, y: busY }, { x: middle, y: top - 15 }],
     };
   });
   const hidden = model.nodes.length - shown.length;
+  const moreBox = isCompact
+    ? { x: width - MARGIN - 150, y: 0, w: 150, h: 34 }
+    : { x: MARGIN, y: bottom - 40, w: left - MARGIN - 20, h: 36 };
   return {
     height,
     isColumn: false,
     client,
     nodes,
     overlay: [
-      { x: left - 10, y: overlayY },
+      { x: left - 6, y: overlayY },
       { x: left + shown.length * pitch - gap + 2, y: overlayY },
     ],
-    overlayLabel: { x: MARGIN, y: overlayY - 11, w: left - MARGIN - 24, h: 38 },
-    tasksLabel: { x: MARGIN, y: Math.max(overlayY + 34, tasksTop + rowPitch / 2 - 22), w: left - MARGIN - 24, h: 54 },
+    overlayLabel: isCompact ? null : { x: MARGIN, y: overlayY - 11, w: left - MARGIN - 24, h: 38 },
+    tasksLabel: isCompact
+      ? null
+      : { x: MARGIN, y: Math.max(overlayY + 34, tasksTop + rowPitch / 2 - 22), w: left - MARGIN - 24, h: 54 },
     portLabel:
-      pitch >= 180 && nodes[0] ? { x: nodes[0].port.x + nodes[0].port.w + 6, y: top - 20, w: pitch - 80, h: 18 } : null,
-    moreNodes: hidden > 0 ? { count: hidden, box: { x: MARGIN, y: bottom - 40, w: left - MARGIN - 20, h: 36 } } : null,
+      !isCompact && pitch >= 180 && nodes[0]
+        ? { x: nodes[0].port.x + nodes[0].port.w + 6, y: top - 20, w: pitch - 80, h: 18 }
+        : null,
+    moreNodes: hidden > 0 ? { count: hidden, box: moreBox } : null,
   };
 }
 
@@ -184,15 +195,15 @@ function layoutColumn(model: RouteModel, route: Route | null, width: number): Ro
 }
 
 /** The corners of the path, as far as the request has come. A dropped request ends where it was dropped. */
-export function pathOf({ client, nodes, isColumn }: RouteLayout, route: Route): Point[] {
+export function pathOf({ client, nodes }: RouteLayout, route: Route): Point[] {
   const entry = nodes.find(({ node }) => node.name === route.entry);
   const segment = route.drop?.segment;
   if (!entry) {
     const start = nodes[0]?.access[0] ?? { x: client.x + client.w, y: client.y + client.h / 2 };
-    return [start, isColumn ? { x: start.x, y: start.y + 20 } : { x: start.x + 24, y: start.y }];
+    return [start, start.y >= client.y + client.h ? { x: start.x, y: start.y + 20 } : { x: start.x + 24, y: start.y }];
   }
   const hasEntered = route.attempt.some(({ machine, room }) => machine === route.entry && room !== 'wire');
-  if (segment === 'to-entry' || !hasEntered) return entry.access.slice(0, 2);
+  if (segment === 'to-entry' || !hasEntered) return entry.access.slice(0, -1);
   const target = nodes.flatMap(({ tasks }) => tasks).find(({ task }) => task.ref === route.task?.ref);
   if (segment === 'entry' || !target) return segment ? [...entry.access, entry.junction] : entry.access;
   const [turn] = target.approach;

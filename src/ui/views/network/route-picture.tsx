@@ -158,17 +158,20 @@ function Client({ snapshot, route, box }: { snapshot: Snapshot; route: Route | n
       : origin.kind === 'host'
         ? [SquareTerminal, t`Client`, t`shell on ${node}`]
         : [Laptop, t`Client`, t`outside the cluster`];
-  const isOwn = route && route.flow.within === null && route.flow.target.protocol === 'tcp';
-  const request = route ? `${isOwn && box.w > 150 ? 'curl ' : ''}${targetName(route.flow)}` : '';
+  const isOneLine = box.h < 40;
+  const request = route ? `${origin.kind === 'outside' && box.w > 150 ? 'curl ' : ''}${targetName(route.flow)}` : '';
   return (
-    <div style={place(box)} className="flex flex-col justify-center rounded-card border-2 border-t1 bg-stage px-2">
+    <div
+      style={place(box)}
+      className={`flex rounded-card border-2 border-t1 bg-stage px-2 ${isOneLine ? 'items-center gap-2' : 'flex-col justify-center'}`}
+    >
       <p className="flex items-center gap-1.5 text-large font-bold">
         <Icon size={18} aria-hidden="true" className="flex-none" />
         <span className="truncate" title={name}>
           {name}
         </span>
       </p>
-      <p className="truncate text-caption text-t2">{where}</p>
+      {!isOneLine && <p className="truncate text-caption text-t2">{where}</p>}
       <p className="truncate font-mono text-caption" title={request}>
         {request}
       </p>
@@ -184,7 +187,7 @@ function Captions({ layout, model: { network, service, port } }: { layout: Route
   const count = layout.moreNodes?.count ?? 0;
   return (
     <>
-      {network && (
+      {network && layout.overlayLabel && (
         <p style={place(layout.overlayLabel)} className={`flex flex-col ${align}`}>
           <b style={{ color }} className="truncate text-lens">
             {network.isMesh ? t`Routing mesh` : name}

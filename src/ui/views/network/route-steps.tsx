@@ -37,7 +37,7 @@ export function RouteSteps({ snapshot, route }: { snapshot: Snapshot; route: Rou
   return (
     <ol
       aria-label={t`Steps of the request`}
-      className="grid flex-none grid-cols-1 gap-x-4 gap-y-2 px-4 pb-1.5 @min-[560px]:grid-cols-3 @min-[960px]:max-h-72 @min-[960px]:grow @min-[960px]:grid-cols-5"
+      className="grid flex-none grid-cols-1 gap-x-4 gap-y-2 px-4 pb-1.5 @min-[440px]:grid-cols-2 @min-[640px]:grid-cols-3 @min-[900px]:max-h-72 @min-[900px]:grow @min-[900px]:grid-cols-5"
     >
       {steps.map((step, index) => (
         <StepCard
@@ -63,17 +63,17 @@ function StepCard(props: { step: Step; number: number; route: Route; hasFailed: 
   };
   return (
     <li
-      className={`relative flex min-w-0 flex-col gap-1 rounded-card border px-2.5 py-1.5 ${hasFailed ? 'border-danger bg-danger-soft' : 'border-node-edge bg-node'}`}
+      className={`relative flex min-w-0 flex-col gap-1 rounded-card border px-2.5 py-1.5 @max-[1100px]:px-1.5 ${hasFailed ? 'border-danger bg-danger-soft' : 'border-node-edge bg-node'}`}
     >
       {number > 1 && (
         <ChevronRight
           size={18}
           aria-hidden="true"
-          className="absolute top-1/2 -left-[18px] hidden @min-[960px]:block"
+          className="absolute top-1/2 -left-[18px] hidden @min-[900px]:block"
         />
       )}
       <div>
-        <h3 className="flex items-center gap-1.5 text-lens font-bold">
+        <h3 className="flex items-center gap-1.5 text-lens font-bold @max-[1100px]:text-body">
           <span
             className={`grid size-5 flex-none place-items-center rounded-full text-caption text-on-inverse ${hasFailed ? 'bg-danger' : 'bg-inverse'}`}
           >

@@ -33,7 +33,7 @@ export default function Presenter() {
     <>
       <aside
         aria-label={t`Presenter`}
-        className="fixed right-3 bottom-3 z-20 flex max-w-[calc(100vw-24px)] flex-wrap items-center gap-1.5 rounded-card border border-line2 bg-chrome p-1.5 shadow-overlay"
+        className="fixed top-0.5 right-16 z-20 max-[1100px]:top-auto max-[1100px]:right-3 max-[1100px]:bottom-14 flex max-w-[calc(100vw-24px)] flex-wrap items-center gap-1.5 rounded-card border border-line2 bg-chrome p-1"
       >
         <Menu variant={show ? 'quiet' : 'primary'} sections={[{ selection: 'single', items: scenes }]}>
           {show ? `${show.title} ${next}/${show.steps.length}${busy ? ' …' : ''}` : t`Choose a scene`}
