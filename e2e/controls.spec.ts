@@ -95,7 +95,7 @@ test('the Add service form explains its errors, works by keyboard, and every pre
   await button(page, 'Web server').press('Enter');
   await form.getByLabel('Image').fill('nginx:a:b');
   await page.keyboard.press('Enter');
-  await expect(form.getByRole('alert'), "Docker's own error is shown").toContainText('invalid reference format');
+  await expect(form.getByRole('alert'), "Docker's own error is shown").toContainText('is not a valid repository');
   await page.keyboard.press('Escape');
 
   for (const preset of ['Web server', 'Cache', 'Agent']) {
