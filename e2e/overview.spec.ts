@@ -137,7 +137,7 @@ test('with reduced motion, a typed request shows its route in numbered steps, an
   await swarm.run('node1', 'docker service create --name web -p 80:80 nginx');
   await swarm.run('node4', 'curl -s node5/hello');
   await swarm.painted();
-  await expect(flights(swarm, 'request')).toContainText('GET /hello');
+  await expect(flights(swarm, 'request')).toContainText('GET /hello → web.1');
   await expect(flights(swarm, 'request')).toHaveAttribute('data-from', 'node5');
   await expect(swarm.stage.locator('.overview-step')).toHaveText(['1', '2', '3']);
   await swarm.advance(5);

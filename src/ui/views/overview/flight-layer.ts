@@ -153,11 +153,15 @@ export class FlightLayer {
       : 'from' in source
         ? 0.5
         : (Math.min(length, route.labelledFor) - 48) / length;
-    const travelled = length * (isStill ? stillShare : flight.progress);
+    // The outcome stands at the foot of the task's wire, where it does not cover the task.
+    const showsOutcome = isThere && (failed || (label !== '' && outcome !== '' && !isStill));
+    const covered = length * (isStill ? stillShare : flight.progress);
+    const travelled = showsOutcome ? Math.min(covered, route.labelledFor) : covered;
     const at = pointAlong(route.line, travelled);
 
-    let text = label && travelled <= route.labelledFor ? (at.leftwards ? `← ${label}` : `${label} →`) : '';
-    if (isThere && failed) text = `✕ ${outcome}`.trim();
+    let text = travelled <= route.labelledFor ? label : '';
+    if (text && 'from' in source) text = at.leftwards ? `← ${text}` : `${text} →`;
+    if (showsOutcome) text = failed ? `✕ ${outcome}`.trim() : outcome;
     // An even width keeps a centred text on whole pixels.
     let width = text.length > 1 ? 2 * Math.ceil(this.#measure(text, this.#layout.density.label, 700) / 2 + 9) : 0;
     const inside = ({ x, y }: Point): Point => ({
@@ -184,7 +188,7 @@ export class FlightLayer {
       if (glides) glide(marker, flight, inside);
     }
     if (!glides) moveTo(marker, inside(at));
-    if (isThere && route.target && label && !drawing.isRinged) this.#ring(route.target, drawing);
+    if (isThere && route.target && label && !drawing.isRinged) this.#ring(route.target.box, drawing);
   }
 
   /** Marks the task that got the request. */

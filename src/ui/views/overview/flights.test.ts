@@ -72,10 +72,11 @@ describe('Raft messages in the Overview', () => {
 
 describe('requests in the Overview', () => {
   it('go from the clients through the dialled port to the task that answered', () => {
-    const { route } = flightsOf([], [{}]).list[0]!;
+    const { route, outcome } = flightsOf([], [{}]).list[0]!;
+    expect(outcome).toBe('200 OK from web.4');
     expect(route.line[0]).toEqual(layout.clients);
     expect(route.line).toContainEqual(layout.cards.get('node2')!.port);
-    expect(route.target).toBe(layout.cards.get('node4')!.tiles[0]!.box);
+    expect(route.target).toBe(layout.cards.get('node4')!.tiles[0]);
   });
 
   it('fail in front of a node that they never entered', () => {
@@ -94,7 +95,14 @@ describe('requests in the Overview', () => {
   it('are sampled, with room kept for a failure and for a typed request', () => {
     const crowd = Array.from({ length: 20 }, () => ({}));
     const { list } = flightsOf([], [...crowd, { server: null, failure: 'connection refused' }, { kind: 'typed' }]);
-    expect(list.map(({ label, outcome }) => label || outcome)).toEqual(['GET /', '', '', '', 'refused', 'GET /']);
+    expect(list.map(({ label, outcome, failed }) => label || (failed ? outcome : ''))).toEqual([
+      'GET / → web.4',
+      '',
+      '',
+      '',
+      'refused',
+      'GET / → web.4',
+    ]);
   });
 
   it('are not drawn long after they ended', () => {

@@ -37,7 +37,7 @@ export interface Flight {
 const RAFT_TRAVEL_MS = { heartbeat: 800, entries: 500, vote: 800 } as const;
 const REQUEST_PIXELS_PER_MS = 0.75;
 const REQUEST_TRAVEL_MS = { least: 600, most: 2000 } as const;
-const REST_MS = { answered: 350, typed: 1200, failed: 1100, dropped: 450 } as const;
+const REST_MS = { answered: 800, typed: 2000, failed: 1100, dropped: 450 } as const;
 /** A dropped message ends in the middle of its arc, where a broken link has its cross. */
 const DROP_SHARE = 0.5;
 /** Requests in the air at once, by kind. */
@@ -147,7 +147,9 @@ export class Flights {
     const isLabelFree = kind === 'load' && !peers.some(({ label }) => label !== '');
     const isLabelled = kind === 'typed' || (isLabelFree && request.entry !== this.#lastLabelled);
     if (isLabelFree) this.#lastLabelled = isLabelled ? request.entry : null;
-    const label = origin.kind === 'container' || !title ? addressOf(target) : shortened(title);
+    const asked = origin.kind === 'container' || !title ? addressOf(target) : shortened(title);
+    const task = route.target?.tile.label;
+    const label = task === undefined ? asked : `${asked} → ${task}`;
     const length = lengthOf(route.line);
     const { least, most } = REQUEST_TRAVEL_MS;
     const isError = failure !== null || status >= 500;
@@ -157,12 +159,12 @@ export class Flights {
       route,
       length,
       label: isLabelled ? label : '',
-      outcome: failure ? failureText(failure) : isError ? `HTTP ${status}` : '',
+      outcome: failure ? failureText(failure) : task === undefined ? '' : answerText(status, task),
       failed: isError,
       progress: 0,
       end: 1,
       travelMs: Math.max(least, Math.min(most, length / REQUEST_PIXELS_PER_MS)),
-      restMs: isError ? REST_MS.failed : kind === 'typed' ? REST_MS.typed : REST_MS.answered,
+      restMs: isError ? REST_MS.failed : isLabelled ? REST_MS[kind === 'typed' ? 'typed' : 'answered'] : 0,
       after: null,
     };
     if (move(flight, ageMs, now, this.list)) this.list.push(flight);
@@ -212,6 +214,12 @@ function messageLook(message: MessageView): { kind: keyof typeof RAFT_TRAVEL_MS;
     default:
       return null;
   }
+}
+
+function answerText(status: number, task: string): string {
+  if (status === 0) return t`${task} answered`;
+  const answer = status === 200 ? '200 OK' : `HTTP ${status}`;
+  return t`${answer} from ${task}`;
 }
 
 function failureText(failure: CallFailure): string {

@@ -51,6 +51,11 @@ export interface Tray {
   density: Density;
 }
 
+export interface LegendEntry {
+  symbol: 'heartbeat' | 'timer' | 'entry';
+  text: string;
+}
+
 export interface Layout {
   model: OverviewModel;
   density: Density;
@@ -63,8 +68,8 @@ export interface Layout {
   rows: Row[];
   cards: Map<string, Card>;
   raftTitle: string;
-  /** The band has room to say what the moving dots are. */
-  hasLegend: boolean;
+  /** Explains as many of the Raft group's symbols as the band has room for. */
+  legend: LegendEntry[];
   tray: Tray | null;
   /** Network names stand to the left of their lines, not on them. */
   hasNameColumn: boolean;
@@ -217,9 +222,7 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
   const bandRight = band ? band.x + band.w : left;
   const trayLeft = trayHasOwnLine ? left : space.width - bandRight >= TRAY_MIN_WIDTH ? bandRight + gap : titleRight;
   const tray = placeTray(model, { x: trayLeft, y: start, w: space.width - 14 - trayLeft, h: TRAY_HEIGHT }, measure);
-  const hasLegend =
-    bandRight - titleRight > measure(t`heartbeat` + t`log entry`, density.label, 600) + 64 &&
-    !(tray && tray.box.x < bandRight);
+  const legend = legendOf(model, Math.min(bandRight, tray?.box.x ?? bandRight) - titleRight, density, measure);
   const { hasNameColumn } = plan;
   return {
     model,
@@ -231,11 +234,23 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
     rows,
     cards,
     raftTitle,
-    hasLegend,
+    legend,
     tray,
     hasNameColumn,
     clients,
   };
+}
+
+function legendOf({ raft, nodes }: OverviewModel, room: number, { label }: Density, measure: Measure): LegendEntry[] {
+  const entries: LegendEntry[] = [];
+  if (raft?.showsHeartbeats) entries.push({ symbol: 'heartbeat', text: t`heartbeat` });
+  if (nodes.some(({ hasTimer }) => hasTimer)) entries.push({ symbol: 'timer', text: t`election timer` });
+  if (raft?.showsHeartbeats) entries.push({ symbol: 'entry', text: t`log entry` });
+  let left = room;
+  return entries.filter(({ text }) => {
+    left -= measure(text, label, 400) + 32;
+    return left >= 0;
+  });
 }
 
 /** Lists as many ports as fit into so many characters, and counts the others. */

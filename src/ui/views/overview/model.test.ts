@@ -74,6 +74,13 @@ describe('the model of the Overview', () => {
     expect(model.raft).toMatchObject({ titles: ['Raft: no manager is running'], hasQuorum: false });
   });
 
+  it('draws a watched swarm, which reports no containers, from its tasks and services', () => {
+    const watched = withMachine(steady, 'node4', { known: 'node', containers: [] });
+    expect(nodeOf(watched, 'node4').tiles).toMatchObject([
+      { look: 'running', networks: ['ingress'], canBeKilled: false },
+    ]);
+  });
+
   it('marks the Raft link of a manager without power as broken', () => {
     expect(modelOf(withMachine(steady, 'node3', { power: false, raft: null })).raft?.links).toEqual([
       { from: 'node1', to: 'node2', broken: false },

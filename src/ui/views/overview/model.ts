@@ -121,6 +121,7 @@ function tilesByMachine(
       nodeIsDown: nodeWithId(snapshot, task.nodeId)?.state === 'down',
       replacedOn: replacedOn === task.machine ? null : replacedOn,
       showsImage: updating.has(task.serviceId),
+      ingress: snapshot.networks?.find(({ ingress }) => ingress)?.id,
       networksOf,
     });
     add(task.machine, tile);

@@ -6,6 +6,12 @@ import { lengthOf, pathOf, pointAlong } from './geometry.ts';
 import type { Layout } from './layout.ts';
 import { raftRoute } from './routes.ts';
 
+const legendSymbols = {
+  heartbeat: 'size-2.5 rounded-full bg-accent',
+  timer: 'size-3.5 rotate-[-45deg] rounded-full border-[3px] border-accent border-t-line',
+  entry: 'size-2.5 bg-accent',
+} as const;
+
 export function RaftBands({ layout }: { layout: Layout }): JSX.Element | null {
   const { model, rows, density, cards } = layout;
   const { raft } = model;
@@ -27,7 +33,7 @@ export function RaftBands({ layout }: { layout: Layout }): JSX.Element | null {
             />
             {index === 0 && (
               <div
-                className={`absolute flex items-start justify-between rounded-area px-3 pt-1 font-semibold whitespace-nowrap ${tone}`}
+                className={`absolute flex items-start rounded-area px-3 pt-1 font-semibold whitespace-nowrap ${tone}`}
                 style={{ left: band.x, top: band.y, width: band.w, height: band.h - 2 }}
               >
                 <Tooltip
@@ -37,14 +43,13 @@ export function RaftBands({ layout }: { layout: Layout }): JSX.Element | null {
                     {layout.raftTitle}
                   </span>
                 </Tooltip>
-                {layout.hasLegend && raft.showsHeartbeats && (
-                  <span className="flex items-center gap-1.5 text-accent">
-                    <span className="size-2.5 rounded-full bg-accent" />
-                    {t`heartbeat`}
-                    <span className="ml-2 size-2.5 bg-accent" />
-                    {t`log entry`}
+                <span className="flex-1" />
+                {layout.legend.map(({ symbol, text }) => (
+                  <span key={symbol} className="ml-3.5 flex items-center gap-1 font-normal text-accent">
+                    <span className={legendSymbols[symbol]} />
+                    {text}
                   </span>
-                )}
+                ))}
               </div>
             )}
           </div>

@@ -90,7 +90,7 @@ export interface RequestRoute {
   /** From this distance on, a label would cover the task, so the request is drawn as a dot. */
   labelledFor: number;
   /** The tile that got the request. */
-  target: Box | null;
+  target: PlacedTile | null;
   /** The port through which it entered. */
   entry: Point | null;
 }
@@ -129,7 +129,7 @@ export function requestRoute(layout: Layout, request: RequestView): RequestRoute
     if (receiver.card !== entry) return request.failure ? finished(line, port) : null;
     const labelledFor = lengthOf(line);
     line.push({ x: entry.port.x, y: below(box, 6).y }, below(box, 6), below(box, 0));
-    return { line, labelledFor, target: box, entry: port };
+    return { line, labelledFor, target: receiver.placed, entry: port };
   }
   const destination = receiver?.card ?? layout.cards.get(request.lostTowards ?? '');
   if (!destination || network === null) return finished(line, port);
@@ -143,7 +143,7 @@ export function requestRoute(layout: Layout, request: RequestView): RequestRoute
   if (!receiver || !wire) return finished([...line, { x: destination.port.x, y: toY }], port);
   line.push(wire.at(-1)!);
   const labelledFor = lengthOf(line);
-  return { line: [...line, ...wire.toReversed()], labelledFor, target: receiver.placed.box, entry: port };
+  return { line: [...line, ...wire.toReversed()], labelledFor, target: receiver.placed, entry: port };
 }
 
 /** Leads from the Clients box, or from the node on which the request was typed, to the point below the entry node's port. */

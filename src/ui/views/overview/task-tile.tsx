@@ -70,7 +70,7 @@ export function TaskTile({ placed: { tile, box, state, image }, origin, form, ca
             data-action
             aria-label={t`Kill ${name}`}
             className="overview-tile-kill"
-            onClick={() => kill(tile)}
+            onClick={(event) => kill(tile, event.currentTarget)}
           >
             <X aria-hidden="true" strokeWidth={2.5} />
           </button>
@@ -80,7 +80,9 @@ export function TaskTile({ placed: { tile, box, state, image }, origin, form, ca
   );
 }
 
-function kill({ ref }: Tile): void {
+function kill({ ref }: Tile, button: HTMLElement): void {
+  // The button goes with the container, so a keyboard user's focus moves to the tile.
+  if (button.matches(':focus-visible')) button.parentElement?.querySelector('button')?.focus();
   const { kind, id } = splitRef(ref);
   if (kind === 'task') killTask(id);
   else killContainer(id);

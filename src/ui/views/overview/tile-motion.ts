@@ -6,7 +6,8 @@ import type { Layout } from './layout.ts';
 
 const SHIFT_MS = 200;
 const APPEAR_MS = 300;
-const TRAVEL_MS = 1100;
+const TRAVEL_MS = 1200;
+const STAGGER_MS = 250;
 
 interface Located extends PlacedTile {
   /** Null in the Pending tray. */
@@ -30,6 +31,7 @@ export function useTileMotion(root: RefObject<HTMLElement | null>, layout: Layou
     if (reducedMotion || !time.playing || before?.cluster !== worldNumber || before.width !== layout.width) return;
     const byRef = new Map(before.tiles.map((one) => [one.tile.ref, one]));
     const onCards = before.tiles.filter(({ node }) => node !== null);
+    let travellers = 0;
     for (const { tile, box, node } of tiles) {
       const own = byRef.get(tile.ref);
       // A replacement passes through the Pending tray for an instant; its way is told from the task that it replaces.
@@ -41,10 +43,25 @@ export function useTileMotion(root: RefObject<HTMLElement | null>, layout: Layou
         element?.animate({ scale: [0.6, 1], opacity: [0, 1] }, { duration: APPEAR_MS, easing: 'ease-out' });
         continue;
       }
-      const translate = [`${from.box.x - box.x}px ${from.box.y - box.y}px`, '0 0'];
-      const duration = from.node === node ? SHIFT_MS : TRAVEL_MS;
+      const [dx, dy] = [from.box.x - box.x, from.box.y - box.y];
       // Adding to a running animation keeps a tile from jumping when its destination shifts on the way.
-      element?.animate({ translate }, { duration, easing: 'ease-in-out', composite: 'add' });
+      const timing = { easing: 'ease-in-out', composite: 'add' } as const;
+      if (from.node === node) {
+        element?.animate({ translate: [`${dx}px ${dy}px`, '0 0'] }, { ...timing, duration: SHIFT_MS });
+        continue;
+      }
+      // It swings below the tiles that it passes, and stays in front of them.
+      const dip = box.h + 8;
+      const way = [
+        [1, 0],
+        [0.85, dip],
+        [0.15, dip],
+        [0, 0],
+      ] as const;
+      const translate = way.map(([share, down]) => `${dx * share}px ${dy * share + down}px`);
+      const travel = { duration: TRAVEL_MS, delay: Math.min(travellers++, 3) * STAGGER_MS, fill: 'backwards' } as const;
+      element?.animate({ translate, offset: [0, 0.2, 0.8, 1] }, { ...timing, ...travel });
+      element?.animate({ zIndex: [4, 4] }, travel);
     }
   }, [root, layout, reducedMotion]);
 }

@@ -52,6 +52,8 @@ export interface TaskContext {
   replacedOn: string | null;
   /** The service's tasks differ in their images, so each names its own. */
   showsImage: boolean;
+  /** Id of the ingress network. */
+  ingress: string | undefined;
   networksOf(container: string): readonly string[];
 }
 
@@ -73,9 +75,16 @@ export function taskTile(task: TaskView, context: TaskContext): Tile {
     outdated: service !== undefined && task.image !== service.image,
     unplaceable: isUnplaceable(task),
     container: container?.id ?? null,
-    networks: runs ? context.networksOf(container.id) : [],
+    networks: runs ? context.networksOf(container.id) : reportedNetworks(task, context),
     canBeKilled: runs,
   };
+}
+
+/** A watched swarm does not show its containers, so a running task's networks follow from its service. */
+function reportedNetworks(task: TaskView, { machine, service, nodeIsDown, ingress }: TaskContext): string[] {
+  if (machine?.known !== 'node' || task.state !== 'running' || nodeIsDown || !service) return [];
+  const usesMesh = ingress !== undefined && service.ports.some(({ mode }) => mode === 'ingress');
+  return [...(service.networks ?? []).map(({ id }) => id), ...(usesMesh ? [ingress] : [])];
 }
 
 const isUnplaceable = ({ state, err }: TaskView): boolean => state === 'pending' && err !== '';
