@@ -166,7 +166,7 @@ test.describe('on a phone', () => {
     await swarm.advance(70);
     await expect(swarm.card('node1')).toContainText('Down');
 
-    await swarm.tapOn('machine:node1');
+    await swarm.selectButton('node1, ').tap();
     await expect(swarm.selected).toHaveText(/^node1/);
     const low = (await swarm.inspector.boundingBox())!.height;
     await button(swarm, 'Expand the panel').tap();

@@ -3,7 +3,7 @@
  * `?embed=time,terminal`, which lists the parts of a page that is embedded in a slide or an article.
  */
 import { viewNamed } from '../state/views.ts';
-import { useWorld } from '../state/world.ts';
+import { type Lens, useWorld } from '../state/world.ts';
 import { setPlaying } from './time-control.ts';
 
 /** The optional parts of an embedded page. `views` is accepted for `lenses`. */
@@ -18,10 +18,21 @@ export function embeddedIn(search: string): readonly EmbeddedPart[] | null {
   return parts.length > 0 || wanted === 'stage' ? parts : ['time'];
 }
 
+function viewIn(search: string): Lens | undefined {
+  const wanted = new URLSearchParams(search);
+  return viewNamed(wanted.get('view')) ?? viewNamed(wanted.get('lens'));
+}
+
+/** Returns the view of a link that was just followed, which wins over the autosaved view. After a reload the saved one wins. */
+export function linkedView(): Lens | undefined {
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  return navigation?.type === 'navigate' ? viewIn(location.search) : undefined;
+}
+
 /** Called once. A session in the URL brings its own view. */
 export function applyRequestedView(search: string): void {
   const wanted = new URLSearchParams(search);
-  const lens = viewNamed(wanted.get('view')) ?? viewNamed(wanted.get('lens'));
+  const lens = viewIn(search);
   if (lens) useWorld.getState().setLens(lens);
   if (!wanted.has('paused')) return;
   const forget = useWorld.subscribe(({ snapshot }) => {

@@ -6,6 +6,7 @@ import { viewNamed } from '../state/views.ts';
 import { call, onSession } from '../state/worker-client.ts';
 import { useWorld } from '../state/world.ts';
 import { marksNow, takeBookmarks } from './bookmarks.ts';
+import { linkedView } from './requested-view.ts';
 
 /** Chats and mail cut longer addresses; browsers themselves take far longer ones. */
 export const longestLink = 16_000;
@@ -15,8 +16,9 @@ export function startSharing(): void {
   onSession(({ failure, lens, marks, kept }) => {
     if (marks) takeBookmarks(marks);
     if (kept) noteKept(kept);
+    const linked = kept && useWorld.getState().worldNumber <= 1 ? linkedView() : undefined;
     if (failure !== null) usePanels.getState().set({ dialog: 'share', sessionFailure: failure });
-    else useWorld.getState().setLens(viewNamed(lens) ?? useWorld.getState().lens);
+    else useWorld.getState().setLens(linked ?? viewNamed(lens) ?? useWorld.getState().lens);
   });
   addEventListener('hashchange', () => {
     const session = sessionInAddress(location.hash);

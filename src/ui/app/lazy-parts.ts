@@ -7,6 +7,10 @@ import { loadTimeline } from '../features/timeline/scrubber.tsx';
 import { servedSession } from '../state/served-link.ts';
 
 const loaders = {
+  application: () => import('../views/application/application-view.tsx'),
+  raft: () => import('../views/raft/raft-view.tsx'),
+  network: () => import('../views/network/network-view.tsx'),
+  scheduler: () => import('../views/scheduler/scheduler-view.tsx'),
   sidePanel: () => import('./side-panel.tsx'),
   menu: () => import('../actions/action-menu.tsx'),
   starts: () => import('./top-bar/starts-dialog.tsx'),
@@ -23,6 +27,10 @@ const loaders = {
   tour: () => import('../features/tour/tour.tsx'),
 };
 
+export const ApplicationView = part(loaders.application);
+export const RaftView = part(loaders.raft);
+export const NetworkView = part(loaders.network);
+export const SchedulerView = part(loaders.scheduler);
 export const SidePanel = part(loaders.sidePanel);
 export const ActionMenu = part(loaders.menu);
 export const StartsDialog = part(loaders.starts);

@@ -10,16 +10,13 @@ import { useMissing } from '../state/still-missing.ts';
 import { useWatched } from '../state/watched.ts';
 import { useWorld } from '../state/world.ts';
 import { Overview } from '../views/overview/overview-view.tsx';
+import { ApplicationView, NetworkView, RaftView, SchedulerView } from './lazy-parts.ts';
 
 /** Loaded on demand. */
 const SideBySide = part(() => import('../features/comparison/side-by-side.tsx'));
-const ApplicationView = part(() => import('../views/application/application-view.tsx'));
-const RaftView = part(() => import('../views/raft/raft-view.tsx'));
-const NetworkView = part(() => import('../views/network/network-view.tsx'));
 const CutStrip = part(() => import('../views/canvas/tools/cut-strip.tsx'));
 const ViewOverlays = part(() => import('../views/canvas/view-overlays.tsx'));
 const GoalGhosts = part(() => import('../views/canvas/goal-ghosts.tsx'));
-const SchedulerView = part(() => import('../views/scheduler/scheduler-view.tsx'));
 
 /** Shows one cluster, or two side by side during a comparison. */
 export function StageOrStages() {
@@ -93,16 +90,12 @@ function CurrentView() {
   switch (view) {
     case 'cluster':
       return <Overview />;
-
     case 'application':
       return <ApplicationView />;
-
     case 'raft':
       return <RaftView />;
-
     case 'network':
       return <NetworkView />;
-
     case 'orchestration':
       return <SchedulerView />;
   }

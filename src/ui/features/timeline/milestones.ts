@@ -45,7 +45,7 @@ function describeFault(kind: string, node: string): Description {
 }
 
 function describe(event: TraceEvent): Description {
-  const node = event.kind === 'node.state' ? event.data.hostname : (event.machine ?? '');
+  const node = (event.kind === 'node.state' ? event.data.hostname : event.machine) ?? '';
   switch (event.kind) {
     case 'swarm.init':
       return step(t`Swarm created`);
