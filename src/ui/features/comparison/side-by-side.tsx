@@ -40,7 +40,7 @@ export default function SideBySide({ children }: { children: ReactNode }) {
       <div className="relative flex min-h-0 min-w-0 flex-1">
         <section
           aria-label={t`Left: ${leftName}`}
-          className={`relative flex min-h-0 min-w-0 flex-1 flex-col ${isNarrow && shownSide === 'right' ? 'invisible' : ''}`}
+          className={`relative flex min-h-0 min-w-0 flex-1 flex-col [--least-picture:0px] ${isNarrow && shownSide === 'right' ? 'invisible' : ''}`}
         >
           {!isNarrow && <SideName name={active.left} />}
           {children}

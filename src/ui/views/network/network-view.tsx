@@ -193,7 +193,7 @@ function Summary({ snapshot, route, port, canSend, isTraced, children }: Summary
   let text: RouteText;
   if (error !== '') text = { lead: t`The request could not be sent.`, explanation: error };
   else if (isWaiting && route?.status !== 'pending') text = { lead: t`The request is on its way.`, explanation: '' };
-  else text = route ? routeText(snapshot, route) : invitation(port, isFiltered);
+  else text = route ? routeText(snapshot, route) : invitation(port, isFiltered, canSend);
   return (
     <div className="flex min-h-11 flex-none flex-wrap items-center gap-x-2 px-4 py-0.5 max-[720px]:px-2.5">
       <p
@@ -225,7 +225,7 @@ function Summary({ snapshot, route, port, canSend, isTraced, children }: Summary
   );
 }
 
-function invitation(published: PublishedPort | undefined, isFiltered: boolean): RouteText {
+function invitation(published: PublishedPort | undefined, isFiltered: boolean, canSend: boolean): RouteText {
   if (!published)
     return isFiltered
       ? { lead: t`No service that matches the filter publishes a port.`, explanation: '' }
@@ -236,7 +236,7 @@ function invitation(published: PublishedPort | undefined, isFiltered: boolean): 
       mode === 'ingress'
         ? t`Every node accepts port ${port} for ${name}.`
         : t`Only the nodes that run ${name} accept port ${port}.`,
-    explanation: t`Send a request to see where it goes.`,
+    explanation: canSend ? t`Send a request to see where it goes.` : '',
   };
 }
 

@@ -20,6 +20,8 @@ interface Step {
   figure: ReactNode;
   text: string;
   hops: readonly Hop[];
+  /** Its figure cannot shrink as far as the others. */
+  isWide?: boolean;
 }
 
 const MAX_CANDIDATES = 6;
@@ -37,7 +39,7 @@ export function RouteSteps({ snapshot, route }: { snapshot: Snapshot; route: Rou
   return (
     <ol
       aria-label={t`Steps of the request`}
-      className="grid flex-none grid-cols-1 gap-x-4 gap-y-2 px-4 pb-1.5 @min-[440px]:grid-cols-2 @min-[640px]:grid-cols-3 @min-[900px]:max-h-72 @min-[900px]:grow @min-[900px]:grid-cols-5"
+      className="grid flex-none grid-cols-1 gap-x-4 gap-y-2 px-4 pb-1.5 @min-[440px]:grid-cols-2 @min-[640px]:grid-cols-3 @min-[900px]:max-h-72 @min-[900px]:grow @min-[900px]:grid-cols-[repeat(5,1fr)]"
     >
       {steps.map((step, index) => (
         <StepCard
@@ -63,7 +65,7 @@ function StepCard(props: { step: Step; number: number; route: Route; hasFailed: 
   };
   return (
     <li
-      className={`relative flex min-w-0 flex-col gap-1 rounded-card border px-2.5 py-1.5 @max-[1100px]:px-1.5 ${hasFailed ? 'border-danger bg-danger-soft' : 'border-node-edge bg-node'}`}
+      className={`relative flex ${step.isWide ? 'min-w-50' : 'min-w-0'} flex-col gap-1 rounded-card border px-2.5 py-1.5 @max-[1100px]:px-1.5 ${hasFailed ? 'border-danger bg-danger-soft' : 'border-node-edge bg-node'}`}
     >
       {number > 1 && (
         <ChevronRight
@@ -104,7 +106,7 @@ function StepCard(props: { step: Step; number: number; route: Route; hasFailed: 
 function Translation({ from, to, isError = false }: { from: string; to: readonly string[]; isError?: boolean }) {
   const count = to.length - MAX_ADDRESSES;
   return (
-    <div className="flex flex-col items-center text-center font-mono text-body break-all">
+    <div className="flex flex-col items-center text-center font-mono text-body break-all @max-[1100px]:text-caption">
       <span>{from}</span>
       <ArrowDown size={16} aria-hidden="true" />
       {to.slice(0, MAX_ADDRESSES).map((one) => (
@@ -246,6 +248,7 @@ function overlayStep(route: Route): Step | null {
   const peer = task?.machine ?? outerDst;
   return {
     title: t`VXLAN tunnel`,
+    isWide: true,
     where: `${node} → ${peer}`,
     hops,
     figure: <PacketHeaders hop={tunnel} />,
