@@ -1,6 +1,5 @@
 /** The stage: what is selected shows everywhere, and what can be done to machines and containers, by mouse and by keyboard. */
 import { expect } from '@playwright/test';
-import { layoutRaft } from '../src/ui/views/canvas/raft-layout.ts';
 import { type SwarmPage, test } from './swarm-page.ts';
 
 /** The first task that is wanted on a machine. */
@@ -314,11 +313,7 @@ test('the Raft lens shows the managers; a seat can be selected; the map can be z
   const calm = await swarm.pixels();
   expect(calm).not.toBe(cluster);
 
-  const area = await swarm.stageArea();
-  const snapshot = await swarm.snapshot();
-  const scene = await swarm.measured((measure) => layoutRaft(snapshot, area.w, area.h, measure));
-  const seat = scene.byName.get('node3')!;
-  await page.mouse.click(area.x + seat.center.x, area.y + seat.center.y);
+  await swarm.clickOn('machine:node3');
   await expect(selected).toHaveText(/^node3/);
   await page.keyboard.press('Escape');
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));

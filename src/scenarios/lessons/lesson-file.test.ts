@@ -34,7 +34,7 @@ describe('a lesson as a file', () => {
     ['no JSON', '{"a', 'not valid JSON'],
     ['something else', '{"swarmscope":1}', 'not a Swarmscope lesson'],
     ['a later form', file({ swarmscopeLesson: 2 }), 'different version'],
-    ['very much', ' '.repeat(2_000_001), 'too long'],
+    ['very much', ' '.repeat(2_000_001), 'too large'],
     ['no steps', file({ steps: [] }), 'no steps'],
     ['too many steps', file({ steps: Array(61).fill(step) }), 'a list that is too long: steps'],
     ['a world of a million tasks', file({ start: '1000x1000000' }), 'an unknown scenario'],

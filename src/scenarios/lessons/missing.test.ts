@@ -67,11 +67,7 @@ describe('missing', () => {
     ],
     ['a machine without tasks', [{ tasks: 'web', on: 'node2', count: 0 }], ['node2: web: 1 → 0']],
     ['managers, nobody knows which', [{ managers: 3 }], ['2 more managers']],
-    [
-      'managers, when all have to',
-      [{ managers: 4 }],
-      ['node2', 'node3', 'node4'].map((on) => `${on}: one more manager`),
-    ],
+    ['managers, when all have to', [{ managers: 4 }], ['node2', 'node3', 'node4'].map((on) => `${on}: 1 more manager`)],
     [
       'what a node is to be',
       [{ node: 'node2', availability: 'drain', label: ['disk', 'ssd'] }],

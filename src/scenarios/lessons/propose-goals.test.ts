@@ -49,7 +49,7 @@ describe('goals are proposed for', () => {
       { quorum: { leader: 'node2', members: [{}, {}, {}] } },
       ['A manager other than node1 is the leader'],
     ],
-    ['no leader', { quorum: { leader: null, members: [{}, {}, {}] } }, ['Nobody leads']],
+    ['no leader', { quorum: { leader: null, members: [{}, {}, {}] } }, ['The swarm has no leader']],
     [
       'a node that is lost, drained, promoted, labelled',
       {

@@ -26,14 +26,14 @@ describe('a lesson that is being written', () => {
     expect(whatLacks(lesson)).toBeNull();
     expect(whatLacks({ ...lesson, steps: [{ title: '', text: ['', ' '] }] })).toBe('The lesson is still empty.');
     expect(whatLacks({ ...lesson, steps: [{ title: 'a', text: ['[node 1 off]'] }] })).toContain(
-      '[node 1 off] is no button',
+      '[node 1 off] is not a valid button',
     );
   });
 
   it('is read without empty lines and steps', () => {
     const steps = [...lesson.steps, { title: '', text: [''] }, { title: ' ', text: ['x'] }];
     expect(tidied({ ...lesson, title: ' ', steps })).toMatchObject({
-      title: 'A lesson',
+      title: 'Untitled lesson',
       steps: [
         { title: 'One', text: ['[node1: docker node ls]'] },
         { title: 'Step 2', text: ['x'] },

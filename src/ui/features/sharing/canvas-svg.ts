@@ -10,7 +10,6 @@ export async function canvasSvg({ width, height }: DOMRect, background: string, 
   const painter = new StagePainter(canvasFor(lower), canvasFor(upper), virtualNow, () => {});
   painter.update({
     snapshot,
-    lens: 'cluster',
     theme,
     selection,
     picked: [],

@@ -124,19 +124,3 @@ export function drawScissors(brush: Brush, x: number, y: number, size: number, c
   brush.stroke();
   brush.lineCap = 'butt';
 }
-
-/** A crown that has cracked: the leader no longer hears a majority. */
-export function drawCrack(brush: Brush, x: number, y: number, size: number, color: string, ground: string): void {
-  const draw = (lineWidth: number, style: string) => {
-    brush.lineWidth = lineWidth;
-    brush.strokeStyle = style;
-    brush.beginPath();
-    brush.moveTo(x - size * 0.1, y - size * 0.6);
-    brush.lineTo(x + size * 0.12, y - size * 0.12);
-    brush.lineTo(x - size * 0.12, y + size * 0.12);
-    brush.lineTo(x + size * 0.1, y + size * 0.65);
-    brush.stroke();
-  };
-  draw(4, ground);
-  draw(1.3, color);
-}

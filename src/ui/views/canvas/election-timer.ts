@@ -2,7 +2,6 @@
  * The election timer as angles: the fixed part of the timeout is half a ring of ten marks (18 degrees per second at SwarmKit's ten
  * seconds), the random part a paler tail of up to the other half. Time gone leaves the ring bare, clockwise from the top.
  */
-import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { RaftView } from '../../../protocol/snapshot.ts';
 
@@ -36,10 +35,4 @@ export function timerArcs(raft: RaftView, now: Micros): TimerArcs | null {
   const end = angle(total);
   const tail: [number, number] | null = end > Math.max(Math.PI, gone) + 1e-9 ? [Math.max(Math.PI, gone), end] : null;
   return { marks, tail, end, elapsed, total };
-}
-
-/** `0.1 of 17 s`, `120 of 233 ms`. */
-export function timerText({ elapsed, total }: Pick<TimerArcs, 'elapsed' | 'total'>): string {
-  if (total >= 1_000_000) return t`${(Math.floor(elapsed / 100_000) / 10).toFixed(1)} of ${Math.round(total / 1e6)} s`;
-  return t`${Math.floor(elapsed / 1000)} of ${Math.round(total / 1000)} ms`;
 }

@@ -4,12 +4,9 @@
  */
 
 import type { ObjectRef } from '../../../protocol/events.ts';
-import { serviceIdentity } from '../../look/identity.ts';
-import { paletteNow, type Theme } from '../../look/palette.ts';
 import type { View } from '../../state/geometry.ts';
 import type { Lens } from '../../state/world.ts';
 import type { Scene } from './layout.ts';
-import type { RaftScene } from './raft-layout.ts';
 import type { Box } from './scene.ts';
 import type { StageLook } from './stage-look.ts';
 
@@ -89,61 +86,5 @@ export function clusterThings(scene: Scene, { k, x, y }: View, look: StageLook):
       };
     });
     return [card, ...squares];
-  });
-}
-
-/** Seats of the ring. */
-export function raftThings(scene: RaftScene, { k, x, y }: View, look: StageLook): Thing[] {
-  const radius = scene.hexagon * k;
-  return scene.seats.map((seat): Thing => {
-    const { fill, edge, ink } = look.term(seat.raft?.term ?? 0);
-    const isThere = seat.facts.alive && seat.raft !== null;
-    return {
-      ref: seat.ref,
-      box: {
-        x: seat.center.x * k + x - radius,
-        y: seat.center.y * k + y - radius * 0.866,
-        w: radius * 2,
-        h: radius * 1.732,
-      },
-      point: radius / 2,
-      radius: 0,
-      fill: isThere ? fill : look.palette.stage,
-      edge: isThere ? edge : look.palette.ghost,
-      label: seat.name,
-      ink: isThere ? ink : look.palette.t2,
-      size: 15 * scene.scale,
-      at: { x: radius, y: radius * 0.7 },
-      centred: true,
-    };
-  });
-}
-
-/** Bars of the lanes, read off the page: what fills each slot now. `scale`: how many of the page's pixels one of the stage's is. */
-export function laneThings(place: HTMLElement, stage: DOMRect, scale: number, theme: Theme): Thing[] {
-  const palette = paletteNow(theme);
-  return [...place.querySelectorAll<SVGGElement>('[data-thing]')].map((bar): Thing => {
-    const own = bar.getBoundingClientRect();
-    const left = Math.max(own.left, place.getBoundingClientRect().left + 74 * scale);
-    const box = {
-      x: (left - stage.left) / scale,
-      y: (own.top - stage.top) / scale,
-      w: Math.max(4, (Math.min(own.right, stage.right) - left) / scale),
-      h: own.height / scale,
-    };
-    const hue = serviceIdentity(Number(bar.dataset.hue ?? 0), theme);
-    return {
-      ref: bar.dataset.thing as ObjectRef,
-      box,
-      point: 0,
-      radius: 2,
-      fill: hue.fill,
-      edge: hue.edge,
-      label: '',
-      ink: palette.onInverse,
-      size: 12,
-      at: { x: 6, y: box.h / 2 + 4 },
-      centred: false,
-    };
   });
 }

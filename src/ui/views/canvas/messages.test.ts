@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { messageSentence, shapeOf } from '../../narration/message-shapes.ts';
-import { timerArcs, timerText } from './election-timer.ts';
+import { timerArcs } from './election-timer.ts';
 import { Flights, flightState, LOST_MICROS, STREAK_MS } from './flights.ts';
 import { measured, pointAt, routeBetween, type Stop } from './routes.ts';
 import type { Box } from './scene.ts';
@@ -32,7 +32,7 @@ describe('shapes of messages', () => {
 
   it('are told in words', () => {
     const message = messageOf('raft.vote-reply', 'node4', 'node3', 0, 10, { term: 7, ok: false, note: 'log behind' });
-    expect(messageSentence(message)).toBe('node4 → node3: vote, term 7, no, log behind');
+    expect(messageSentence(message)).toBe('node4 → node3: RequestVote reply, term 7, no, log behind');
   });
 });
 
@@ -175,21 +175,15 @@ describe('the election timer', () => {
   const degrees = (radians: number) => Math.round((radians * 180) / Math.PI);
 
   it.each([
-    [0, 10, [180, 288], '0.0 of 16 s'],
-    [4.5, 6, [180, 288], '4.5 of 16 s'],
-    [13.5, 0, [243, 288], '13.5 of 16 s'],
-    [16, 0, null, '16.0 of 16 s'],
-  ])('after %d s: %d marks left, tail %j', (seconds, marks, tail, text) => {
+    [0, 10, [180, 288]],
+    [4.5, 6, [180, 288]],
+    [13.5, 0, [243, 288]],
+    [16, 0, null],
+  ])('after %d s: %d marks left, tail %j', (seconds, marks, tail) => {
     const arcs = timerArcs(raft, seconds * second)!;
     expect(arcs.marks).toHaveLength(marks);
     expect(arcs.tail?.map(degrees) ?? null).toEqual(tail);
-    expect(timerText(arcs)).toBe(text);
   });
 
   it('does not run on a leader', () => expect(timerArcs({ ...raft, role: 'leader' }, 0)).toBeNull());
-
-  it('counts in milliseconds where elections are short', () => {
-    const short = { ...raft, electionTimeout: 233_000, electionTimeoutBase: 150_000 };
-    expect(timerText(timerArcs(short, 120_000)!)).toBe('120 of 233 ms');
-  });
 });

@@ -7,7 +7,6 @@
 import type { Micros, ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { paletteNow, type Theme } from '../../look/palette.ts';
-import { firstPicture } from '../../state/first-picture.ts';
 import type { View } from '../../state/geometry.ts';
 import { clusterAt, paintCluster, paintClusterMoving, Routes } from './cluster-lens.ts';
 import { ShapeStore } from './draw-message.ts';
@@ -15,15 +14,13 @@ import { emphasisOf, resolveSelection } from './emphasis.ts';
 import { Flights } from './flights.ts';
 import type { Frame, Moving } from './frame.ts';
 import { layoutScene, type Scene } from './layout.ts';
-import { clusterThings, raftThings, type Thing } from './lens-things.ts';
-import type { RaftScene } from './raft-layout.ts';
+import { clusterThings, type Thing } from './lens-things.ts';
 import { type Brush, createLook, createMeasure, forgetFont } from './stage-look.ts';
 import { Stills } from './stills.ts';
 
 /** What the painter is told by the page. */
 export interface StageInput {
   snapshot: Snapshot | null;
-  lens: 'cluster' | 'raft';
   theme: Theme;
   selection: ObjectRef | null;
   picked: readonly ObjectRef[];
@@ -49,18 +46,6 @@ declare global {
   }
 }
 
-/** The Raft lens comes after the first picture. */
-interface RaftLens {
-  layout: typeof import('./raft-layout.ts');
-  lens: typeof import('./raft-lens.ts');
-  memory: import('./raft-lens.ts').RaftMemory;
-}
-
-async function fetchRaftLens(): Promise<RaftLens> {
-  const [layout, lens] = await Promise.all([import('./raft-layout.ts'), import('./raft-lens.ts')]);
-  return { layout, lens, memory: new lens.RaftMemory() };
-}
-
 /** Of a map with more tasks than this, pictures are moved while a hand zooms it ... */
 const MOST_LIVE = 3000;
 /** ... until it has rested for so long. */
@@ -71,7 +56,6 @@ const TIMER_NEWS_MS = 50;
 
 const emptyInput: StageInput = {
   snapshot: null,
-  lens: 'cluster',
   theme: 'dark',
   selection: null,
   picked: [],
@@ -91,7 +75,6 @@ export class StagePainter {
   readonly #measure = createMeasure();
   readonly #flights = new Flights();
   readonly #routes = new Routes();
-  #raftLens: RaftLens | null = null;
   #input = emptyInput;
   #view: View = { k: 1, x: 0, y: 0 };
   readonly #stills = new Stills();
@@ -104,9 +87,8 @@ export class StagePainter {
   #density = 1;
   #frame: Frame | null = null;
   #scene: Scene | null = null;
-  #raft: RaftScene | null = null;
   /** The scene that is on the lower canvas; null = paint all. */
-  #painted: Scene | RaftScene | null = null;
+  #painted: Scene | null = null;
   #needsLayout = true;
   #needsMoving = true;
   #nextTimerAt = Number.POSITIVE_INFINITY;
@@ -129,10 +111,6 @@ export class StagePainter {
     this.#upperBrush = upper.getContext('2d', { desynchronized: true })!;
     this.#virtualNow = virtualNow;
     this.#onScene = onScene;
-    void firstPicture.then(fetchRaftLens).then((raftLens) => {
-      this.#raftLens = raftLens;
-      this.#repaint();
-    });
   }
 
   get width(): number {
@@ -151,16 +129,10 @@ export class StagePainter {
     return this.#scene;
   }
 
-  /** The Raft lens as it is laid out; null under another lens. */
-  get raft(): RaftScene | null {
-    return this.#raft;
-  }
-
-  /** Its things, for the switch from or to another lens; null: the lens is not laid out yet. */
-  things(lens: StageInput['lens']): Thing[] | null {
+  /** Returns the shapes for the transition between views, or null before the first layout. */
+  things(): Thing[] | null {
     const look = this.#frame?.look;
     if (!look) return null;
-    if (lens === 'raft') return this.#raft ? raftThings(this.#raft, this.#view, look) : null;
     return this.#scene ? clusterThings(this.#scene, this.#view, look) : null;
   }
 
@@ -204,7 +176,7 @@ export class StagePainter {
     this.#input = input;
     if (input.snapshot !== before.snapshot) this.#takeSnapshot(before.snapshot);
     if (input.theme !== before.theme || input.reducedMotion !== before.reducedMotion) this.#frame = null;
-    if (input.theme !== before.theme || input.lens !== before.lens) this.#repaint();
+    if (input.theme !== before.theme) this.#repaint();
     this.#refreshFrame();
     const { selection, picked, hover, focus, playing, rate } = input;
     if (selection !== before.selection || picked !== before.picked || hover !== before.hover || focus !== before.focus)
@@ -214,7 +186,7 @@ export class StagePainter {
   }
 
   setView(view: View): void {
-    const isLarge = this.#raft === null && (this.#scene?.from.tasks.length ?? 0) > MOST_LIVE;
+    const isLarge = (this.#scene?.from.tasks.length ?? 0) > MOST_LIVE;
     if (isLarge && this.#restAt === 0 && this.#painted !== null) this.#stills.take(this.#lower, this.#view);
     this.#restAt = isLarge ? performance.now() + REST_MS : 0;
     this.#view = view;
@@ -228,8 +200,6 @@ export class StagePainter {
 
   /** The thing at a point of the stage. */
   at(x: number, y: number, slack: number): ObjectRef | null {
-    if (this.#input.lens === 'raft')
-      return this.#raft && this.#frame ? (this.#raftLens?.lens.raftAt(this.#raft, this.#frame, x, y) ?? null) : null;
     return this.#scene ? clusterAt(this.#scene, this.#view, x, y, slack) : null;
   }
 
@@ -257,7 +227,6 @@ export class StagePainter {
     this.#stills.forget();
     this.#whole = null;
     this.#painted = null;
-    this.#raftLens?.memory.forget();
     this.#needsLayout = true;
     this.#needsMoving = true;
     this.#schedule();
@@ -342,27 +311,15 @@ export class StagePainter {
     const [width, height] = [this.#width, this.#height];
     const seen = { x: -x / k - 2, y: -y / k - 2, w: width / k + 4, h: height / k + 4 };
     const options = { width, height, zoom: k, measure: this.#measure.measure, ...(k > 1 && { seen }) };
-    // The outline is made of the Cluster scene under both lenses.
     this.#scene = layoutScene(snapshot, options, now, this.#scene, this.#whole);
     if (this.#view.k === 1) this.#whole = this.#scene;
-    const raftLens = this.#input.lens === 'raft' ? this.#raftLens : null;
-    this.#raft =
-      raftLens?.layout.layoutRaft(snapshot, this.#width, this.#height, this.#measure.measure, this.#raft) ?? null;
     this.#onScene(this.#scene);
   }
 
   #paintStanding(frame: Frame): number {
-    if (this.#raft) {
-      const painted = this.#painted;
-      if (painted !== null && 'stillKey' in painted && painted.stillKey === this.#raft.stillKey) return 0;
-      this.#needsMoving = true;
-      this.#raftLens?.lens.paintRaft(this.#lowerBrush, this.#raft, frame);
-      this.#painted = this.#raft;
-      return this.#raft.seats.length;
-    }
     const scene = this.#scene;
     if (!scene || this.#painted === scene) return 0;
-    const before = this.#painted !== null && 'places' in this.#painted ? this.#painted : null;
+    const before = this.#painted;
     const count = paintCluster(this.#lowerBrush, scene, frame, before);
     // Timers stand beside names, rings around squares: where those are new, so is what moves.
     if (count > 0) this.#needsMoving = true;
@@ -375,11 +332,7 @@ export class StagePainter {
     this.#movedAt = wall;
     this.#flights.sweep(now, wall, rate);
     let moving: Moving = { flying: false, timerMs: null };
-    const raftLens = this.#raftLens;
-    if (this.#raft && raftLens) {
-      const { lens, memory } = raftLens;
-      moving = lens.paintRaftMoving(this.#upperBrush, this.#raft, frame, this.#flights, memory, now, wall);
-    } else if (this.#scene) {
+    if (this.#scene) {
       moving = paintClusterMoving(this.#upperBrush, this.#scene, frame, this.#flights, this.#routes, now, wall);
     }
     const playing = rate > 0;

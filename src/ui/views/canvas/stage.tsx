@@ -40,17 +40,13 @@ export default function Stage(): JSX.Element {
   const reset = useRef<() => void>(() => {});
   const reducedMotion = useMedia('(prefers-reduced-motion: reduce)');
   const afterPicture = useAfterFirstPicture();
-  const lens = useWorld((state) => state.lens);
   const summary = useMemo(() => (scene ? summaryOf(scene) : t`Cluster map`), [scene]);
 
   useEffect(() => {
     const own = new StagePainter(lower.current!, upper.current!, virtualNow, throttled(setScene, 250));
     painter.current = own;
     stageOnPage.painter = own;
-    const untell = [
-      tellThings('cluster', () => inStage(own.things('cluster'), place.current)),
-      tellThings('raft', () => own.things('raft')),
-    ];
+    const untell = tellThings('cluster', () => inStage(own.things(), place.current));
     const resize = () => {
       // It may be told of its last change after it has left the page.
       if (!place.current) return;
@@ -79,7 +75,7 @@ export default function Stage(): JSX.Element {
       gone = true;
       useTools.getState().set({ move: null, view: wholeView });
       pointer?.unbind();
-      for (const leave of untell) leave();
+      untell();
       if (stageOnPage.painter === own) stageOnPage.painter = null;
       own.dispose();
     };
@@ -87,11 +83,10 @@ export default function Stage(): JSX.Element {
 
   useEffect(() => {
     const tell = () => {
-      const { snapshot, lens, theme, selection, picked, hover, time } = useWorld.getState();
+      const { snapshot, theme, selection, picked, hover, time } = useWorld.getState();
       painter.current?.update({
         snapshot:
           snapshot && filterSnapshot(withPreview(snapshot, usePreview.getState().preview), useFilter.getState().text),
-        lens: lens === 'raft' ? lens : 'cluster',
         theme,
         selection,
         picked,
@@ -116,9 +111,6 @@ export default function Stage(): JSX.Element {
   const projector = usePanels((state) => state.projector);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another palette is read from the page itself.
   useEffect(() => painter.current?.setPalette(), [projector]);
-
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another lens begins unzoomed.
-  useEffect(() => reset.current(), [lens]);
 
   return (
     <section

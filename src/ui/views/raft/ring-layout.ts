@@ -23,7 +23,7 @@ const TIMER_LABEL = 9;
 const BUTTON_WIDTH = 72;
 const BUTTON_GAP = 6;
 /** The ellipse is at most this many times as wide as it is high, or the reverse. */
-const MAX_ASPECT = 1.9;
+const MAX_ASPECT = 2.4;
 
 export function layoutRing(count: number, width: number, height: number, buttonHeight: number): RingLayout {
   for (let extra = 0; ; extra += 40) {
@@ -45,7 +45,7 @@ function place(
   side: 'beside' | 'below',
   buttonHeight: number,
 ): RingPosition[] | null {
-  const units = unitPositions(count, width > height * 1.5 && count > 5 ? MAX_ASPECT : 1);
+  const units = unitPositions(count, width > height * 1.5 && count > 5 ? 1.35 : 1);
   const top = Math.min(0, ...units.map(({ y }) => y));
   const bottom = Math.max(0, ...units.map(({ y }) => y));
   const widest = Math.max(0.01, ...units.map(({ x }) => Math.abs(x)));
@@ -73,7 +73,7 @@ function place(
   });
 }
 
-/** Spaces points on the unit circle so that they are about evenly spaced once it is stretched to `aspect`. */
+/** Spaces points on the unit circle so that they stay apart once it is stretched to at least `aspect`. */
 function unitPositions(count: number, aspect: number): Point[] {
   if (count === 1) return [{ x: 0, y: 0 }];
   const start = count === 2 ? Math.PI : -Math.PI / 2;

@@ -85,10 +85,12 @@ function ElectionTimer({ manager, radius }: { manager: Manager; radius: number }
     const draw = (): void => {
       const left = timeLeft(manager, virtualNow()) ?? 0;
       const seconds = (left / 1e6).toFixed(1);
-      const label = t`${seconds} s`;
+      const milliseconds = Math.round(left / 1000);
+      const timeout = manager.raft?.electionTimeout ?? 1;
+      const label = timeout < 1e6 ? t`${milliseconds} ms` : t`${seconds} s`;
       if (!text.current || text.current.textContent === label) return;
       text.current.textContent = label;
-      arc.current?.setAttribute('stroke-dasharray', `${left / (manager.raft?.electionTimeout ?? 1)} 1`);
+      arc.current?.setAttribute('stroke-dasharray', `${left / timeout} 1`);
     };
     draw();
     return onBeat(draw);

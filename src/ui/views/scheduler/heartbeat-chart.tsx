@@ -2,11 +2,10 @@
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import { type JSX, useEffect } from 'react';
-import type { Micros } from '../../../protocol/events.ts';
 import { pulse, startPulse } from '../../state/pulse.ts';
 import { useWorld } from '../../state/world.ts';
 import { objectProps } from '../canvas/object-props.ts';
-import { type HeartbeatRow, heartbeatRows } from './heartbeats.ts';
+import { heartbeatRows, statusText } from './heartbeats.ts';
 import { TimeChart } from './time-chart.tsx';
 import { useTimeWindow } from './time-window.ts';
 
@@ -81,11 +80,4 @@ export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; w
       </ul>
     </>
   );
-}
-
-function statusText({ grace, isDown }: HeartbeatRow, now: Micros): string {
-  if (isDown) return 'Down';
-  if (!grace) return '';
-  const seconds = Math.max(0, Math.ceil((grace.downAt - now) / 1e6));
-  return t`Down in ${seconds} s`;
 }

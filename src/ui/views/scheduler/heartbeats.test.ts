@@ -2,8 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Beat } from '../../state/pulse.ts';
-import { rowWords } from './heartbeat-ladder.tsx';
-import { heartbeatRows } from './heartbeats.ts';
+import { heartbeatRows, statusText } from './heartbeats.ts';
 
 const SECOND = 1_000_000;
 const swarm = (count: number, silent: string): Snapshot => {
@@ -38,7 +37,7 @@ it('has the beats that agents sent, and rings for those that were missed', () =>
     ['node3', [[21, true]]],
   ]);
   expect(rows.map(({ grace }) => grace?.missed.map((at) => at / SECOND))).toEqual([undefined, [25, 30], undefined]);
-  expect(rows.map((row) => rowWords(row, 31 * SECOND))).toEqual(['', 'Down in 4 s', '']);
+  expect(rows.map((row) => statusText(row, 31 * SECOND))).toEqual(['', 'Down in 4 s', '']);
 });
 
 it('of many machines only the silent ones', () => {

@@ -2,6 +2,7 @@
  * Lists the heartbeats that each agent sent, and those that the dispatcher missed. A node is marked Down after three missed
  * heartbeats, or six after an election. Source: SwarmKit `manager/dispatcher/dispatcher.go`.
  */
+import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Beat } from '../../state/pulse.ts';
@@ -57,4 +58,12 @@ function missedBeats(
 ): Micros[] {
   const period = (downAt - heardAt) / periods;
   return Array.from({ length: periods }, (_, index) => heardAt + period * (index + 1)).filter((at) => at <= now);
+}
+
+/** Returns `Down`, the countdown to it, or nothing for a healthy node. */
+export function statusText({ grace, isDown }: HeartbeatRow, now: Micros): string {
+  if (isDown) return 'Down';
+  if (!grace) return '';
+  const seconds = Math.max(0, Math.ceil((grace.downAt - now) / 1e6));
+  return t`Down in ${seconds} s`;
 }

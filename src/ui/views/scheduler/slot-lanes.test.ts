@@ -16,7 +16,7 @@ const event = (at: number, kind: string, task: string | null, data: TraceEvent['
 const state = (at: number, task: string, to: string, hostname: string | null = null) =>
   event(at, 'task.state', task, { state: to, hostname });
 const life = (task: string, slot: number, at: number) => [
-  event(at, 'task.created', task, { slot, why: 'too few' }),
+  event(at, 'task.created', task, { slot }),
   state(at + 1, task, 'pending'),
   state(at + 2, task, 'assigned', 'node2'),
   state(at + 3, task, 'preparing', 'node2'),
@@ -39,7 +39,7 @@ describe('a slot as a lane', () => {
     const { lanes } = lanesOf(life('t1', 3, 10));
     expect(lanes).toHaveLength(1);
     expect(lanes[0]).toMatchObject({ key: '3', label: 'web.3', isChanging: false });
-    expect(lanes[0]!.bars[0]).toMatchObject({ task: 't1', machine: 'node2', end: null, why: 'too few' });
+    expect(lanes[0]!.bars[0]).toMatchObject({ task: 't1', machine: 'node2', end: null });
     expect(phases(lanes[0]!.bars[0])).toEqual([
       'planned 10-11',
       'planned 11-12',
