@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { ObjectRef } from '../../protocol/events.ts';
-import { Button } from '../components/button.tsx';
+import { Button, type ButtonSize } from '../components/button.tsx';
 import { useWorld, type WorldState } from '../state/world.ts';
 import { actionsFor, subjectOf } from './actions.ts';
 import { performAction } from './perform.ts';
@@ -17,10 +17,15 @@ function buttonsFor({ snapshot }: WorldState, reference: ObjectRef) {
 
 interface Props {
   reference: ObjectRef;
+  size?: ButtonSize;
   className?: string;
 }
 
-export function ActionButtons({ reference, className = 'px-5 pt-3 max-[720px]:px-[14px]' }: Props): JSX.Element | null {
+export function ActionButtons({
+  reference,
+  size,
+  className = 'px-5 pt-3 max-[720px]:px-[14px]',
+}: Props): JSX.Element | null {
   // Subscribing to the texts alone avoids a render for every snapshot.
   useWorld((state) =>
     buttonsFor(state, reference)
@@ -34,6 +39,7 @@ export function ActionButtons({ reference, className = 'px-5 pt-3 max-[720px]:px
       {buttons.map(({ action, label, disabled }) => (
         <Button
           key={action.id}
+          size={size}
           aria-disabled={disabled ? true : undefined}
           shortcut={action.key}
           tooltip={disabled ?? (action.key && label)}

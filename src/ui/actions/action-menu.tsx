@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { AnchoredMenu, type MenuItem } from '../components/menu.tsx';
+import { useMedia } from '../state/hooks.ts';
 import { type OpenMenu, useWorld } from '../state/world.ts';
 import { type Action, actionsFor, type Subject, subjectName, subjectOf } from './actions.ts';
 import { performAction, performKey } from './perform.ts';
@@ -21,6 +22,7 @@ export default function ActionMenu(): JSX.Element | null {
 
 function ContextMenu({ menu, subject }: { menu: OpenMenu; subject: Subject }): JSX.Element {
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
+  const isPhone = useMedia('(max-width: 720px)');
   const { picked, closeMenu } = useWorld.getState();
   useEffect(() => {
     // The keys that the menu lists take precedence over its type-ahead.
@@ -66,7 +68,13 @@ function ContextMenu({ menu, subject }: { menu: OpenMenu; subject: Subject }): J
     <>
       {createPortal(<div ref={setAnchor} className="fixed" style={{ left: menu.x, top: menu.y }} />, document.body)}
       {anchor && (
-        <AnchoredMenu anchor={anchor} label={name} placement="right top" sections={sections} onClose={closeMenu} />
+        <AnchoredMenu
+          anchor={anchor}
+          label={name}
+          placement={isPhone ? 'bottom' : 'right top'}
+          sections={sections}
+          onClose={closeMenu}
+        />
       )}
     </>
   );

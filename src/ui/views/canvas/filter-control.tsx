@@ -6,17 +6,20 @@ import { Button } from '../../components/button.tsx';
 import { part } from '../../components/part.tsx';
 import { Popover } from '../../components/popover.tsx';
 import { useFilter } from '../../state/filter.ts';
+import { useMedia } from '../../state/hooks.ts';
 
 const FilterForm = part(() => import('./filter-form.tsx'));
 
 export function FilterControl(): JSX.Element {
   const text = useFilter((state) => state.text.trim());
+  const isPhone = useMedia('(max-width: 720px)');
   return (
     <div className={`flex min-w-0 items-center rounded-control ${text ? 'bg-accent-soft' : ''}`}>
       <Popover
         variant="quiet"
         size="small"
         icon={ListFilter}
+        placement={isPhone ? 'bottom' : 'right top'}
         aria-label={text ? t`Filter: ${text}` : undefined}
         title={t`Filter nodes and services`}
         content={(close) => <FilterForm onDone={close} />}

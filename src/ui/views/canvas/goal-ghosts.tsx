@@ -32,7 +32,7 @@ export default function GoalGhosts(): JSX.Element | null {
         />
       ))}
       {unplaced.length > 0 && (
-        <div className="absolute top-0 right-3 flex max-w-[60%] flex-wrap items-center justify-end gap-x-2 gap-y-1 rounded-control bg-stage p-1">
+        <div className="absolute right-3 bottom-0 flex max-w-[60%] flex-wrap items-center justify-end gap-x-2 gap-y-1 rounded-control bg-stage p-0.5">
           <span aria-hidden="true" className="pl-1 text-t2">{t`Still missing`}</span>
           {unplaced.map((one) => (
             <Ghost key={missingWords(one)} missing={one} label={missingWords(one)} />

@@ -25,15 +25,18 @@ export function SelectionBar({ picked }: { picked: readonly ObjectRef[] }): JSX.
     if (snapshot) carryOut(partitionActs(snapshot, nodes));
   };
   return (
-    <fieldset aria-label={t`Selection`} data-tool-panel="" className={floatingBar}>
+    <fieldset aria-label={t`Selection`} data-tool-panel="" className={`${floatingBar} flex-wrap`}>
       <span className="pr-1 font-semibold">{t`${count} selected: ${names}`}</span>
-      <ActionButtons reference={picked.at(-1)!} className="" />
-      {hasLinks && <Button onClick={partition}>{t`Partition from the other nodes`}</Button>}
+      <ActionButtons reference={picked.at(-1)!} size="small" className="" />
+      {hasLinks && (
+        <Button size="small" tooltip={t`Partition from the other nodes`} onClick={partition}>{t`Partition off`}</Button>
+      )}
       {hasLinks && count === 2 && from && to && (
-        <Button onClick={() => useTools.getState().set({ link: { from, to } })}>{t`Link quality…`}</Button>
+        <Button size="small" onClick={() => useTools.getState().set({ link: { from, to } })}>{t`Link quality…`}</Button>
       )}
       <Button
         variant="quiet"
+        size="small"
         icon={X}
         aria-label={t`Clear the selection`}
         onClick={() => useWorld.getState().select(null)}

@@ -17,8 +17,9 @@ interface Props {
   isCompact: boolean;
 }
 
-/** About how many characters fit under the name in a row, and on the first line of a card. */
-const ROW_CHARACTERS = 13;
+/** About how many characters fit on the two lines of a row, and on the first line of a card. */
+const ROW_NAME_CHARACTERS = 9;
+const ROW_CHARACTERS = 12;
 const CARD_CHARACTERS = 21;
 
 /** Shortens an image by its registry and then its tag. If it still does not fit, it is left to the tooltip. */
@@ -36,7 +37,6 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact }: Props
   const { count, note, summary, isFailing } = serviceStatus(service, running);
   const { select, setHover, openMenu } = useWorld.getState();
   const size = isCompact ? 'small' : 'medium';
-  const shortImage = imageLabel(image, isCompact ? ROW_CHARACTERS : CARD_CHARACTERS - name.length);
   const noteColour = isFailing ? 'text-danger' : 'text-t2';
   return (
     <li
@@ -62,20 +62,11 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact }: Props
           className="flex min-h-6 min-w-0 grow items-center gap-1.5 rounded-control text-left max-[720px]:min-h-11"
         >
           <Swatch hueIndex={service.hueIndex} />
-          <span
-            className={
-              isCompact ? 'grid min-w-0 leading-[15px]' : 'flex min-w-0 grow items-baseline justify-between gap-2'
-            }
-          >
-            <span
-              className={`truncate font-bold ${isCompact ? 'text-small leading-[15px]' : 'max-w-full flex-none text-lens'}`}
-            >
-              {name}
-            </span>{' '}
-            <span className={`truncate text-caption leading-[15px] ${isCompact && note ? noteColour : 'text-t2'}`}>
-              {(isCompact && note) || shortImage}
-            </span>
-          </span>
+          {isCompact ? (
+            <RowLabel name={name} image={image} note={note} noteColour={noteColour} />
+          ) : (
+            <CardLabel name={name} image={image} />
+          )}
         </button>
       </Tooltip>
       <div className="flex flex-none items-center justify-between">
@@ -105,6 +96,42 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact }: Props
     </li>
   );
 });
+
+function CardLabel({ name, image }: { name: string; image: string }): JSX.Element {
+  return (
+    <span className="flex min-w-0 grow items-baseline justify-between gap-2">
+      <span className="min-w-0 text-lens leading-tight font-bold wrap-anywhere">{name}</span>{' '}
+      <span className="flex-none text-caption text-t2">{imageLabel(image, CARD_CHARACTERS - name.length)}</span>
+    </span>
+  );
+}
+
+/** A long name takes both lines, and breaks after its stack if it has one. */
+function RowLabel({
+  name,
+  image,
+  note,
+  noteColour,
+}: Record<'name' | 'image' | 'note' | 'noteColour', string>): JSX.Element {
+  if (name.length > ROW_NAME_CHARACTERS) {
+    const split = name.indexOf('_') + 1;
+    return (
+      <span className="line-clamp-2 text-caption leading-[15px] font-bold wrap-anywhere">
+        {name.slice(0, split)}
+        <wbr />
+        {name.slice(split)}
+      </span>
+    );
+  }
+  return (
+    <span className="grid min-w-0">
+      <span className="truncate text-small leading-[15px] font-bold">{name}</span>{' '}
+      <span className={`truncate text-caption leading-[15px] ${note ? noteColour : 'text-t2'}`}>
+        {note || imageLabel(image, ROW_CHARACTERS)}
+      </span>
+    </span>
+  );
+}
 
 function Swatch({ hueIndex }: { hueIndex: number }): JSX.Element {
   const { fill, edge, ink, striped } = serviceIdentity(

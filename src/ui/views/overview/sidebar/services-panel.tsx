@@ -8,6 +8,7 @@ import { Menu, type MenuSection } from '../../../components/menu.tsx';
 import { part } from '../../../components/part.tsx';
 import { Popover } from '../../../components/popover.tsx';
 import { useFiltered } from '../../../state/filter.ts';
+import { useMedia } from '../../../state/hooks.ts';
 import { useWorld } from '../../../state/world.ts';
 import { FilterControl } from '../../canvas/filter-control.tsx';
 import { ServiceRow } from './service-row.tsx';
@@ -23,11 +24,12 @@ export const ServicesPanel = memo(function ServicesPanel(): JSX.Element {
   const services = useFiltered((snapshot) => snapshot?.services ?? noServices);
   const canChange = useCanChange();
   const canAddNode = useCanFault();
+  const isPhone = useMedia('(max-width: 720px)');
   const isCompact = services.length > MAX_CARDS;
   const addButton = {
     icon: Plus,
     size: isCompact ? 'small' : 'medium',
-    placement: 'right top',
+    placement: isPhone ? 'top' : 'right top',
     className: 'min-w-0 grow',
   } as const;
   return (
