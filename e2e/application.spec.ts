@@ -27,6 +27,7 @@ test('one vote is followed from the client to result', async ({ swarm }) => {
   await expect(button(swarm, /^db,/)).toContainText('Volume db-data');
   await expect(button(swarm, /worker connects to redis/)).toBeVisible();
   await expect(button(swarm, /vote connects to redis/), 'nobody has voted yet').toBeHidden();
+  await expect(explanation(swarm)).toContainText('No arrow leaves vote yet');
 
   await button(swarm, 'Cast a vote').press('Enter');
   const steps = [

@@ -17,6 +17,7 @@ export function FollowButtons({ entrances }: { entrances: readonly Entrance[] })
       onAction: () => void followRequest(entrance),
     };
   });
+  const label = main ? t`Other requests` : t`Follow a request`;
   return (
     <div className="flex flex-none gap-1.5">
       {main && (
@@ -28,11 +29,12 @@ export function FollowButtons({ entrances }: { entrances: readonly Entrance[] })
         <Menu
           variant={main ? 'default' : 'primary'}
           icon={Route}
+          className={main ? '@max-2xl:gap-0' : ''}
           placement="top start"
-          aria-label={main ? t`Follow a request` : undefined}
+          aria-label={label}
           sections={[{ title: t`Send a request and follow it`, items }]}
         >
-          {main ? undefined : t`Follow a request`}
+          <span className={main ? '@max-2xl:hidden' : ''}>{label}</span>
         </Menu>
       )}
     </div>

@@ -14,14 +14,16 @@ import { entrancesOf, showStep, stopFollowing, useFollowing } from './follow-req
 import type { Emphasis } from './link-arrows.tsx';
 import { byStatus, isTrouble } from './link-status.ts';
 import type { Walk } from './use-walk.ts';
+import { takesVotes } from './workloads.ts';
 
 export function InfoBar({ diagram, emphasis }: { diagram: Diagram; emphasis: Emphasis }): JSX.Element {
   const { walk, active } = emphasis;
   const isWatched = useWatched() !== undefined;
+  const isPending = useFollowing(({ following }) => following !== null && following.phase !== 'walking');
   const entrances = isWatched ? [] : entrancesOf(diagram.shown);
   return (
     <div className="flex min-h-11 flex-none items-center gap-x-3 gap-y-1 border-t border-line px-4 py-0.5 @max-2xl:flex-wrap @max-2xl:py-2">
-      <div className={walk ? 'contents @max-2xl:hidden' : 'contents'}>
+      <div className={walk ? 'contents @max-5xl:hidden' : 'contents'}>
         <FollowButtons entrances={entrances} />
       </div>
       <div
@@ -37,6 +39,8 @@ export function InfoBar({ diagram, emphasis }: { diagram: Diagram; emphasis: Emp
       <div className="ml-auto flex flex-none items-center gap-1">
         {walk ? (
           <StepButtons walk={walk} />
+        ) : isPending ? (
+          <StopButton />
         ) : (
           <>
             <NextProblem problems={problemsOf(diagram)} emphasis={emphasis} />
@@ -60,7 +64,7 @@ function Situation(props: { diagram: Diagram; picked: Link | undefined; isWatche
   const following = useFollowing((state) => state.following);
   if (following?.phase === 'sending')
     return <Message headline={t`The request is on its way.`}>{t`Waiting for the answer…`}</Message>;
-  if (following?.phase === 'refused' && !picked)
+  if (following?.phase === 'refused')
     return (
       <Message headline={t`The request was not sent.`} isBad>
         {following.message}
@@ -75,7 +79,8 @@ function Situation(props: { diagram: Diagram; picked: Link | undefined; isWatche
   );
 }
 
-function legendOf({ shown, groups }: Diagram, isWatched: boolean): Explanation {
+function legendOf(diagram: Diagram, isWatched: boolean): Explanation {
+  const { shown, groups } = diagram;
   const boxes = groups.flatMap((group) => [...group.boxes.values()]);
   const hasAreas = shown.some(({ networks }) => networks.length > 0) || boxes.some(({ kind }) => kind === 'vacancy');
   if (isWatched)
@@ -83,10 +88,18 @@ function legendOf({ shown, groups }: Diagram, isWatched: boolean): Explanation {
       headline: t`Boxes are services, and areas are networks.`,
       detail: t`Docker does not report the connections of a real swarm, so there are no arrows between services.`,
     };
+  const voting = shown.find(takesVotes);
+  if (voting && !linksOf(diagram).some(({ from }) => from === voting)) {
+    const { name } = voting;
+    return {
+      headline: t`No arrow leaves ${name} yet.`,
+      detail: t`So far, clients have only loaded its page. Cast a vote and follow it through the services.`,
+    };
+  }
   if (hasAreas)
     return {
-      headline: t`Each arrow is a connection that was really opened.`,
-      detail: t`Areas are networks. Services find each other by name only if they share one.`,
+      headline: t`Services find each other by name only on a shared network.`,
+      detail: t`The coloured areas are networks. Choose the port on an arrow to see its requests.`,
     };
   return {
     headline: t`Clients reach a service through its published port.`,
@@ -131,9 +144,13 @@ function StepButtons({ walk: { step, hops } }: { walk: Walk }): JSX.Element {
           <Button icon={ChevronRight} aria-label={t`Next step`} onClick={move(1)} />
         </>
       )}
-      <Button variant="quiet" icon={X} aria-label={t`Stop following`} onClick={stopFollowing} />
+      <StopButton />
     </>
   );
+}
+
+function StopButton(): JSX.Element {
+  return <Button variant="quiet" icon={X} aria-label={t`Stop following`} onClick={stopFollowing} />;
 }
 
 function NextProblem({ problems, emphasis }: { problems: readonly Link[]; emphasis: Emphasis }): JSX.Element | null {
