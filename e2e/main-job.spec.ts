@@ -1,111 +1,84 @@
-/** The main job, from end to end: a service by typing, the leader killed by a click, an election, tasks that move, a machine that returns. */
+/** The main job from end to end: one click kills the leader, and its story leads through the election and the rescheduling to a recap. */
 import { expect } from '@playwright/test';
 import { test } from './swarm-page.ts';
 
-test('a service is created, the leader is killed, another one is elected, tasks move, the machine comes back', async ({
+test.use({ viewport: { width: 1366, height: 650 } });
+
+test('one click on "Kill the leader" reaches a recap in 10 to 35 s, and a command typed afterwards works', async ({
   swarm,
-}, info) => {
+}) => {
+  test.setTimeout(120_000);
   const { page, narrator } = swarm;
-  const picture = (name: string) => page.screenshot({ path: info.outputPath(`${name}.png`) });
-
-  await test.step('the page opens on a running swarm', async () => {
-    await swarm.openRunning();
-    await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
-    await expect(narrator).toHaveText(/Kill the leader\./);
-    await expect(page.getByText('3 of 3 managers: writes OK')).toBeVisible();
-    const { machines, services } = await swarm.snapshot();
-    expect(machines.map(({ name, role }) => `${name} ${role}`)).toEqual([
-      'node1 manager',
-      'node2 manager',
-      'node3 manager',
-      'node4 worker',
-      'node5 worker',
-    ]);
-    expect(services.map(({ name, running, desired }) => ({ name, running, desired }))).toEqual([
-      { name: 'web', running: 6, desired: 6 },
-    ]);
-    await page.evaluate(() => window.swarmscope.time.pause());
-    await picture('1-opens');
+  await swarm.openRunning();
+  await expect(narrator).toHaveText('A swarm of 5 nodes runs the web service. What happens when its leader fails?');
+  const picture = page.getByRole('tabpanel', { name: 'The swarm' });
+  const box = await picture.boundingBox();
+  const captions = await narrator.evaluateHandle((status) => {
+    const texts = [];
+    const note = () => texts.push(status.textContent.replaceAll('\u00a0', ' '));
+    new MutationObserver(note).observe(status, { subtree: true, childList: true, characterData: true });
+    return texts;
   });
 
-  const first = await swarm.leader();
-  const terminal = await swarm.openTerminal(first);
+  // This test is about wall time, so it lets the page play.
+  await page.getByRole('button', { name: 'Kill the leader' }).click();
+  const clickedAt = Date.now();
+  await page.getByRole('button', { name: 'Replay' }).waitFor({ timeout: 35_000 });
+  expect(Date.now() - clickedAt).toBeGreaterThan(10_000);
 
-  await test.step('a service is created by typing, and its tasks appear on the stage', async () => {
-    const before = await swarm.pixels();
-    await terminal.enter('docker service create --name shop --replicas 5 -p 8080:80 nginx:1.26');
-    await swarm.advance(30);
-    await terminal.expectText(/verify: Service \w+ converged/);
-    await terminal.expectLastLine(terminal.prompt);
-    await expect(swarm.outlineLine('shop, replicated, 5 of 5 running')).toBeAttached();
-    expect(await swarm.pixels(), 'the picture of the stage').not.toBe(before);
-    const shop = await swarm.wantedTasks('shop');
-    expect(shop).toHaveLength(5);
-    for (const machine of new Set(shop.map((task) => task.machine!))) await swarm.openBranch(machine);
-    const spoken = await swarm.outlineTasks();
-    for (const { machine, slot } of shop) expect(spoken[machine!]).toContain(`shop.${slot}, running`);
-    await picture('2-service-created');
-  });
+  const leader = await swarm.leader();
+  expect(await captions.jsonValue()).toEqual(
+    expect.arrayContaining(
+      [
+        /^node1 is powered off\. It was the leader/,
+        /^Skipping \d+ s: the followers wait/,
+        /timed out and started an election/,
+        new RegExp(`^${leader} is the new leader\\. It has 2 of 3 votes`),
+        /marks them all Unknown/,
+        /^Skipping \d+ s: the leader waits before it gives up on node1\. 4 tasks are running, but the managers still count 6/,
+        /^node1 is marked Down/,
+        /^The scheduler places web\.\d on node\d and web\.\d on node\d/,
+        /was elected leader after \d+ s\. node1 was marked Down after \d+ s.* \d+ of \d+ client requests failed\.$/,
+      ].map((text) => expect.stringMatching(text)),
+    ),
+  );
+  expect(await picture.boundingBox(), 'the picture has not moved').toEqual(box);
+  const tasks = await swarm.wantedTasks('web');
+  expect(tasks.filter(({ state, machine }) => state === 'running' && machine !== 'node1')).toHaveLength(6);
 
-  const lost = (await swarm.wantedTasks()).filter((task) => task.machine === first);
-  expect(lost.length, 'tasks on the leader').toBeGreaterThan(0);
-  const survivor = first === 'node1' ? 'node2' : 'node1';
+  // The terminal has moved to a live manager by itself.
+  await page.locator('.xterm:visible').click();
+  await page.keyboard.type('docker node ls\n');
+  const terminal = swarm.terminal('node2');
+  await terminal.expectText(new RegExp(`${leader} +Ready +Active +Leader`));
+  await terminal.expectText(/node1 +Down +Active +Unreachable/);
+});
 
-  await test.step('the leader is killed by a click', async () => {
-    await swarm.clickOn(`machine:${first}`);
-    await expect(swarm.selected).toHaveText(new RegExp(`^${first}`));
-    await swarm.actionButton('Power off').click();
-    await expect(narrator).toHaveText(new RegExp(`^You cut the power of ${first}\\.`));
-    await expect(page.getByText('no leader: nothing can change')).toBeVisible();
-    await expect(swarm.outlineLine(`${first}, manager, no power since`)).toBeAttached();
-    await picture('3-leader-killed');
-  });
-  const killedAt = (await swarm.snapshot()).now;
-  const secondsSince = async () => ((await swarm.snapshot()).now - killedAt) / 1e6;
+test('a typed service survives the loss of the leader, and the node comes back by a click', async ({ swarm }) => {
+  const { page, narrator } = swarm;
+  await swarm.open();
+  const terminal = await swarm.openTerminal('node1');
+  await terminal.enter('docker service create --name shop --replicas 5 -p 8080:80 nginx:1.26');
+  await swarm.advance(30);
+  await terminal.expectText(/verify: Service \w+ converged/);
+  await expect(narrator).toContainText(/shop was deployed in .* 5 new tasks started on 5 nodes\./);
+  const lost = (await swarm.wantedTasks()).filter(({ machine }) => machine === 'node1');
+  expect(lost.length).toBeGreaterThan(2);
 
-  await test.step('a new leader is elected after a real election timeout', async () => {
-    await swarm.advanceUntil('a new leader', ({ quorum }) => quorum?.leader !== null, 45);
-    const leader = await swarm.leader();
-    expect(leader).not.toBe(first);
-    // Followers wait 10 to 19 ticks of a second; a split vote takes one more round.
-    expect(await secondsSince()).toBeGreaterThanOrEqual(9);
-    await expect(page.getByText('2 of 3 managers: writes OK')).toBeVisible();
-    await expect(swarm.outlineLine(`${leader}, manager, Leader`)).toBeAttached();
-    await expect(narrator).toHaveText(new RegExp(`^${leader} (leads now|wins the election), term \\d+\\.`));
-    await picture('4-new-leader');
-  });
+  await page.getByRole('button', { name: 'Kill node1' }).click();
+  await expect(narrator).toContainText('node1 is powered off.');
+  // Followers wait for at least 10 ticks of a second, and tasks stay until their node is marked Down.
+  await swarm.advance(8);
+  expect((await swarm.snapshot()).quorum.leader).toBeNull();
+  await swarm.advance(17);
+  const early = (await swarm.snapshot()).tasks;
+  for (const { id } of lost) expect(early.find((task) => task.id === id)).toMatchObject({ successor: null });
+  await swarm.advance(45);
+  expect((await swarm.snapshot()).services.map(({ running }) => running)).toEqual([6, 5]);
 
-  await test.step('its tasks stay where they are until it is held for down, and then move', async () => {
-    if ((await secondsSince()) < 15) await swarm.advance(15 - (await secondsSince()));
-    const early = (await swarm.snapshot()).tasks;
-    for (const { id, serviceName, slot } of lost) {
-      const task = early.find((row) => row.id === id);
-      expect(task, `${serviceName}.${slot} at +15 s`).toMatchObject({ machine: first, successor: null });
-    }
-    await swarm.advance(60 - (await secondsSince()));
-    const late = (await swarm.snapshot()).tasks;
-    for (const { id, serviceName, slot } of lost) {
-      const successor = late.find((row) => row.id === late.find((old) => old.id === id)?.successor);
-      expect(successor, `${serviceName}.${slot} at +60 s`).toMatchObject({ state: 'running', desiredState: 'running' });
-      expect(successor?.machine).not.toBe(first);
-    }
-    await expect(swarm.outlineLine('web, replicated, 6 of 6 running')).toBeAttached();
-    await expect(swarm.outlineLine('shop, replicated, 5 of 5 running')).toBeAttached();
-    await expect(swarm.outlineLine(`${first}, manager, Down, no power since`)).toBeAttached();
-    await picture('5-tasks-moved');
-  });
-
-  await test.step('the machine comes back by a click', async () => {
-    await swarm.clickOn(`machine:${first}`, 'right');
-    await page.getByRole('menu', { name: first }).getByRole('menuitem', { name: 'Power on' }).click();
-    await swarm.advance(30);
-    await expect(swarm.outlineLine(new RegExp(`^${first}, manager, term \\d+`))).toBeAttached();
-    await expect(page.getByText('3 of 3 managers: writes OK')).toBeVisible();
-    expect(await swarm.node(first)).toMatchObject({ state: 'ready', manager: { reachability: 'reachable' } });
-    const other = await swarm.openTerminal(survivor);
-    await other.enter('docker node ls');
-    await swarm.advance(1);
-    await other.expectText(new RegExp(`${first} +Ready +Active +Reachable`));
-    await picture('6-back-again');
-  });
+  await page.getByRole('button', { name: 'Start node1' }).click();
+  await expect(narrator).toContainText('node1 is back.');
+  await swarm.advance(30);
+  await expect(narrator).toContainText('node1 has rejoined as a follower. Nothing is rebalanced');
+  expect(await swarm.node('node1')).toMatchObject({ state: 'ready', manager: { reachability: 'reachable' } });
 });

@@ -278,7 +278,8 @@ export class Pacer {
     const wanted = Math.min(wallMs * 1000 * this.rate, this.#story.remaining(now));
     if (!this.autoSlow && !this.stepByStep) return wanted;
     const { mood } = this;
-    if (mood === 'calm' || (mood === 'leaderless' && this.#story.pacing?.isWait)) return Math.min(wanted, CALM_SLICE);
+    const { pacing } = this.#story;
+    if (mood === 'calm' || (mood === 'leaderless' && pacing && !pacing.isVote)) return Math.min(wanted, CALM_SLICE);
     // Sending a vote leaves no trace event, so every queue event is looked at.
     return nextEventAt === null ? wanted : Math.min(wanted, Math.max(1, nextEventAt - now));
   }

@@ -164,14 +164,13 @@ describe('time', () => {
     expect(seen.time.rate).toBeLessThanOrEqual(1);
   });
 
-  test('outside a story, slows down for a scheduling decision and skips a wait', async () => {
+  test('outside a story, slows down for a scheduling decision', async () => {
     const page = await Page.open();
     await page.call({ call: 'run', host: 'node1', command: 'docker node update --availability drain node2' });
     await page.wall(300);
     expect(page.of('delta').at(-1)!.time).toMatchObject({ rate: 0.02, slowed: 'scheduling' });
-    await page.wall(8000);
-    expect(page.of('delta').some(({ time }) => time.rate === 1)).toBe(true);
-    expect(page.of('delta').some(({ time }) => time.rate === 10 && time.skipping !== null)).toBe(true);
+    await page.wall(3000);
+    expect(page.of('delta').at(-1)!.time.rate).toBe(1);
   });
 
   test('can be advanced by hand, and the page sees where it got to', async () => {

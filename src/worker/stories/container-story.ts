@@ -3,7 +3,7 @@ import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import type { StoryStep, TaskProblem } from '../../protocol/story.ts';
 import { markOf, objectId, type Reading, SECOND, type StoryBase } from './story.ts';
-import { nameOf, placementOf, progressOf, slotOf } from './task-progress.ts';
+import { isAbandoned, nameOf, placementOf, progressOf, slotOf } from './task-progress.ts';
 
 export interface ContainerStory extends StoryBase {
   kind: 'container';
@@ -12,9 +12,6 @@ export interface ContainerStory extends StoryBase {
 }
 
 const steps: StoryStep[] = ['task-fails', 'restart-delay', 'new-task'];
-
-/** The orchestrator replaces a task as soon as it hears of its end. If it has not by now, the restart policy forbids it. */
-const REPLACED_WITHIN = 2 * SECOND;
 
 export function noteContainerEvent(story: ContainerStory, event: TraceEvent): ContainerStory {
   const isOwn = event.kind === 'task.state' && objectId(event, 'service') === story.task.serviceId;
@@ -44,7 +41,8 @@ export function readContainerStory(story: ContainerStory, snapshot: Snapshot): R
       phase: { is: 'restart-delay', placement: placementOf(starting[0]) },
       pacing: { key: 'restart-delay', readMs: 3600, span: 5.4 * SECOND, isWait: true, change: 'scheduling' },
     };
-  if (replacements.length === 0 && snapshot.now - trigger.at >= REPLACED_WITHIN)
+  const old = snapshot.tasks.find(({ id }) => id === story.task.id);
+  if (old && replacements.length === 0 && isAbandoned(old, snapshot))
     return finish(null, { reason: 'not-restarted', task, count: 1, error: '' });
   return {
     steps,

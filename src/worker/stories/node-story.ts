@@ -22,7 +22,7 @@ import {
   type StoryBase,
   toSeconds,
 } from './story.ts';
-import { byName, hasEnded, nameOf, placementOf, progressOf, slotOf } from './task-progress.ts';
+import { byName, hasEnded, isAbandoned, nameOf, placementOf, progressOf, slotOf } from './task-progress.ts';
 
 export interface LostNode {
   name: string;
@@ -54,8 +54,8 @@ const EXPLANATION = 4 * SECOND;
 const VOTE_GAP = 0.004 * SECOND;
 /** From the deciding vote until the new leader's dispatcher has marked the nodes Unknown. */
 const TAKEOVER = 0.005 * SECOND;
-/** Agents find a new leader within about this time. */
-const REGISTRATION = 5 * SECOND;
+/** Agents find a new leader within about this time, and the heartbeat of one that has not is overdue. */
+const REGISTRATION = 6 * SECOND;
 /** A daemon takes at least this long to boot. */
 const BOOT = 0.6 * SECOND;
 
@@ -66,7 +66,7 @@ export function noteNodeEvent(story: NodeStory, event: TraceEvent, isCutOff: (no
   switch (event.kind) {
     case 'raft.election.started': {
       if (isCutOff(event.machine ?? '')) return story;
-      const term = Number(event.data?.term);
+      const term = event.data.term;
       const rounds = (campaign?.rounds ?? 0) + (campaign?.term === term ? 0 : 1);
       return { ...story, campaign: { ...mark, term, rounds, lastVoteAt: event.at } };
     }
@@ -74,11 +74,11 @@ export function noteNodeEvent(story: NodeStory, event: TraceEvent, isCutOff: (no
     case 'raft.vote':
       return campaign ? { ...story, campaign: { ...campaign, lastVoteAt: event.at } } : story;
     case 'raft.leader': {
-      const votes = Array.isArray(event.data?.votes) ? event.data.votes.length : 1;
+      const votes = event.data.votes.length;
       const won = {
         ...mark,
         leader: event.machine ?? '',
-        term: Number(event.data?.term),
+        term: event.data.term,
         votes,
         rounds: campaign?.rounds ?? 1,
       };
@@ -87,12 +87,12 @@ export function noteNodeEvent(story: NodeStory, event: TraceEvent, isCutOff: (no
     case 'manager.leader.stopped':
       return { ...story, steppedDown: mark };
     case 'node.state': {
-      const isDown = ({ name }: LostNode): boolean => event.data?.state === 'down' && event.data.hostname === name;
-      return {
-        ...story,
-        progress: mark,
-        lost: story.lost.map((node) => (isDown(node) ? { ...node, down: mark } : node)),
-      };
+      const { state, hostname } = event.data;
+      const lost =
+        state === 'down'
+          ? story.lost.map((node) => (node.name === hostname ? { ...node, down: mark } : node))
+          : story.lost;
+      return { ...story, progress: mark, lost };
     }
     case 'task.state':
     case 'scheduler.unfit':
@@ -128,8 +128,12 @@ export function readNodeStory(story: NodeStory, snapshot: Snapshot): Reading {
     (snapshot.now < story.change.at + BOOT || returning.some(({ daemon }) => daemon === 'starting'));
   if (!reach.hasQuorum && !isBooting) return readQuorumLoss(story, snapshot, reach);
 
-  const lost = story.lost.filter(({ name }) => snapshot.nodes.some(({ machine }) => machine === name));
-  const tasks = lostTasks(story, snapshot);
+  const states = new Map(snapshot.nodes.map(({ machine, state }) => [machine, state]));
+  // A node that has left the swarm, or was Down before the story began, is not waited for.
+  const lost = story.lost.filter(
+    ({ name, down }) => states.has(name) && (down !== null || states.get(name) !== 'down'),
+  );
+  const tasks = lostTasks({ ...story, lost }, snapshot);
   const hasElection = story.won !== null || reach.leader === null;
   const steps: StoryStep[] = [firstStep(story)];
   if (hasElection) steps.push('timers', 'election');
@@ -155,7 +159,9 @@ export function readNodeStory(story: NodeStory, snapshot: Snapshot): Reading {
   const { won, trigger, progress } = story;
   const down = latestDown(lost);
   const { problem, started } = tasks.progress;
-  const unreplaced = tasks.replacements.length === 0 ? tasks.replicated[0] : undefined;
+  if (!won && !down && returning.length === 0) return null;
+  const abandoned = tasks.replicated.filter((task) => isAbandoned(task, snapshot));
+  const [unreplaced] = abandoned;
   return {
     steps,
     nodes,
@@ -174,7 +180,7 @@ export function readNodeStory(story: NodeStory, snapshot: Snapshot): Reading {
       moved: started.map(placementOf),
       globalTasks: tasks.global,
       problem: unreplaced
-        ? { reason: 'not-restarted', task: nameOf(unreplaced), count: tasks.replicated.length, error: '' }
+        ? { reason: 'not-restarted', task: nameOf(unreplaced), count: abandoned.length, error: '' }
         : problem,
       returned: returning.map((machine) => returnedNode(machine, reach)),
     },
@@ -200,7 +206,7 @@ function readVotes({ campaign, won }: NodeStory, snapshot: Snapshot, reach: Reac
       step: 'election',
       cause: won.id,
       phase: { is: 'majority', leader: won.leader, term: won.term, votes: won.votes, total },
-      pacing: { ...timed(`majority ${won.id}`, won.at, won.at + TAKEOVER, 2600, 'elections'), isVote: true },
+      pacing: { ...timed(`majority ${won.id}`, won.at, won.at + TAKEOVER, 2300, 'elections'), isVote: true },
     };
   const candidates = reach.group.filter(
     ({ raft }) => raft?.role === 'candidate' && raft.term >= (campaign?.term ?? 0) - 1,
@@ -215,7 +221,7 @@ function readVotes({ campaign, won }: NodeStory, snapshot: Snapshot, reach: Reac
     cause: campaign.id,
     phase: { is: 'election', candidates: current.map(({ name }) => name), term: campaign.term, votes, needed },
     // The pacer slows further for each message. This span only covers the disk syncs between them.
-    pacing: { key: `election ${campaign.term}`, readMs: 6000, span: 0.012 * SECOND, isVote: true, change: 'elections' },
+    pacing: { key: `election ${campaign.term}`, readMs: 6000, span: 0.018 * SECOND, isVote: true, change: 'elections' },
   };
 }
 
@@ -262,7 +268,7 @@ function readTimers(story: NodeStory, reach: Reachability): Draft | null {
     phase: campaign
       ? { is: 'split-vote', term: campaign.term, needed: reach.needed, seconds }
       : { is: 'timers', first: timeout.node, seconds },
-    pacing: { ...timed(`timers ${(campaign ?? change).id}`, since, timeout.at, 3600, 'elections'), isWait: true },
+    pacing: { ...timed(`timers ${(campaign ?? change).id}`, since, timeout.at, 3300, 'elections'), isWait: true },
   };
 }
 
@@ -274,8 +280,8 @@ function readUnknownNodes({ won }: NodeStory, { now }: Snapshot): Draft | null {
     phase: { is: 'unknown-nodes', leader: won.leader },
     pacing: {
       key: `unknown ${won.id}`,
-      readMs: 4500,
-      span: 4.5 * SECOND,
+      readMs: 4000,
+      span: REGISTRATION,
       until: won.at + REGISTRATION,
       change: 'elections',
     },
@@ -312,8 +318,9 @@ function readHeartbeats(
   lost: readonly LostNode[],
   hasElection: boolean,
 ): Draft | null {
+  const names = namesOf(lost);
   const awaited = snapshot.nodes
-    .filter(({ machine, state }) => state !== 'down' && lost.some(({ name }) => name === machine))
+    .filter(({ machine, state }) => state !== 'down' && names.has(machine))
     .sort((a, b) => (a.silence?.downAt ?? Infinity) - (b.silence?.downAt ?? Infinity));
   const first = awaited[0];
   if (!first) return null;
@@ -333,8 +340,8 @@ function readHeartbeats(
     phase: { is: 'heartbeats', node: first.machine, seconds, running: runningContainers(snapshot), counted },
     pacing: {
       ...(seconds === null
-        ? { key, readMs: 4200, span: 12 * SECOND, change: 'elections' }
-        : timed(key, since, until, 4200, 'elections')),
+        ? { key, readMs: 3800, span: 12 * SECOND, change: 'elections' }
+        : timed(key, since, until, 3800, 'elections')),
       isWait: true,
     },
   };
@@ -344,7 +351,8 @@ type LostTasks = ReturnType<typeof lostTasks>;
 
 /** A silent node cannot report that its tasks have ended, so the store keeps them in their last state. */
 function lostTasks({ lost, oldTasks }: NodeStory, snapshot: Snapshot) {
-  const isOnLostNode = (machine: string | null): boolean => lost.some(({ name }) => name === machine);
+  const names = namesOf(lost);
+  const isOnLostNode = (machine: string | null): boolean => machine !== null && names.has(machine);
   const all = snapshot.tasks.filter(
     (task) => isOnLostNode(task.machine) && !hasEnded(task) && task.desiredState !== 'remove',
   );
@@ -381,7 +389,7 @@ function readRescheduling({ now }: Snapshot, lost: readonly LostNode[], tasks: L
         seconds: toSeconds(down.at - since.at),
         tasks: (own.length > 0 ? own : tasks.replicated).map(nameOf),
       },
-      pacing: { key: `down ${down.id}`, readMs: 3400, span: 0.055 * SECOND, change: 'scheduling' },
+      pacing: { key: `down ${down.id}`, readMs: 3000, span: 0.055 * SECOND, change: 'scheduling' },
     };
   }
   if (!starting[0]) return null;
@@ -389,7 +397,7 @@ function readRescheduling({ now }: Snapshot, lost: readonly LostNode[], tasks: L
     step: 'rescheduled',
     cause: starting[0].lastEvent,
     phase: { is: 'rescheduling', placements: [...starting, ...started].sort(byName).map(placementOf) },
-    pacing: { key: `rescheduling ${down.id}`, readMs: 3600, span: 5.4 * SECOND, isWait: true, change: 'scheduling' },
+    pacing: { key: `rescheduling ${down.id}`, readMs: 3200, span: 5.4 * SECOND, isWait: true, change: 'scheduling' },
   };
 }
 
@@ -459,6 +467,8 @@ const figuresOf = ({ group, total, needed }: Reachability): QuorumFigures => ({
   total,
   needed,
 });
+
+const namesOf = (lost: readonly LostNode[]): Set<string> => new Set(lost.map(({ name }) => name));
 
 function machinesNamed({ machines }: Snapshot, names: readonly string[]): MachineView[] {
   return names.length === 0 ? [] : machines.filter(({ name }) => names.includes(name));

@@ -16,13 +16,13 @@ const RECONCILED_WITHIN = SECOND;
 
 /** Returns null unless the event creates a service or changes its number of replicas. */
 export function serviceChangeOf(event: TraceEvent): ServiceChange | null {
-  if (event.kind !== 'service.created' && event.kind !== 'service.updated') return null;
-  const name = String(event.data?.name);
-  const replicas: unknown = event.data?.replicas;
-  if (event.kind === 'service.created') return { name, from: null, to: typeof replicas === 'number' ? replicas : null };
-  if (typeof replicas !== 'object' || replicas === null || !('from' in replicas) || !('to' in replicas)) return null;
-  return { name, from: Number(replicas.from), to: Number(replicas.to) };
+  if (event.kind === 'service.created') return { name: event.data.name, from: null, to: event.data.replicas ?? null };
+  return event.kind === 'service.updated' && event.data.replicas
+    ? { name: event.data.name, ...event.data.replicas }
+    : null;
 }
+
+export const isShrinking = ({ from, to }: ServiceChange): boolean => from !== null && to !== null && to < from;
 
 export function noteServiceEvent(story: ServiceStory, event: TraceEvent): ServiceStory {
   const isOwn = event.kind === 'task.state' || event.kind === 'scheduler.unfit';
@@ -32,7 +32,7 @@ export function noteServiceEvent(story: ServiceStory, event: TraceEvent): Servic
 export function readServiceStory(story: ServiceStory, snapshot: Snapshot): Reading {
   const { trigger, progress, oldTasks, changes } = story;
   const services = [...changes.values()];
-  const shrinks = services.every(({ from, to }) => from !== null && to !== null && to < from);
+  const shrinks = services.every(isShrinking);
   const steps: StoryStep[] = shrinks ? ['stored', 'stopped'] : ['stored', 'created', 'scheduled', 'started'];
   const own = snapshot.tasks.filter(({ serviceId }) => changes.has(serviceId ?? ''));
   const created = own.filter(({ id }) => !oldTasks.has(id));

@@ -340,6 +340,16 @@ test.each([
   expect(viewer.story?.steps).toEqual(['returns', 'rejoins', 'no-rebalance']);
 });
 
+test('a restarted daemon reads as a recovery, in which its tasks are replaced', async () => {
+  const viewer = await Viewer.of();
+  await viewer.fault({ kind: 'daemon-restart', machine: 'node4' });
+  expect((await viewer.recap()).outcome).toMatchObject({
+    returned: [{ name: 'node4', role: 'worker' }],
+    problem: null,
+  });
+  expect(viewer.snapshot.services[0]?.running).toBe(6);
+});
+
 describe('a container is killed', () => {
   const killTask = (viewer: Viewer, service: string) => {
     const task = viewer.snapshot.tasks.find(

@@ -9,7 +9,13 @@ import type { StoryView } from '../../protocol/story.ts';
 import { type ContainerStory, noteContainerEvent, readContainerStory } from './container-story.ts';
 import { type LostNode, type NodeStory, noteNodeEvent, noteRejoining, readNodeStory } from './node-story.ts';
 import { countRequests, type RequestCounts, requestsSince } from './requests.ts';
-import { noteServiceEvent, readServiceStory, type ServiceStory, serviceChangeOf } from './service-story.ts';
+import {
+  isShrinking,
+  noteServiceEvent,
+  readServiceStory,
+  type ServiceStory,
+  serviceChangeOf,
+} from './service-story.ts';
 import { beginStory, type Finished, markOf, objectId, type Pacing, type Reading, SECOND, toSeconds } from './story.ts';
 import { noteUpdateEvent, readUpdateStory, type UpdateStory } from './update-story.ts';
 
@@ -184,7 +190,11 @@ export class StoryLog {
       outage === 'partition' && !reach.hasQuorum && (snapshot.links?.some(({ cut }) => cut) ?? false);
     const gone = [...this.#outages.values()].filter((node) => !outages.has(node.name) && !staysCutOff(node));
     for (const { name } of gone) this.#outages.delete(name);
-    const returned = gone.map(({ name }) => name).filter((name) => roleOf(name) !== null);
+    // A daemon that restarts is never seen stopped.
+    const restarted = fault?.kind === 'input.fault' && fault.data.kind === 'daemon-restart' ? [fault.data.machine] : [];
+    const returned = [...gone.map(({ name }) => name), ...restarted].filter(
+      (name) => roleOf(name) !== null && !outages.has(name),
+    );
     const lost: string[] = [];
     for (const [name, outage] of outages) {
       if (this.#outages.has(name)) continue;
@@ -204,9 +214,9 @@ export class StoryLog {
         snapshot.nodes.some(({ machine, state }) => machine === node && state === 'down');
       const awaited = [...this.#outages.values()].flatMap((node) => {
         const known = ongoing?.lost.find(({ name }) => name === node.name);
-        return known ? [known] : lost.includes(node.name) || !isDown(node.name) ? [node] : [];
+        return known ? [known] : isDown(node.name) ? [] : [node];
       });
-      const back = [...(ongoing?.returned ?? []), ...returned].filter((name) => !this.#outages.has(name));
+      const back = [...new Set([...(ongoing?.returned ?? []), ...returned])].filter((name) => !this.#outages.has(name));
       const shared = {
         change: { ...markOf(event), lost, returned },
         progress: markOf(event),
@@ -239,11 +249,18 @@ export class StoryLog {
       this.#toldServices.add(serviceId);
       if (ongoing?.kind === 'service' && !ongoing.changes.has(serviceId))
         return { ...ongoing, changes: new Map(ongoing.changes).set(serviceId, change) };
-      return { ...beginStory(event, events, snapshot), kind: 'service', changes: new Map([[serviceId, change]]) };
+      const begun = { ...beginStory(event, events, snapshot), kind: 'service' } as const;
+      const earlier = ongoing?.kind === 'service' ? ongoing.changes.get(serviceId) : undefined;
+      // Scaling up twice in a row is told as one change, including the tasks that are still starting.
+      if (ongoing?.kind === 'service' && earlier && !isShrinking(earlier) && !isShrinking(change)) {
+        const changes = new Map(ongoing.changes).set(serviceId, { ...change, from: earlier.from });
+        return { ...begun, oldTasks: ongoing.oldTasks, changes };
+      }
+      return { ...begun, changes: new Map([[serviceId, change]]) };
     }
     if (event.kind === 'service.update.started') {
       this.#toldServices.add(serviceId);
-      const status = String(event.data?.state);
+      const status = event.data.state;
       return { ...beginStory(event, events, snapshot), kind: 'update', serviceId, status, statusSet: markOf(event) };
     }
     if (event.kind !== 'container.exited' || this.#outages.has(event.machine ?? '')) return null;
@@ -254,7 +271,7 @@ export class StoryLog {
     if (!isFailure || snapshot.services.find(({ id }) => id === task.serviceId)?.mode.endsWith('job')) return null;
     if (!this.#inputs.includes(event.cause) && (ongoing || this.#toldServices.has(task.serviceId))) return null;
     this.#toldServices.add(task.serviceId);
-    return { ...beginStory(event, events, snapshot), kind: 'container', task, exitCode: Number(event.data?.exitCode) };
+    return { ...beginStory(event, events, snapshot), kind: 'container', task, exitCode: event.data.exitCode };
   }
 }
 

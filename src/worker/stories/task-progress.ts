@@ -32,8 +32,13 @@ export const hasEnded = (task: TaskView): boolean =>
 export const isWanted = ({ desiredState }: TaskView): boolean =>
   ['ready', 'running', 'complete'].includes(desiredState);
 
+/** Returns true if the task was shut down without a replacement because the restart policy allows none. */
+export function isAbandoned({ successor, desiredState, serviceId }: TaskView, { services }: Snapshot): boolean {
+  return successor === null && desiredState === 'shutdown' && services.some(({ id, left }) => id === serviceId && left);
+}
+
 export const byName = (a: TaskView, b: TaskView): number =>
-  a.serviceName.localeCompare(b.serviceName) || a.slot - b.slot;
+  a.serviceName === b.serviceName ? a.slot - b.slot : a.serviceName < b.serviceName ? -1 : 1;
 
 /** A slot in which a new task has failed counts as a problem, even though the orchestrator keeps trying. */
 export function progressOf(tasks: readonly TaskView[], { now }: Pick<Snapshot, 'now'>): TaskProgress {

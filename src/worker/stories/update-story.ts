@@ -21,7 +21,7 @@ export function noteUpdateEvent(story: UpdateStory, event: TraceEvent): UpdateSt
   if (objectId(event, 'service') !== story.serviceId) return story;
   const progress = markOf(event);
   if (event.kind === 'service.update-status')
-    return { ...story, progress, status: String(event.data?.state), statusSet: progress };
+    return { ...story, progress, status: event.data.state, statusSet: progress };
   return event.kind === 'task.state' || event.kind === 'scheduler.unfit' ? { ...story, progress } : story;
 }
 

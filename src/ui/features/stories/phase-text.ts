@@ -64,14 +64,16 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       return say(
         isSkipped
           ? t`Skipping ${wait}: the leader waits before it gives up on ${node}.`
-          : t`The leader waits before it gives up on ${node}.`,
+          : skips && seconds === null
+            ? t`Skipping ahead: the leader waits before it gives up on ${node}.`
+            : t`The leader waits before it gives up on ${node}.`,
         truthAndBelief(running, counted) || t`Its heartbeats are missing, but it may come back.`,
       );
     }
     case 'down': {
-      const [node, silence, tasks] = [phase.node, duration(phase.seconds), listOf(phase.tasks)];
+      const [node, time, tasks] = [phase.node, duration(phase.seconds), listOf(phase.tasks)];
       return say(
-        t`${node} is marked Down after ${silence} of silence.`,
+        t`${node} is marked Down, ${time} after it failed.`,
         plural(phase.tasks.length, {
           one: `The leader creates a replacement for ${tasks}.`,
           other: `The leader creates replacements for ${tasks}.`,
@@ -134,7 +136,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       return say(
         describeRejoined(phase.node),
         phase.node.role === 'follower'
-          ? t`It catches up on the Raft log; the leader stays the same.`
+          ? t`It catches up on the leader’s Raft log.`
           : t`It is Ready and can take new tasks.`,
       );
     case 'recovering': {
@@ -216,7 +218,7 @@ function describeFailure({ nodes, outage, role, quorum }: Phase<'failed'>): Capt
   if (role === 'leader') return say(lead, t`It was the leader, and the other managers do not know yet.`);
   if (role === 'manager')
     return say(lead, t`${reachable} of ${total} managers are still a majority, so the quorum holds.`);
-  return say(lead, t`The leader will only notice when heartbeats stay away.`);
+  return say(lead, t`The leader does not know yet. It will notice the missing heartbeats.`);
 }
 
 function describeOutage(node: string, outage: Outage): string {

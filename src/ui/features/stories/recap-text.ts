@@ -22,8 +22,8 @@ function describeOutcome(outcome: StoryOutcome, time: string): string[] {
       return [
         t`With ${reachable} of ${total} managers in contact, the swarm accepts no changes.`,
         plural(outcome.containers, {
-          one: `# container keeps running until the quorum of ${needed} is back.`,
-          other: `# containers keep running until the quorum of ${needed} is back.`,
+          one: `# container keeps running, and the swarm recovers once the quorum of ${needed} is back.`,
+          other: `# containers keep running, and the swarm recovers once the quorum of ${needed} is back.`,
         }),
       ];
     }

@@ -80,7 +80,7 @@ export function truthAndBelief(running: number, counted: number): string {
   });
 }
 
-function describeServiceProblem({ services, tasks }: Cluster): CaptionText | null {
+function describeServiceProblem({ services, tasks, nodes }: Cluster): CaptionText | null {
   const isBusy = (state = ''): boolean => state !== '' && !state.endsWith('completed');
   const row = services.find(
     ({ running, desired, completed, updateStatus }) => (completed ?? running) < desired || isBusy(updateStatus?.state),
@@ -91,8 +91,10 @@ function describeServiceProblem({ services, tasks }: Cluster): CaptionText | nul
   const unscheduled = own.find(
     ({ state, desiredState, err }) => state === 'pending' && err && desiredState !== 'shutdown',
   );
+  const place = ({ slot, nodeId }: TaskView): number | string | null => slot || nodeId;
+  const filled = new Set(own.filter(({ state }) => state === 'running').map(place));
   const failed = own
-    .filter(({ state }) => state === 'failed' || state === 'rejected')
+    .filter((task) => (task.state === 'failed' || task.state === 'rejected') && !filled.has(place(task)))
     .reduce<TaskView | undefined>((latest, task) => (latest && latest.since > task.since ? latest : task), undefined);
   const culprit = unscheduled ?? failed;
   const why = culprit ? (`task:${culprit.id}` as const) : (`service:${row.id}` as const);
@@ -105,8 +107,16 @@ function describeServiceProblem({ services, tasks }: Cluster): CaptionText | nul
   if (state === 'rollback_started') return { ...say(t`${service} is being rolled back.`, detail), why };
   if (completed !== undefined)
     return { ...say(t`The job ${service} has completed ${completed} of ${desired} tasks.`, detail), why };
+  const node = nodes.find(
+    ({ id, availability }) =>
+      availability === 'drain' && own.some(({ nodeId, successor }) => nodeId === id && successor),
+  )?.machine;
+  const draining = node ? t`${node} is drained, so its tasks move to other nodes.` : '';
   const policy = left ? t`Its restart policy allows no more restarts.` : '';
-  return { ...say(t`${service} has ${running} of ${desired} tasks running.`, detail, policy), why };
+  return {
+    ...say(t`${service} has ${running} of ${desired} tasks running.`, detail, policy, detail ? '' : draining),
+    why,
+  };
 }
 
 function describeRaft({ quorum }: Cluster, reach: Reachability): CaptionText {
@@ -178,6 +188,14 @@ function describeOverview(cluster: Cluster, reach: Reachability, invites: boolea
       reach.group.length < reach.total ? tolerance(reach) : '',
     );
     return { ...text, why: `machine:${down[0]}` };
+  }
+  const drained = nodes.filter(({ availability }) => availability === 'drain').map(({ machine }) => machine);
+  if (drained.length > 0) {
+    const names = listOf(drained);
+    return say(
+      plural(drained.length, { one: `${names} is drained.`, other: `${names} are drained.` }),
+      t`A drained node stays in the swarm, but runs no tasks.`,
+    );
   }
   const size = nodes.length;
   const count = services.length;
