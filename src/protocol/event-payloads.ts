@@ -94,9 +94,9 @@ export interface NodePayloads {
   'node.availability': { hostname: string | null; availability: Availability; from: Availability };
   /**
    * The dispatcher gave up on a node after `periods` heartbeat periods of `period` each. `afterElection`: the node never registered with
-   * the new leader, which waits twice as long.
+   * the new leader, which waits twice as long. `waited` is the actual wait, with the periods' jitter.
    */
-  'node.silent': { hostname: string; periods: number; period: Micros; afterElection: boolean };
+  'node.silent': { hostname: string; periods: number; period: Micros; waited: Micros; afterElection: boolean };
   /** The leader changed the role in the store. A watched swarm repeats `to` as `role`. */
   'node.role': { hostname: string; from: NodeRole; to: NodeRole; role?: NodeRole };
   /** The node itself took the new role. */

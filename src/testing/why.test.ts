@@ -1,11 +1,10 @@
-/**
- * The explanations of the page over the events of a real run: what the tab Why says when a worker dies, when the leader dies, and when
- * no node fits a task.
- */
+/** Checks the inspector's Why answers against the events of real runs. */
+
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '../engine/cluster.ts';
 import type { TraceEvent } from '../protocol/events.ts';
 import { startNamed } from '../scenarios/starts.ts';
+import { faultBehind } from '../ui/features/inspector/conditions.ts';
 import { type Question, questionsOf, requestQuestion } from '../ui/features/inspector/questions.ts';
 import { inspect, objectsOf } from '../ui/features/inspector/subject.ts';
 import { mergeChains, walkCauses, withDecision, withoutSmallSteps } from '../ui/features/inspector/why-chain.ts';
@@ -23,7 +22,7 @@ function swarm(): Cluster {
   return world;
 }
 
-/** Question and answer as the page words them: the most pressing one, or the one that fits. */
+/** Returns the first question that matches, then its chain of causes, then its facts. */
 async function why(world: Cluster, ref: `${string}:${string}`, wanted = /./): Promise<string[]> {
   const snapshot = world.snapshot();
   const events = [...world.events()];
@@ -43,7 +42,7 @@ async function answer(world: Cluster, question: Question, own: readonly TraceEve
   return [question.question, ...told.map((event) => sentenceText(event, names)), ...question.facts];
 }
 
-/** A request to a daemon, and a little time for it. */
+/** Sends a request to node1 and runs for a second. */
 function ask(
   world: Cluster,
   method: 'POST' | 'GET',
@@ -68,8 +67,10 @@ describe('why', () => {
     world.advance(world.now + 3 * SECOND);
     const { id } = world.snapshot().services.find(({ name }) => name === 'db')!;
     const [question, ...chain] = await why(world, `service:${id}`);
-    expect(question).toBe('Why do 2 tasks of db wait?');
-    expect(chain.join(' ')).toMatch(/You create a service.*No node fits db\.\d.*not satisfied on 5 nodes/);
+    expect(question).toBe('Why are 2 tasks of db still Pending?');
+    expect(chain.join(' ')).toMatch(
+      /You asked for a new service.*No node is eligible for db\.\d.*not satisfied on 5 nodes/,
+    );
   });
 
   test('a node is Down, its tasks do not run, and others run in their place', async () => {
@@ -77,34 +78,36 @@ describe('why', () => {
     const [lost] = world.snapshot().tasks.filter((task) => task.machine === 'node4');
     world.fault({ kind: 'power-off', machine: 'node4' });
     expect(await why(world, 'machine:node4')).toEqual([
-      'Why is node4 without power?',
-      'You cut the power of node4.',
-      'node4 has no power.',
+      'Why is node4 powered off?',
+      'You powered off node4.',
+      'node4 lost power.',
     ]);
     world.advance(world.now + 30 * SECOND);
     const untilDown = [
-      'You cut the power of node4.',
-      'node4 has no power.',
-      'node4 has been silent for three beats.',
-      'node4 is Down. Heartbeat failure.',
+      'You powered off node4.',
+      'node4 lost power.',
+      expect.stringMatching(
+        /^No heartbeat from node4 for 1[3-6](\.\d)? s\. The leader waits 3 heartbeat periods of about 5\.0 s\.$/,
+      ),
+      'The leader marked node4 as Down. Status message: heartbeat failure.',
     ];
     expect(await why(world, 'machine:node4')).toEqual(['Why is node4 Down?', ...untilDown]);
     expect(await why(world, `task:${lost!.id}`)).toEqual([
-      `Why does web.${lost!.slot} not run?`,
+      `Why was web.${lost!.slot} shut down?`,
       ...untilDown,
-      `web.${lost!.slot} is wanted Shutdown. Node node4 is down.`,
+      `The desired state of web.${lost!.slot} is now Shutdown. node4 is Down.`,
     ]);
     const { successor } = world.snapshot().tasks.find((task) => task.id === lost!.id)!;
     const { machine } = world.snapshot().tasks.find((task) => task.id === successor)!;
     const name = `web.${lost!.slot}`;
     const answer = await why(world, `task:${successor}`);
-    expect(answer.map((line) => line.replace(/(goes to \S+\.) .*/, '$1 ...'))).toEqual([
+    expect(answer.map((line) => line.replace(/(assigned \S+ to \S+\.) .*/, '$1 ...'))).toEqual([
       `Why is ${name} on ${machine}?`,
       ...untilDown,
-      `${name} is created. It replaces the one before: node node4 is down.`,
-      `${name} goes to ${machine}. ...`,
-      `${name} is wanted Running. Its delay is over and the task before it has stopped.`,
-      `${name} starts on ${machine}.`,
+      `The task ${name} was created. It replaces the previous task. node4 is Down.`,
+      `The scheduler assigned ${name} to ${machine}. ...`,
+      `The desired state of ${name} is now Running. Its start delay is over.`,
+      `The container ${name} started on ${machine}.`,
       `${name} is Running on ${machine}.`,
     ]);
   });
@@ -116,14 +119,14 @@ describe('why', () => {
     const { leader } = world.snapshot().quorum!;
     const other = leader === 'node2' ? 'node3' : 'node2';
     const answer = await why(world, `machine:${leader}`);
-    expect(answer.map((line) => line.replace(/\d+\.\d s/, 'N s'))).toEqual([
-      `Why does ${leader} lead?`,
-      'You cut the power of node1.',
-      'node1 has no power.',
-      `${leader} wants to lead, term 3. It has heard no leader for N s and asks for votes.`,
-      `${other} says yes to ${leader}, term 3.`,
-      `${leader} wins the election, term 3. 2 of 3 votes: ${leader}, ${other}.`,
-      `${leader} leads now, term 3. Its scheduler and orchestrators start.`,
+    expect(answer.map((line) => line.replace(/[\d.]+ s\b/, 'N s'))).toEqual([
+      `Why is ${leader} the leader?`,
+      'You powered off node1.',
+      'node1 lost power.',
+      `${leader} is a candidate in term 3. Its election timeout expired after N s of silence. It needs 2 of 3 votes.`,
+      `${other} voted for ${leader} in term 3.`,
+      `${leader} won the election in term 3. It got 2 of 3 votes, from ${leader} and ${other}.`,
+      `${leader} is the leader in term 3. It now runs the scheduler and the orchestrators.`,
     ]);
   });
 
@@ -141,15 +144,15 @@ describe('why', () => {
     world.advance(world.now + 3 * SECOND);
     const waiting = world.snapshot().tasks.find((task) => task.serviceName === 'big')!;
     expect(await why(world, `task:${waiting.id}`)).toEqual([
-      'Why is big.1 on no node yet?',
-      'You create a service.',
-      'big is created. 1 task is wanted.',
-      'big.1 is created. A replica is missing.',
-      'No node fits big.1. No suitable node (scheduling constraints not satisfied on 5 nodes).',
+      'Why is big.1 not assigned to a node?',
+      'You asked for a new service.',
+      'The service big was created. Desired replicas: 1.',
+      'The task big.1 was created. The service has fewer replicas than desired.',
+      'No node is eligible for big.1. Error: no suitable node (scheduling constraints not satisfied on 5 nodes)',
     ]);
   });
 
-  test('a task was started anew', async () => {
+  test('a task replaced an earlier one', async () => {
     const world = swarm();
     const machine = world.snapshot().machines[3]!;
     const { id, taskId } = machine.containers[0]!;
@@ -157,15 +160,54 @@ describe('why', () => {
     world.fault({ kind: 'container-crash', machine: 'node4', container: id, exitCode: 3 });
     world.advance(world.now + 10 * SECOND);
     const { successor } = world.snapshot().tasks.find((task) => task.id === taskId)!;
-    expect(await why(world, `task:${successor}`, /anew/)).toEqual([
-      `Why was web.${slot} started anew?`,
-      `You crash a container on node4.`,
-      `web.${slot} ends on node4. Exit code 3.`,
-      `web.${slot} is Failed on node4. Task: non-zero exit (3).`,
-      `web.${slot} is created. It replaces the one before: task: non-zero exit (3).`,
-      `web.${slot} goes to node4. 5 nodes were fit for it.`,
-      'It is number 2 in its slot, as far as swarm still keeps them.',
+    expect(await why(world, `task:${successor}`, /replace/)).toEqual([
+      `Why did web.${slot} replace an earlier task?`,
+      `You crashed the container of web.${slot}.`,
+      `The container web.${slot} exited on node4. Exit code: 3.`,
+      `web.${slot} is Failed on node4. Error: task: non-zero exit (3)`,
+      `The task web.${slot} was created. It replaces the previous task. Error: task: non-zero exit (3)`,
+      `The scheduler assigned web.${slot} to node4. 5 nodes were eligible.`,
+      'Swarm never restarts or moves a task. It creates a new one in the same slot.',
     ]);
+  });
+
+  test.each([
+    ['10.9.0.0/29', 'it needs an address itself', []],
+    ['10.9.0.0/30', 'its service needs a virtual IP', ['first']],
+  ])('a task stays New because %s is full and %s', async (Subnet, _, earlier) => {
+    const world = swarm();
+    ask(world, 'POST', '/networks/create', { Name: 'tiny', Driver: 'overlay', IPAM: { Config: [{ Subnet }] } });
+    const TaskTemplate = { ContainerSpec: { Image: 'nginx:1.26' }, Networks: [{ Target: 'tiny' }] };
+    for (const Name of [...earlier, 'api'])
+      ask(world, 'POST', '/services/create', { Name, TaskTemplate, Mode: { Replicated: { Replicas: 8 } } });
+    const task = world.snapshot().tasks.find(({ serviceName, state }) => serviceName === 'api' && state === 'new');
+    const cause = `The subnet of tiny (${Subnet}) has no free IP address.`;
+    const [question, ...chain] = await why(world, `task:${task.id}`);
+    expect(question).toBe(`Why is api.${task.slot} still New?`);
+    expect(chain.join(' ')).toContain(cause);
+    expect(chain.at(-1)).toBe('Scale a service down, or use a network with a larger subnet.');
+    const ofService = await why(world, `service:${task.serviceId}`);
+    expect(ofService[0]).toMatch(/^Why are \d tasks of api still New\?$/);
+    expect(ofService.join(' ')).toContain(cause);
+  });
+
+  test('a former leader is marked Down after the longer wait of its successor', async () => {
+    const world = swarm();
+    world.fault({ kind: 'power-off', machine: 'node1' });
+    world.advance(world.now + 70 * SECOND);
+    const told = (await why(world, 'machine:node1')).join(' ');
+    expect(told).toMatch(
+      /is the leader in term 3\..*node1 did not register with the new leader within [23]\d.* 6 heartbeat periods/,
+    );
+  });
+
+  test('a partition explains a lost message until it is healed', async () => {
+    const world = swarm();
+    world.fault({ kind: 'partition', machines: ['node3', 'node5'] });
+    world.advance(world.now + 30 * SECOND);
+    expect(await why(world, 'machine:node3', /behind/)).toContain('You partitioned node3 and node5 from the rest.');
+    world.fault({ kind: 'links-mend', machines: ['node3', 'node5'] });
+    expect(faultBehind([...world.events()], ['node5'], Number.POSITIVE_INFINITY)).toBeUndefined();
   });
 
   test('there is no leader', async () => {
@@ -176,11 +218,14 @@ describe('why', () => {
     world.advance(world.now + 20 * SECOND);
     const told = await why(world, 'swarm:quorum');
     expect(told[0]).toBe('Why is there no leader?');
-    expect(told).toContain('You cut the power of node1.');
-    expect(told).toContain('You cut the power of node2.');
-    expect(told.find((line) => line.startsWith('node3 wants to lead'))).toMatch(/It has heard no leader for \d+\.\d s/);
-    expect(told).toContain('1 of 3 managers can be reached, 2 are needed: nobody can win.');
-    expect(told.at(-1)).toMatch(/^Nobody has led since 0:\d+\.\d\. Containers keep running\.$/);
+    expect(told).toContain('You powered off node1.');
+    expect(told).toContain('You powered off node2.');
+    expect(told.find((line) => line.startsWith('node3 is a candidate'))).toMatch(
+      /Its election timeout expired after [\d.]+ s/,
+    );
+    expect(told).toContain('Reachable managers: 1 of 3.');
+    expect(told).toContain('A quorum is 2, so no candidate can win.');
+    expect(told.at(-1)).toMatch(/^There has been no leader since 0:\d+\.\d\. Containers keep running\.$/);
     expect(await why(world, 'machine:node3')).toEqual(told);
   });
 
@@ -201,27 +246,28 @@ describe('why', () => {
     expect(world.snapshot().services[0]!.updateStatus!.state).toBe('paused');
     const told = await why(world, `service:${service.id}`);
     expect(told[0]).toBe('Why is the update of web paused?');
-    expect(told[1]).toBe('You change web.');
-    expect(told.some((line) => /is Rejected on node\d\. No such image: nosuch:1\./.test(line))).toBe(true);
-    expect(told.at(-1)).toMatch(/^Update paused due to failure or early termination of task/);
+    expect(told[1]).toBe('You asked to update the service web.');
+    expect(told.some((line) => /is Rejected on node\d\. Error: No such image: nosuch:1/.test(line))).toBe(true);
+    expect(told.at(-1)).toMatch(/^The update of web is paused\. web\.\d failed or exited early/);
   });
 
   test('a node and a service have their addresses', async () => {
     const world = swarm();
     expect(await why(world, 'machine:node5', /address/)).toEqual([
       'Why does node5 have the address 10.0.0.6?',
-      'You let node5 join the swarm.',
-      'node5 asks to join the swarm.',
-      'node5 joins as a worker.',
-      'node5 gets an address. 10.0.0.6/24',
-      '10.0.0.6 is its own endpoint in the network ingress: requests from a published port go on from there.',
+      'You asked node5 to join the swarm.',
+      'node5 is joining the swarm.',
+      'node5 joined the swarm as a worker.',
+      'node5 has the overlay IP address 10.0.0.6.',
+      "The node's load balancer uses 10.0.0.6 to forward requests to tasks on an overlay network.",
     ]);
     const service = world.snapshot().services[0]!;
-    expect(await why(world, `service:${service.id}`, /address/)).toEqual([
-      'Why does web have the address 10.0.0.7?',
-      'You create a service.',
-      'web is created. 6 tasks are wanted.',
-      'web gets its ports and addresses.',
+    expect(await why(world, `service:${service.id}`, /virtual IP/)).toEqual([
+      'Why does web have the virtual IP 10.0.0.7?',
+      'You asked for a new service.',
+      'The service web was created. Desired replicas: 6.',
+      'The allocator set up the endpoint of web. Virtual IP: 10.0.0.7. Published: 80:80/tcp.',
+      expect.stringContaining('A virtual IP stays the same'),
     ]);
   });
 
@@ -239,10 +285,10 @@ describe('why', () => {
     world.advance(world.now + 2 * SECOND);
     const service = world.snapshot().services[0]!;
     expect(service.running).toBe(0);
-    const told = await why(world, `service:${service.id}`, /VIP/);
-    expect(told[0]).toBe('Why does the VIP of web have no backends?');
-    expect(told[1]).toMatch(/^You crash a container on node\d\.$/);
-    expect(told.at(-1)).toBe('10.0.0.7 has no backend on any machine: 0 of 6 tasks run. Requests to it are refused.');
+    const told = await why(world, `service:${service.id}`, /refuse/);
+    expect(told[0]).toBe('Why does web refuse requests?');
+    expect(told[1]).toMatch(/^You crashed the container of web\.\d\.$/);
+    expect(told.at(-1)).toBe('No task is running, so its virtual IP 10.0.0.7 has no backend.');
   });
 
   test('a vote is refused, because the log is behind', async () => {
@@ -253,10 +299,12 @@ describe('why', () => {
     world.advance(world.now + 40 * SECOND);
     const refused = [...world.events()].find(({ kind, data }) => kind === 'raft.vote' && data?.granted === false)!;
     const told = await why(world, `event:${refused.id}`);
-    expect(told[0]).toMatch(/^Why did node[12] refuse its vote to node3\?$/);
-    expect(told).toContain('You cut the cable of node3.');
-    expect(told.some((line) => /^Entry \d+ is committed:/.test(line))).toBe(true);
-    expect(told.at(-1)).toMatch(/^node[12] says no to node3, term \d+\. Log behind: \(2,\d+\) < \(2,\d+\)\.$/);
+    expect(told[0]).toMatch(/^Why did node[12] refuse to vote for node3\?$/);
+    expect(told).toContain('You disconnected node3 from the network.');
+    expect(told.some((line) => /^Raft committed log entry \d+/.test(line))).toBe(true);
+    expect(told.at(-1)).toMatch(
+      /^node[12] refused to vote for node3 in term \d+\. The candidate's log is behind: it ends at index \d+ \(term 2\)/,
+    );
   });
 
   test('a manager is behind', async () => {
@@ -264,14 +312,14 @@ describe('why', () => {
     world.fault({ kind: 'cable-cut', machine: 'node3' });
     world.advance(world.now + 30 * SECOND);
     const told = await why(world, 'machine:node3', /behind/);
-    expect(told[0]).toBe('Why is node3 behind?');
-    expect(told).toContain('You cut the cable of node3.');
-    expect(told.some((line) => line.startsWith('Lost from node1 to node3:'))).toBe(true);
-    expect(told.at(-2)).toMatch(/^node3 knows entries up to \d+ as committed, node1 up to \d+: \d+ are missing\.$/);
-    expect(told.at(-1)).toMatch(/^What is committed is on 2 of 3 managers/);
+    expect(told[0]).toBe('Why is the Raft log of node3 behind?');
+    expect(told).toContain('You disconnected node3 from the network.');
+    expect(told.some((line) => line.startsWith('A message from node1 to node3 was lost'))).toBe(true);
+    expect(told.at(-2)).toMatch(/^The commit index of node3 is \d+, and the leader's is \d+\.$/);
+    expect(told.at(-1)).toMatch(/^It will receive the \d+ missing entries/);
   });
 
-  test('a change is refused, and looking is no event', async () => {
+  test('a rejected change is an event, and a read is not', async () => {
     const world = swarm();
     ask(world, 'POST', '/services/create', { Name: 'web', TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });
     ask(world, 'GET', '/services/nobody');
@@ -279,14 +327,14 @@ describe('why', () => {
     expect(refused).toHaveLength(1);
     expect(await why(world, `event:${refused[0]!.id}`)).toEqual([
       'Why did this happen?',
-      'You create a service.',
-      'node1 refuses: name conflicts with an existing object: service web already exists.',
+      'You asked for a new service.',
+      'node1 rejected the request. Error: name conflicts with an existing object: service web already exists',
     ]);
   });
 
   test.each([
-    ['port-close', 'You close port 4789/udp of node4.'],
-    ['power-off', 'You cut the power of node4.'],
+    ['port-close', 'You blocked port 4789/udp on node4.'],
+    ['power-off', 'You powered off node4.'],
   ] as const)('a request failed: %s', async (kind, cause) => {
     const world = swarm();
     world.fault(
@@ -305,8 +353,8 @@ describe('why', () => {
     const told = await answer(world, question);
     expect(told[0]).toBe('Why did this request fail?');
     expect(told.some((line) => line.startsWith(cause))).toBe(true);
-    expect(told).toContain('You ask node2:80 from outside.');
-    expect(told.at(-1)).toMatch(/^The request fails: /);
+    expect(told).toContain('You sent GET node2:80 from outside the cluster.');
+    expect(told.at(-1)).toMatch(/^The request failed /);
   });
 
   test.each(PROFILES.flatMap((profile) => [1, 2].map((seed) => [profile, seed] as const)))(
@@ -317,7 +365,7 @@ describe('why', () => {
       const world = Cluster.create(start);
       const born = world.lastEventId;
       const replayer = new Replayer(world, inputs);
-      /** Of each event: does its chain end well? */
+      /** Records for each event whether its chain ends in an input or in the start. */
       const isGrounded = new Map<number, boolean>([[0, true]]);
       const faults = new Set<string>();
       const check = () => {
@@ -326,6 +374,10 @@ describe('why', () => {
             event.cause === 0 ? isRoot(event) || event.id <= born : (isGrounded.get(event.cause) ?? false);
           if (!grounded) throw new Error(`without a cause: ${JSON.stringify(event)}`);
           expect(event.cause).toBeLessThan(event.id);
+          // A missing payload field would show up in the event's sentence.
+          const sentence = sentenceText(event, namesOf(null));
+          if (/undefined|null|NaN|[{}]|^ | {2}| [.,] /.test(sentence.replace(/Error: .*/, '')))
+            throw new Error(`${event.kind}: ${sentence}`);
           isGrounded.set(event.id, grounded);
           if (event.kind === 'input.fault') faults.add(String(event.data?.kind));
         }
@@ -341,7 +393,7 @@ describe('why', () => {
     60_000,
   );
 
-  test('every chain ends in an input or in the beginning of the world', async () => {
+  test('every chain ends in an input or in the start', async () => {
     const world = swarm();
     world.fault({ kind: 'cable-cut', machine: 'node2' });
     world.advance(world.now + 20 * SECOND);

@@ -44,30 +44,30 @@ describe('a task that fits nowhere', () => {
   test.each<[string, string, string, string]>([
     [
       '--constraint node.labels.zone==b',
-      'node.labels.zone==b, it is not set',
-      'give node4 the label zone=b',
+      { code: 'constraint', key: 'node.labels.zone', actual: '' },
+      'Add the label zone=b to node4.',
       'docker node update --label-add zone=b node4',
     ],
     [
       '--constraint node.hostname==nowhere',
-      'node.hostname==nowhere, it is node4',
-      'take the constraint node.hostname==nowhere away',
+      { code: 'constraint', key: 'node.hostname', actual: 'node4' },
+      'Remove the constraint node.hostname==nowhere.',
       'docker service update -d --constraint-rm node.hostname==nowhere big',
     ],
-    ['--reserve-memory 900g', 'needs 921600 MiB, free', 'reserve', '--reserve-memory'],
+    ['--reserve-memory 900g', { code: 'memory', neededBytes: 900 * 2 ** 30 }, 'Reserve', '--reserve-memory'],
   ])('%s', async (flags, why, words, step) => {
     const ground = new Ground();
     await ground.type(`docker service create -d --name big ${flags} nginx:1.26`);
     const hash = ground.world.eventHash;
     const fit = (await ground.fit('big', 'node4'))!;
-    expect(fit.refusal!.words).toContain(why);
+    expect(fit.rejections).toMatchObject([why]);
     const works = fit.changes.find(({ result }) => result !== 'not')!;
     expect(works.words).toContain(words);
-    expect(works.steps.join()).toContain(step);
+    expect(works.commands.join()).toContain(step);
     // Trying has changed nothing.
     expect(ground.world.eventHash).toBe(hash);
     // What was said comes true.
-    await ground.type(...works.steps);
+    await ground.type(...works.commands);
     await ground.pass(5);
     const { machine } = ground.task('big');
     expect(machine).toBe(works.machine);
@@ -81,8 +81,8 @@ describe('a task that fits nowhere', () => {
       'docker service create -d --name big --constraint node.hostname==node4 nginx:1.26',
     );
     const fit = (await ground.fit('big', 'node4'))!;
-    expect(fit).toMatchObject({ task: 'big.1', refusal: { filter: 'ready', words: 'availability is drain' } });
-    expect(fit.changes).toMatchObject([{ words: 'set node4 to active', result: 'here', machine: 'node4' }]);
+    expect(fit).toMatchObject({ task: 'big.1', rejections: [{ code: 'availability', availability: 'drain' }] });
+    expect(fit.changes).toMatchObject([{ words: 'Set node4 to Active.', result: 'here', machine: 'node4' }]);
   });
 
   test('is placed where a dead machine comes back', async () => {
@@ -91,8 +91,10 @@ describe('a task that fits nowhere', () => {
     await ground.pass(25);
     await ground.type('docker service create -d --name big --constraint node.hostname==node4 nginx:1.26');
     const fit = (await ground.fit('big', 'node4'))!;
-    expect(fit.refusal!.words).toBe('the node is down');
-    expect(fit.changes).toMatchObject([{ words: 'give node4 power', steps: ['power-on node4'], result: 'here' }]);
+    expect(fit.rejections).toEqual([{ code: 'not-ready', state: 'down' }]);
+    expect(fit.changes).toMatchObject([
+      { words: 'Power on node4.', faults: [{ kind: 'power-on', machine: 'node4' }], result: 'here' },
+    ]);
   });
 
   test('needs two changes where two filters are in the way', async () => {
@@ -102,12 +104,9 @@ describe('a task that fits nowhere', () => {
       'docker service create -d --name big --constraint node.labels.zone==b nginx:1.26',
     );
     const fit = (await ground.fit('big', 'node4'))!;
-    expect(fit.refusal).toMatchObject({
-      filter: 'ready',
-      also: [['constraints', 'node.labels.zone==b, it is not set']],
-    });
+    expect(fit.rejections.map(({ code }) => code)).toEqual(['availability', 'constraint']);
     expect(fit.changes[0]).toMatchObject({
-      words: 'set node4 to active, and give node4 the label zone=b',
+      words: 'Set node4 to Active. Add the label zone=b to node4.',
       result: 'here',
       machine: 'node4',
     });
@@ -124,11 +123,11 @@ describe('a task that fits nowhere', () => {
       .snapshot()
       .tasks.find(({ serviceName, machine }) => serviceName === 'most' && !machine)!;
     const fit = (await makeFit(ground.world, ground.runner, waiting.id, 'node2', platform))!;
-    expect(fit.refusal!.words).toBe('has 1 of at most 1');
-    expect(fit.changes[0]).toMatchObject({ words: 'allow 2 per node' });
+    expect(fit.rejections).toEqual([{ code: 'max-replicas', count: 1, limit: 1 }]);
+    expect(fit.changes[0]).toMatchObject({ words: 'Allow 2 replicas per node.' });
     expect(['here', 'fits']).toContain(fit.changes[0]!.result);
     const port = (await ground.fit('two', 'node2'))!;
-    expect(port.refusal!.words).toBe('port 8080/tcp is in use');
+    expect(port.rejections).toEqual([{ code: 'host-ports', ports: ['8080/tcp'] }]);
   });
 });
 
@@ -138,7 +137,7 @@ test('a task that is elsewhere by preference is brought over by a constraint, an
   const task = ground.task('web');
   const other = start.hosts.find(({ name }) => name !== task.machine)!.name;
   const fit = (await ground.fit('web', other))!;
-  expect(fit.refusal).toBeNull();
-  expect(fit.changes[0]).toMatchObject({ words: `let web run on ${other} only`, result: 'here', machine: other });
+  expect(fit.rejections).toEqual([]);
+  expect(fit.changes[0]).toMatchObject({ words: `Constrain web to ${other}.`, result: 'here', machine: other });
   expect(await ground.fit('web', task.machine!)).toMatchObject({ isHere: true, changes: [] });
 });

@@ -45,12 +45,16 @@ const words = (found: Preview) => found.verdicts.map(({ text, grave }) => `${gra
 
 describe('what would be', () => {
   test.each<[command: string, ...verdicts: string[]]>([
-    ['docker service rm web', '! web would be gone, with its 6 tasks.'],
-    ['docker service scale web=2', 'web: 2 of 2 would run.'],
-    ['docker service ls', 'Nothing would change in 30 s.'],
-    ['docker service rm nosuch', '! It would fail: Error response from daemon: service nosuch not found'],
-    ['docker node demote node2', '! 2 of 2 managers would be left: none more may fail.', 'node2 would be a worker.'],
-    ['docker-machine kill node4', '! node4 would be Down.'],
+    ['docker service rm web', '! The service web would be removed, with its 6 tasks.'],
+    ['docker service scale web=2', 'web would have 2/2 replicas.'],
+    ['docker service ls', 'Nothing would change within 30 s.'],
+    ['docker service rm nosuch', '! The command would fail: Error response from daemon: service nosuch not found'],
+    [
+      'docker node demote node2',
+      '! The swarm could not tolerate another manager failure (2 of 2 reachable).',
+      'node2 would become a worker.',
+    ],
+    ['docker-machine kill node4', '! node4 would be marked Down.'],
     ['docker service update --image nginx:1.27 web', 'web would run nginx:1.27.'],
   ])('%s', async (command, ...verdicts) => {
     expect(words(await preview(command))).toEqual(expect.arrayContaining([expect.stringContaining(verdicts[0]!)]));
@@ -62,7 +66,7 @@ describe('what would be', () => {
       .snapshot()
       .tasks.filter(({ machine }) => machine === 'node5')
       .map(({ id }) => id);
-    expect(words(found)).toContain('node5 would be Drained.');
+    expect(words(found)).toContain('node5 would be drained.');
     expect(found.goes.sort()).toEqual(there.sort());
     expect(found.comes).toHaveLength(there.length);
     expect(found.comes.every(({ machine }) => machine !== null && machine !== 'node5')).toBe(true);
@@ -70,25 +74,27 @@ describe('what would be', () => {
 
   test('two of three managers gone: quorum would be lost', async () => {
     const found = await preview('docker-machine kill node2 node3');
-    expect(words(found)[0]).toMatch(/^! Quorum would be lost: 1 of 3 managers\./);
+    expect(words(found)[0]).toMatch(/^! Quorum would be lost, with 1 of 3 managers reachable\./);
     expect(found.lost).toEqual(['node2', 'node3']);
   });
 
   test('an update in place is never below its parallelism', async () => {
     const found = await preview('docker service update --force --update-parallelism 2 web');
-    expect(words(found)).toContain('web would never run fewer than 4 of 6.');
+    expect(words(found)).toContain('web would temporarily drop to 4/6 replicas.');
   });
 
   test('files and variables are those of the shell it is typed in', async () => {
     await runner.run('node1', 'echo web > name', 100, 10);
-    expect(words(await preview('docker service rm $(cat name)'))).toEqual(['! web would be gone, with its 6 tasks.']);
+    expect(words(await preview('docker service rm $(cat name)'))).toEqual([
+      '! The service web would be removed, with its 6 tasks.',
+    ]);
     await preview('rm name; docker service ls');
     expect((await runner.run('node1', 'cat name', 100, 10)).screen).toEqual(['web']);
   });
 
   test('what asks is answered with yes', async () => {
     await runner.run('node1', 'docker volume create store', 100, 10);
-    expect(words(await preview('docker volume prune -a'))).toEqual(['Volume store on node1 would be gone.']);
+    expect(words(await preview('docker volume prune -a'))).toEqual(['The volume store on node1 would be removed.']);
   });
 });
 

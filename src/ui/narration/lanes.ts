@@ -1,7 +1,7 @@
-/** Which lane of the timeline an event belongs to, by the first words of its kind. */
-import type { EventLane } from '../../protocol/events.ts';
+/** Assigns each kind of event to a lane of the timeline and to a category of the event log. */
+import type { EventKind, EventLane } from '../../protocol/events.ts';
 
-/** A lane of the dock. Heartbeats and the counts of traffic are no events; their lanes are drawn from the pictures. */
+/** A lane of the timeline. Heartbeats and traffic counts are not events, so their lanes are drawn from snapshots. */
 export type DockLane =
   | 'commands'
   | 'faults'
@@ -13,7 +13,7 @@ export type DockLane =
   | 'traffic'
   | 'heartbeats';
 
-/** The lanes the dock draws, from top to bottom. */
+/** The timeline's lanes, from top to bottom. */
 export const dockLanes: readonly DockLane[] = [
   'commands',
   'faults',
@@ -36,14 +36,17 @@ const laneOfProtocol: Readonly<Record<EventLane, DockLane>> = {
   network: 'network',
 };
 
-/** The lane of the dock that an event of this kind is drawn in. */
-export function dockLaneOf(kind: string): DockLane {
+/** Returns the timeline lane for a kind of event. */
+export function dockLaneOf(kind: EventKind): DockLane {
   if (kind === 'input.fault') return 'faults';
-  if (/^(packet|flow|load)\./.test(kind) || kind === 'input.connection') return 'traffic';
+  if (/^(packet|load)\./.test(kind) || kind === 'input.connection') return 'traffic';
   return laneOfProtocol[laneOf(kind)];
 }
 
-const laneOfFirstWord: Readonly<Record<string, EventLane>> = {
+/** The first word of a kind. */
+type Area = EventKind extends `${infer First}.${string}` ? First : never;
+
+const laneOfArea: Readonly<Record<Area, EventLane>> = {
   input: 'you',
   request: 'you',
   raft: 'raft',
@@ -59,26 +62,34 @@ const laneOfFirstWord: Readonly<Record<string, EventLane>> = {
   service: 'tasks',
   allocator: 'tasks',
   cluster: 'nodes',
+  ca: 'nodes',
+  certificate: 'nodes',
+  disk: 'nodes',
+  watch: 'nodes',
+  start: 'you',
+  secret: 'tasks',
+  config: 'tasks',
   container: 'runtime',
   image: 'runtime',
+  volume: 'runtime',
   net: 'network',
   network: 'network',
   gossip: 'network',
   endpoint: 'network',
-  flow: 'network',
+  attachment: 'network',
+  keys: 'network',
   packet: 'network',
   load: 'network',
 };
 
-const known = new Map<string, EventLane>();
+const cache = new Map<EventKind, EventLane>();
 
-/** The lane of a kind; kinds nobody has placed go with the nodes, so that nothing is hidden. */
-export function laneOf(kind: string): EventLane {
-  let lane = known.get(kind);
+/** Returns the event log's category for a kind of event. */
+export function laneOf(kind: EventKind): EventLane {
+  let lane = cache.get(kind);
   if (!lane) {
-    const dot = kind.indexOf('.');
-    lane = laneOfFirstWord[dot < 0 ? kind : kind.slice(0, dot)] ?? 'nodes';
-    known.set(kind, lane);
+    lane = laneOfArea[kind.slice(0, kind.indexOf('.')) as Area];
+    cache.set(kind, lane);
   }
   return lane;
 }

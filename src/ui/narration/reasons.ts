@@ -57,7 +57,7 @@ export function taskReasonText(reason: TaskReason): string {
     case 'failed-during-delay':
       return t`The task failed during its restart delay.`;
     case 'delay-over':
-      return t`It no longer has to wait for a delay or for the previous task.`;
+      return t`Its start delay is over.`;
     case 'update':
       return t`The service is being updated.`;
     case 'rollback':

@@ -1,8 +1,8 @@
-/** Virtual times and rates as people read them: `0:56.62`, `1:02:03.4`, `×0.02`, `1/1000`. */
+/** Formats virtual times and rates: `0:56.62`, `1:02:03.4`, `×0.02`, `1/1000`. */
 import { plural } from '@lingui/core/macro';
 import type { Micros } from '../../protocol/events.ts';
 
-/** Minutes, seconds and as many decimals as asked for; hours when there are any. */
+/** Returns minutes and seconds with the given decimals, and hours if there are any. */
 export function timeText(at: Micros, decimals = 2): string {
   const unit = 10 ** decimals;
   const units = Math.floor((Math.max(at, 0) / 1e6) * unit + 1e-6);
@@ -14,7 +14,7 @@ export function timeText(at: Micros, decimals = 2): string {
   return `${head}:${pad(seconds % 60)}${fraction}`;
 }
 
-/** The slower the clock runs, the more of its decimals can be read. */
+/** Returns how many decimals of the clock are readable at this rate. */
 export function decimalsFor(rate: number): number {
   if (rate >= 100) return 0;
   if (rate >= 5) return 1;
@@ -30,7 +30,7 @@ export function rateText(rate: number): string {
   return `×${Number(rate.toPrecision(2))}`;
 }
 
-/** A span of virtual time in words: `13.4 s`, `350 ms`, `2 min 5 s`, `90 days`. */
+/** Formats a duration: `13.4 s`, `350 ms`, `2 min 5 s`, `90 days`. */
 export function spanText(span: Micros): string {
   if (span < 1000) return `${Math.round(span)} µs`;
   if (span < 1e6) return `${Number((span / 1000).toPrecision(3))} ms`;

@@ -346,6 +346,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
       hostname: session.agent.origin,
       periods: GRACE_PERIODS,
       period: this.period(),
+      waited: context.now - session.heardAt,
       afterElection: false,
     };
     context.begin(
@@ -362,7 +363,13 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     const { context } = this;
     const hostname = context.store.get('node', nodeId)?.description?.hostname;
     if (hostname === undefined || context.store.get('node', nodeId)?.status.state !== 'unknown') return;
-    const facts = { hostname, periods: GRACE_PERIODS_UNKNOWN, period: this.period(), afterElection: true };
+    const facts = {
+      hostname,
+      periods: GRACE_PERIODS_UNKNOWN,
+      period: this.period(),
+      waited: context.now - this.state.startedAt,
+      afterElection: true,
+    };
     context.begin(
       'node.silent',
       [`node:${nodeId}`, `machine:${hostname}`],

@@ -68,6 +68,11 @@ function candidates(event: TraceEvent, events: Events): (TraceEvent | undefined)
       const { lastLeader } = event.data;
       return lastLeader ? [faultBehind(events, [lastLeader], id) ?? faultBehind(events, [machine], id)] : [];
     }
+    case 'node.state':
+      // The wait for an Unknown node begins with the new leader's election.
+      return event.data.from === 'unknown' && event.data.state === 'down'
+        ? [events.findLast((one) => one.id < id && one.kind === 'manager.leader.started')]
+        : [];
     case 'packet.failed':
       return [packetCondition(event, events)];
     case 'swarm.locked':

@@ -88,7 +88,9 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
   const chain = useChain(own, question);
   const ends = [question.event, ...question.also];
   const decision = chain.findLast(isKind('scheduler.decision', 'scheduler.unfit'));
-  const isAboutLeadership = ends.some(({ kind }) => kind.startsWith('raft.') || kind.startsWith('manager.leader.'));
+  const isAboutLeadership =
+    question.event.kind !== 'node.state' &&
+    ends.some(({ kind }) => kind.startsWith('raft.') || kind.startsWith('manager.leader.'));
   const election = isAboutLeadership
     ? [question.event, ...question.also.toReversed(), ...chain.toReversed()].find(
         isKind('raft.vote', 'raft.leader', 'raft.election.started'),

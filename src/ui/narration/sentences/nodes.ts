@@ -50,14 +50,17 @@ export const nodeSentences: SentenceTable<NodePayloads> = {
     const availability = nodeStateText(change.availability);
     return say(t`The availability of ${node} is now ${availability}.`, availabilityEffects[change.availability]);
   },
-  'node.silent': ({ periods, period, afterElection }, { node }) => {
-    const [total, each] = [spanText(periods * period), spanText(period)];
-    return say(
-      t`No heartbeat from ${node} for about ${total}.`,
-      afterElection
-        ? t`A new leader waits twice as long as usual: ${periods} heartbeat periods of ${each}.`
-        : t`The leader waits ${periods} heartbeat periods of ${each}.`,
-    );
+  'node.silent': ({ periods, period, waited, afterElection }, { node }) => {
+    const [total, each] = [spanText(waited), spanText(period)];
+    return afterElection
+      ? say(
+          t`${node} did not register with the new leader within ${total}.`,
+          t`A new leader waits twice as long as usual: ${periods} heartbeat periods of about ${each}.`,
+        )
+      : say(
+          t`No heartbeat from ${node} for ${total}.`,
+          t`The leader waits ${periods} heartbeat periods of about ${each}.`,
+        );
   },
   'node.role': ({ to }, { node }) =>
     say(to === 'manager' ? t`${node} was promoted to manager.` : t`${node} was demoted to worker.`),
