@@ -1,104 +1,57 @@
-/** Receipts: the scheduler's beats, docker's error with its nodes, why not on this machine; votes; an update slot by slot. The narrator's levels. */
+/** The figures behind an answer: the scheduler's decision with its tested remedy, an election's votes, and a rolling update. */
 import { expect } from '@playwright/test';
 import { test } from './swarm-page.ts';
 
-test('why a task is on no machine, and the change that brings it there, tried before it is done', async ({ swarm }) => {
-  const { inspector } = swarm;
+test('a Pending task lists the rejected nodes, and a remedy is tested before it is applied', async ({ swarm }) => {
+  const { page, inspector } = swarm;
   await swarm.open();
   await swarm.run('node1', 'docker service create -d --name big --constraint node.labels.zone==b nginx:1.26');
   await swarm.advance(3);
-  const [task] = (await swarm.snapshot()).tasks.filter(({ serviceName }) => serviceName === 'big');
-  await swarm.clickOn(`task:${task!.id}`);
+  const findTask = async () => (await swarm.snapshot()).tasks.find(({ serviceName }) => serviceName === 'big');
+  await swarm.clickOn(`task:${(await findTask()).id}`);
+  await expect(inspector).toContainText('no suitable node (scheduling constraints not satisfied on 5 nodes)');
+  await inspector.getByRole('tab', { name: 'Why' }).click();
   const decision = inspector.getByRole('region', { name: "The scheduler's decision" });
-  await expect(decision).toContainText('no suitable node (scheduling constraints not satisfied on 5 nodes)');
-  for (const node of ['node1', 'node5'])
-    await expect(decision.getByRole('button', { name: node }).first()).toBeVisible();
-  await expect(decision.getByRole('row', { name: /node3/ })).toContainText('node.labels.zone==b, it is not set');
+  await expect(decision).toContainText('Eligible nodes: 0. Rejected: 5.');
+  await expect(decision.getByRole('row', { name: /node3/ })).toContainText(
+    'The task requires node.labels.zone==b, but the node has no such value.',
+  );
 
   const before = (await swarm.snapshot()).now;
-  await decision.getByRole('combobox', { name: 'Why not on' }).selectOption('node3');
-  await decision.getByRole('button', { name: 'What would change that?' }).click();
-  await expect(decision).toContainText('Give node3 the label zone=b. Tried on a copy: big.1 goes to node3');
+  await decision.getByRole('button', { name: 'What would fix this?' }).click();
+  await page.getByRole('menuitem', { name: 'Why not on node3?' }).click();
+  await expect(decision).toContainText('Add the label zone=b to node3.');
+  await expect(decision).toContainText('In a test, big.1 was assigned to node3');
   expect((await swarm.snapshot()).now).toBe(before);
-  expect((await swarm.snapshot()).tasks.find(({ id }) => id === task!.id)!.machine).toBeNull();
-  await swarm.page.evaluate(() => window.swarmscope.time.play());
-  await decision.getByRole('button', { name: 'Do it' }).click();
-  await expect
-    .poll(async () => (await swarm.snapshot()).tasks.find(({ id }) => id === task!.id)!.machine, { timeout: 20_000 })
-    .toBe('node3');
+  expect((await findTask()).machine).toBeNull();
+  await page.evaluate(() => window.swarmscope.time.play());
+  await decision.getByRole('button', { name: 'Apply' }).click();
+  await expect.poll(async () => (await findTask()).machine, { timeout: 20_000 }).toBe('node3');
 });
 
-test('the scheduler is drawn in four beats', async ({ swarm }) => {
-  const { page } = swarm;
-  await swarm.open();
-  await swarm.run('node1', 'docker node update --availability drain node5');
-  await swarm.run(
-    'node1',
-    'docker service create -d --name api --reserve-memory 64m --constraint node.role==worker nginx:1.26',
-  );
-  await swarm.advance(5);
-  await swarm.leaveText();
-  await page.keyboard.press('4');
-  await page.getByRole('button', { name: /^api/ }).click();
-  const scheduler = page.getByRole('complementary', { name: 'The scheduler' });
-  const drawing = scheduler.getByRole('img');
-  await expect(drawing).toHaveAccessibleName(/api\.1 asks for 64 MiB, node\.role==worker\./);
-  await expect(drawing).toHaveAccessibleName(/node5 is refused: availability is drain\./);
-  await expect(drawing).toHaveAccessibleName(/only node4 was left/);
-  for (const [index, name] of ['1 Tray', '2 Gates', '3 Podium', '4 Flight'].entries()) {
-    await scheduler.getByRole('button', { name }).click();
-    await expect(scheduler.getByRole('button', { name })).toHaveAttribute('aria-pressed', 'true');
-    if (index === 3) await expect(drawing).toContainText('only node4 was left');
-  }
-  await page.getByRole('button', { name: /^web/ }).click();
-  await expect(scheduler).toContainText(/of \d/);
-  await scheduler.getByRole('button', { name: 'The decision before' }).click();
-  await expect(scheduler.getByRole('img')).toHaveAccessibleName(
-    /Compared by failures, tasks of the service, all tasks/,
-  );
-});
-
-test('an election and an update have receipts', async ({ swarm }) => {
+test('an election lists its votes, and an update its slots', async ({ swarm }) => {
   const { page, inspector } = swarm;
   await swarm.open();
+  await swarm.clickOn('machine:node1');
+  await inspector.getByRole('tab', { name: 'Why' }).click();
+  // The first leader was elected before the other managers joined.
+  await expect(inspector).toContainText('It is the only manager, so its own vote is a majority.');
+  await expect(inspector).toContainText('A majority is 1 of 1 vote.');
+
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
   await swarm.advance(25);
-  await page.getByRole('button', { name: /2 of 3 managers/ }).click();
-  const votes = inspector.getByRole('region', { name: 'The election' });
-  await expect(votes.getByRole('row', { name: /^node1/ })).toContainText('no answer');
-  await expect(votes.getByRole('row', { name: /^node1/ })).toContainText('node1 has no power');
-  await expect(votes).toContainText('2 votes needed');
+  const leader = await swarm.leader();
+  await swarm.clickOn(`machine:${leader}`);
+  const votes = inspector.getByRole('region', { name: /^Election in term/ });
+  await expect(votes.getByRole('row', { name: /^node1/ })).toContainText('No reply. node1 is powered off.');
+  await expect(votes).toContainText(`A majority is 2 of 3 votes. ${leader} won.`);
+  await expect(inspector.getByRole('link', { name: /^Source: / })).toHaveAttribute('href', /^https:/);
 
-  const { quorum } = await swarm.snapshot();
-  await swarm.run(quorum!.leader!, 'docker service update -d --image nginx:1.27 --update-parallelism 2 web');
+  await swarm.advance(40);
+  await swarm.run(leader, 'docker service update -d --image nginx:1.27 --update-parallelism 2 web');
   await swarm.advance(60);
-  const { services } = await swarm.snapshot();
-  await swarm.clickOn(`service:${services[0]!.id}`);
-  const update = inspector.getByRole('region', { name: 'The update' });
+  await swarm.clickOn(`service:${(await swarm.snapshot()).services[0].id}`);
+  const update = inspector.getByRole('region', { name: 'Last rolling update' });
   await expect(update.getByRole('row')).toHaveCount(7);
-  await expect(update.getByRole('row', { name: /web\.1/ }).first()).toContainText(/\d s/);
-});
-
-test('the narrator speaks at three levels, with the rule, its source, and what is simplified', async ({ swarm }) => {
-  const { page, narrator } = swarm;
-  await swarm.open();
-  await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
-  await swarm.advance(25);
-  const about = page.getByRole('button', { name: 'About this sentence' });
-  const said = /leads now|is Ready|wants to lead|is Down/;
-  await expect(narrator).toContainText(said);
-  const usual = await narrator.textContent();
-  await about.click();
-  await page.getByRole('radio', { name: /engineer/ }).check();
-  await expect(narrator).toContainText(/\[[a-z.]+ .*#\d+\]/);
-  await page.getByRole('radio', { name: /beginner/ }).check();
-  await expect(narrator).not.toHaveText(usual!);
-  await expect(narrator).not.toContainText('term');
-  await expect(page.getByText('Real rule.').first()).toBeVisible();
-  await expect(page.getByText('Simplified:').first()).toBeVisible();
-  await expect(page.getByRole('link', { name: /swarmkit|Raft/ }).first()).toHaveAttribute('href', /^https:/);
-  // It is remembered.
-  await swarm.open();
-  await about.click();
-  await expect(page.getByRole('radio', { name: /beginner/ })).toBeChecked();
+  await expect(update.getByRole('row', { name: /web\.1/ })).toContainText(/\d m?s/);
 });

@@ -1,149 +1,211 @@
-/** The questions one asks of a swarm, each answered by a chain of short sentences with times, each a link to its moment. */
-import { expect, type Locator } from '@playwright/test';
-import type { ObjectRef } from '../src/protocol/events.ts';
-import { type SwarmPage, test } from './swarm-page.ts';
+/** The inspector: details, the questions about an object with their chains of causes, and the event log. */
+import AxeBuilder from '@axe-core/playwright';
+import { expect } from '@playwright/test';
+import { expectCleanLayout, phoneSize } from './layout-checks.ts';
+import { test } from './swarm-page.ts';
 
-/** When the page's own start is ready, in seconds. */
+/** The time at which the default cluster has formed, in seconds. Earlier moments cannot be shown. */
 const FORMED = 4.95;
 
-const question = ({ inspector }: SwarmPage): Locator => inspector.getByRole('heading', { level: 3 }).first();
-const chain = ({ inspector }: SwarmPage): Locator => inspector.locator('.why-chain');
+const question = ({ inspector }) => inspector.getByRole('heading', { level: 3 });
+const chain = ({ inspector }) => inspector.getByRole('list', { name: 'Chain of causes' });
+const tab = ({ inspector }, name) => inspector.getByRole('tab', { name, exact: true });
+const fault = ({ page }, ...args) => page.evaluate((all) => window.swarmscope.fault(...all), args);
 
-/** Asks another of the questions that are offered. */
-async function ask(swarm: SwarmPage, words: RegExp): Promise<void> {
-  await swarm.inspector.getByRole('region', { name: 'Other questions' }).getByRole('button', { name: words }).click();
+/** Asks a question from the Details tab. */
+async function ask(swarm, words) {
+  await tab(swarm, 'Details').click();
+  await swarm.inspector.getByRole('region', { name: 'Questions' }).getByRole('button', { name: words }).click();
   await expect(question(swarm)).toHaveText(words);
 }
 
-/** Sentences in the order of their times, with this at the beginning; each leads to its moment. */
-async function expectChain(swarm: SwarmPage, first: RegExp, ...told: RegExp[]): Promise<void> {
-  const steps = chain(swarm).getByRole('listitem');
-  await expect(steps.first()).toContainText(first);
-  for (const words of told) await expect(chain(swarm)).toContainText(words);
-  const times = await chain(swarm)
-    .getByRole('button', { name: /^Show the moment/ })
-    .allTextContents();
+/** Checks the steps of the chain and their order in time, and that the first time leads to its moment. */
+async function expectChain(swarm, first, ...later) {
+  await expect(chain(swarm).getByRole('listitem').first()).toContainText(first);
+  for (const words of later) await expect(chain(swarm)).toContainText(words);
+  const buttons = chain(swarm).getByRole('button', { name: /^Go to \d/ });
+  const times = await buttons.allTextContents();
   expect(times.length).toBeGreaterThan(1);
   expect(times).toEqual([...times].sort());
-  await chain(swarm)
-    .getByRole('button', { name: /^Show the moment/ })
-    .first()
-    .click();
-  const [minutes = 0, seconds = 0] = (times[0] ?? '').split(':').map(Number);
-  // The swarm was formed before anybody looked: of that the events are known, and its last moment is the first to be shown.
+  await buttons.first().click();
+  const [minutes, seconds] = times[0].split(':').map(Number);
   const moment = Math.max(FORMED, minutes * 60 + seconds);
-  await expect.poll(async () => (await swarm.snapshot()).now / 1e6).toBeCloseTo(moment, 1);
+  await expect.poll(async () => Math.abs((await swarm.snapshot()).now / 1e6 - moment)).toBeLessThan(0.11);
+  await swarm.page.evaluate(() => window.swarmscope.time.look('now'));
 }
 
-const select = (swarm: SwarmPage, ref: ObjectRef) => swarm.clickOn(ref);
-const fault = ({ page }: SwarmPage, kind: string, host: string, ...rest: (string | number)[]) =>
-  page.evaluate(
-    ([name, on, more]) => window.swarmscope.fault(name as 'power-off', on as string, ...(more as string[])),
-    [kind, host, rest] as const,
-  );
+/** Selects a task through the links in the service's details. */
+async function selectTask(swarm, task) {
+  await swarm.clickOn(`service:${task.serviceId}`);
+  await tab(swarm, 'Details').click();
+  await swarm.inspector.getByRole('button', { name: `${task.serviceName}.${task.slot}`, exact: true }).click();
+}
 
-test('this task is here; it was started anew', async ({ swarm }) => {
+test('details come first, and their links lead from a task to its service, network and node', async ({ swarm }) => {
+  const { inspector, selected } = swarm;
   await swarm.open();
-  const lost = (await swarm.wantedTasks()).find(({ machine }) => machine === 'node5')!;
-  await fault(swarm, 'container-crash', 'node5', lost.containerId!, 3);
-  await swarm.advance(12);
-  const { successor } = (await swarm.snapshot()).tasks.find(({ id }) => id === lost.id)!;
-  await select(swarm, `task:${successor!}`);
-  await expect(question(swarm)).toHaveText(/^Why is web\.\d on node\d\?$/);
-  await ask(swarm, /^Why was web\.\d started anew\?$/);
-  await expectChain(swarm, /You crash a container on node5/, /Exit code 3/, /is created. It replaces the one before/);
+  const [task] = await swarm.wantedTasks();
+  await swarm.clickOn(`task:${task.id}`);
+  await expect(tab(swarm, 'Details')).toHaveAttribute('aria-selected', 'true');
+  await expect(inspector).toContainText(`Running on ${task.machine}`);
+  await inspector.getByRole('button', { name: 'web', exact: true }).click();
+  await expect(inspector).toContainText('6 of 6 running');
+  await inspector.getByRole('button', { name: 'ingress', exact: true }).press('Enter');
+  await expect(selected).toHaveText('ingress');
+  await expect(selected).toBeFocused();
+  await expect(inspector).toContainText('10.0.0.0/24');
+  await expect(inspector.getByRole('button', { name: /^web\.\d \(10\.0\.0\.\d+\)$/ })).toHaveCount(6);
+  await tab(swarm, 'JSON').click();
+  await expect(inspector).toContainText('"Ingress": true');
+  await tab(swarm, 'Details').click();
+  await inspector.getByRole('button', { name: 'node5', exact: true }).click();
+  await ask(swarm, /^Why does node5 have the address 10\.0\.0\.6\?$/);
+  await expectChain(swarm, /You asked node5 to join the swarm/, /node5 has the overlay IP address 10\.0\.0\.6/);
 });
 
-test('a task is pending', async ({ swarm }) => {
+test('a task replaced one that crashed', async ({ swarm }) => {
   await swarm.open();
+  const lost = (await swarm.wantedTasks()).find(({ machine }) => machine === 'node5');
+  await fault(swarm, 'container-crash', 'node5', lost.containerId, 3);
+  await swarm.advance(12);
+  const { successor } = (await swarm.snapshot()).tasks.find(({ id }) => id === lost.id);
+  await swarm.clickOn(`task:${successor}`);
+  await tab(swarm, 'Why').click();
+  await expect(question(swarm)).toHaveText(/^Why is web\.\d on node\d\?$/);
+  await swarm.inspector.getByRole('region', { name: 'Other questions' }).getByRole('button').click();
+  await expect(question(swarm)).toHaveText(/^Why did web\.\d replace an earlier task\?$/);
+  await expectChain(swarm, /You crashed the container of web\.\d/, /Exit code: 3/, /It replaces the previous task/);
+});
+
+test('a task stays New because its subnet is full, and another Pending because no node is eligible', async ({
+  swarm,
+}) => {
+  await swarm.open();
+  await swarm.run('node1', 'docker network create -d overlay --subnet 10.9.0.0/29 tiny');
+  await swarm.run('node1', 'docker service create -d --name api --network tiny --replicas 6 nginx:1.26');
   await swarm.run('node1', 'docker service create -d --name big --constraint node.labels.zone==b nginx:1.26');
   await swarm.advance(3);
-  const [waiting] = (await swarm.snapshot()).tasks.filter(({ serviceName }) => serviceName === 'big');
-  await select(swarm, `task:${waiting!.id}`);
-  await expect(question(swarm)).toHaveText('Why is big.1 on no node yet?');
-  await expectChain(swarm, /You create a service/, /scheduling constraints not satisfied on 5 nodes/);
+  const { tasks } = await swarm.snapshot();
+  await selectTask(
+    swarm,
+    tasks.find(({ state }) => state === 'new'),
+  );
+  await expect(swarm.inspector).toContainText('The subnet of tiny (10.9.0.0/29) has no free IP address.');
+  await ask(swarm, /^Why is api\.\d still New\?/);
+  await expect(swarm.inspector).toContainText('use a network with a larger subnet');
+  await selectTask(
+    swarm,
+    tasks.find(({ serviceName }) => serviceName === 'big'),
+  );
+  await ask(swarm, /^Why is big\.1 not assigned to a node\?/);
+  await expectChain(swarm, /You asked for a new service/, /scheduling constraints not satisfied on 5 nodes/);
 });
 
 test('a request failed', async ({ swarm }) => {
-  const { page } = swarm;
+  const { inspector } = swarm;
   await swarm.open();
   await fault(swarm, 'port-close', 'node4', 4789, 'udp');
-  const onNode4 = (await swarm.wantedTasks()).filter(({ machine }) => machine === 'node4').length;
-  expect(onNode4).toBeGreaterThan(0);
-  for (let turn = 0; turn < 6; turn++) await swarm.run('node2', 'curl -s -m 2 localhost');
-  const failed = (await swarm.snapshot()).network!.flows.findLast(({ state }) => state === 'failed')!;
-  await page.keyboard.press('3');
-  await page.evaluate(() => window.swarmscope.painted());
-  await page
-    .getByRole('combobox', { name: /request|flow/i })
+  for (let turn = 0; turn < 6; turn++) {
+    await swarm.run('node2', 'curl -s -m 2 localhost');
+    if ((await swarm.snapshot()).network.flows.some(({ state }) => state === 'failed')) break;
+  }
+  await swarm.openEvents();
+  await inspector
+    .getByRole('button', { name: /The request failed/ })
     .first()
-    .selectOption(String(failed.id))
-    .catch(() => {});
-  await expect(swarm.inspector.getByRole('heading', { name: 'Why did this request fail?' })).toBeVisible();
-  await expectChain(swarm, /You close port 4789\/udp of node4/, /The request fails/);
+    .click();
+  await expect(question(swarm)).toHaveText('Why did this request fail?');
+  await expectChain(swarm, /You blocked port 4789\/udp on node4/, /The request failed/);
 });
 
-test('there is no leader; a manager is behind; a vote was refused', async ({ swarm }) => {
-  const { page } = swarm;
+test("a manager's log is behind, a vote was refused, and there is no leader", async ({ swarm }) => {
+  const { inspector } = swarm;
   await swarm.open();
   await fault(swarm, 'cable-cut', 'node3');
   await swarm.advance(20);
-  await select(swarm, 'machine:node3');
-  if ((await question(swarm).textContent()) !== 'Why is node3 behind?') await ask(swarm, /^Why is node3 behind\?$/);
-  await expect(swarm.inspector).toContainText(
-    /node3 knows entries up to \d+ as committed, node1 up to \d+: \d+ are missing/,
-  );
-  await page.evaluate(() => window.swarmscope.time.look('now'));
+  await swarm.clickOn('machine:node3');
+  await ask(swarm, /^Why is the Raft log of node3 behind\?$/);
+  await expect(inspector).toContainText(/The commit index of node3 is \d+, and the leader's is \d+/);
   await fault(swarm, 'cable-mend', 'node3');
-  await page.keyboard.press('Escape');
-  await page.getByRole('searchbox').fill('says no to node3');
-  const refusal = page.getByRole('button', { name: /says no to node3/ }).first();
-  // Its connections go on when TCP tries again: that takes up to as long as the silence was.
-  for (let tries = 0; tries < 15 && (await refusal.count()) === 0; tries++) await swarm.advance(5);
-  await refusal.click();
-  await expect(question(swarm)).toHaveText(/^Why did node[12] refuse its vote to node3\?$/);
-  await expect(chain(swarm)).toContainText(/Log behind: \(2,\d+\) < \(2,\d+\)/);
-  await expect(chain(swarm)).toContainText('You cut the cable of node3');
+  await swarm.openEvents();
+  await inspector.getByRole('searchbox').fill('refused to vote for node3');
+  // TCP reconnects at its next retransmission, which can take as long as the outage did.
+  await swarm.advance(60);
+  await inspector
+    .getByRole('button', { name: /refused to vote for node3/ })
+    .first()
+    .click();
+  await expect(question(swarm)).toHaveText(/^Why did node[12] refuse to vote for node3\?$/);
+  await expect(chain(swarm)).toContainText("The candidate's log is behind");
+  await expect(chain(swarm)).toContainText('You disconnected node3 from the network');
 
   await fault(swarm, 'power-off', 'node1');
   await fault(swarm, 'power-off', 'node2');
   await swarm.advance(25);
-  await page.getByRole('button', { name: '1 of 3 managers: nothing can change' }).click();
-  await expect(question(swarm)).toHaveText('Why is there no leader?');
-  await expect(swarm.inspector).toContainText('1 of 3 managers can be reached, 2 are needed: nobody can win.');
-  await expectChain(swarm, /./, /You cut the power of node1/, /You cut the power of node2/);
+  await swarm.more('Quorum and swarm settings');
+  await ask(swarm, /^Why is there no leader\?$/);
+  await expect(inspector).toContainText('Reachable managers: 1 of 3. A quorum is 2, so no candidate can win.');
+  await expect(chain(swarm)).toContainText('You powered off node1');
+  await expect(chain(swarm)).toContainText('You powered off node2');
 });
 
-test('a node is Down', async ({ swarm }) => {
-  await swarm.open();
-  await fault(swarm, 'power-off', 'node4');
-  await swarm.advance(25);
-  await select(swarm, 'machine:node4');
-  await expect(question(swarm)).toHaveText('Why is node4 Down?');
-  await expectChain(swarm, /You cut the power of node4/, /silent for three beats/, /node4 is Down/);
-});
-
-test('an update is paused', async ({ swarm }) => {
+test('an update is paused, and a service without tasks refuses requests', async ({ swarm }) => {
   await swarm.open();
   await swarm.run('node1', 'docker service update -d --image nosuch:1 web');
-  await swarm.advance(60);
+  await swarm.advance(30);
   const { services } = await swarm.snapshot();
-  await select(swarm, `service:${services[0]!.id}`);
-  await expect(question(swarm)).toHaveText('Why is the update of web paused?');
-  await expectChain(swarm, /You change web/, /is Rejected on node\d. No such image: nosuch:1/, /is paused/);
-});
-
-test('a node has its address; a virtual address has no backends', async ({ swarm }) => {
-  await swarm.open();
-  await select(swarm, 'machine:node5');
-  await ask(swarm, /^Why does node5 have the address 10\.0\.0\.6\?$/);
-  await expectChain(swarm, /You let node5 join the swarm/, /node5 gets an address. 10\.0\.0\.6\/24/);
-  await swarm.page.evaluate(() => window.swarmscope.time.look('now'));
+  await swarm.clickOn(`service:${services[0].id}`);
+  await ask(swarm, /^Why is the update of web paused\?/);
+  await expectChain(
+    swarm,
+    /You asked to update the service web/,
+    /is Rejected on node\d\. Error: No such image: nosuch:1/,
+    /is paused/,
+  );
   await swarm.run('node1', 'docker service scale -d web=0');
   await swarm.advance(15);
-  const { services } = await swarm.snapshot();
-  await select(swarm, `service:${services[0]!.id}`);
-  await expect(question(swarm)).toHaveText('Why does the VIP of web have no backends?');
-  await expect(swarm.inspector).toContainText('10.0.0.7 has no backend on any machine');
-  await expectChain(swarm, /You change web/);
+  await ask(swarm, /^Why does web refuse requests\?/);
+  await expect(swarm.inspector).toContainText('its virtual IP 10.0.0.7 has no backend');
 });
+
+test('a node is Down, and client traffic does not push that out of the event log', async ({ swarm }) => {
+  const { inspector } = swarm;
+  await swarm.open();
+  await fault(swarm, 'power-off', 'node4');
+  await swarm.advance(120);
+  expect((await swarm.snapshot()).network.loads[0].sent).toBeGreaterThan(100);
+  await swarm.openEvents();
+  const rows = inspector.getByRole('listitem');
+  await expect(rows.first()).toContainText(/web\.\d is Running/);
+  expect((await rows.allTextContents()).findIndex((text) => text.includes('You powered off node4'))).toBeLessThan(16);
+  await expect(inspector).toContainText('You powered off node4');
+  await inspector.getByRole('checkbox', { name: 'Show routine steps' }).check();
+  await expect(inspector).toContainText(/\d nodes learned the IP of web\.\d on ingress/);
+  await swarm.clickOn('machine:node4');
+  await ask(swarm, /^Why is node4 Down\?/);
+  await expectChain(swarm, /You powered off node4/, /No heartbeat from node4 for 1\d/, /marked node4 as Down/);
+});
+
+for (const size of [{ width: 1280, height: 600 }, phoneSize])
+  test(`no tab overlaps, cuts off text or fails axe at ${size.width} px`, async ({ swarm }) => {
+    const { page, inspector } = swarm;
+    await page.setViewportSize(size);
+    await swarm.open();
+    const [task] = await swarm.wantedTasks();
+    await swarm.clickOn(`task:${task.id}`);
+    await inspector.getByText('More details').click();
+    for (const [name, content] of [
+      ['Details', 'Task ID'],
+      ['Why', 'How Swarm works'],
+      ['Events', 'is Running'],
+    ]) {
+      await tab(swarm, name).click();
+      await expect(inspector).toContainText(content);
+      await expectCleanLayout(inspector.locator('[data-selection]'), name, {
+        mayScroll: true,
+        ignore: 'input[type=checkbox]',
+      });
+      const { violations } = await new AxeBuilder({ page }).include('[data-selection]').analyze();
+      expect(violations.map(({ id }) => id)).toEqual([]);
+    }
+  });

@@ -20,5 +20,5 @@ test('the weightiest event is chosen, and none among routine ones', () => {
   const down = { kind: 'node.state', data: { state: 'down' } };
   const running = { kind: 'task.state', data: { state: 'running' } };
   expect(chooseEvent([running, down, running])).toBe(down);
-  expect(chooseEvent([{ kind: 'net.sent' }])).toBeNull();
+  expect(chooseEvent([{ kind: 'store.commit', data: {} }])).toBeNull();
 });

@@ -67,13 +67,11 @@ describe('the event under the pointer', () => {
 
 describe('labels', () => {
   it.each([
-    [event(1, 0, 'input.fault', { kind: 'power-off', machine: 'node1' }), 'power off: node1'],
-    [event(1, 0, 'input.request', { command: 'docker service ls' }), 'docker service ls'],
-    [event(1, 0, 'input.request', { method: 'GET', path: '/nodes' }), 'GET /nodes'],
-    [event(1, 0, 'node.state', { state: 'down', hostname: 'node6' }), 'node6 is Down'],
+    [event(1, 0, 'input.fault', { kind: 'power-off', machine: 'node1' }), 'You powered off node1'],
+    [event(1, 0, 'node.state', { state: 'down', hostname: 'node6' }), 'The leader marked node6 as Down'],
     [
-      event(1, 0, 'input.request', { command: 'docker service create --name web --replicas 4 nginx' }),
-      'docker service create --name web --re…',
+      event(1, 0, 'input.fault', { kind: 'daemon-restart', machine: 'node1' }),
+      'You restarted the Docker daemon on no…',
     ],
   ])('%#: %s', (told, label) => {
     expect(shortLabel(told, names)).toBe(label);
@@ -191,8 +189,8 @@ describe('the pulse', () => {
 });
 
 describe('lost messages', () => {
-  const lost = (seconds: number, reason: string) => event(seconds, seconds * 1e6, 'net.dropped', { reason });
-  const dead = 'node1 has no power';
+  const lost = (seconds: number, reasonCode) => event(seconds, seconds * 1e6, 'net.dropped', { reasonCode });
+  const dead = { code: 'powered-off', node: 'node1' };
   const told = (events: TraceEvent[], from: number, now: number) =>
     lossesIn(events, from, now * 1e6, 30e6).map((losses) => [lossText(losses), losses.first / 1e6, losses.last / 1e6]);
 
@@ -201,19 +199,19 @@ describe('lost messages', () => {
       lost(1, dead),
       lost(2, dead),
       event(3, 2.5e6, 'node.state'),
-      lost(3, 'loss'),
+      lost(3, { code: 'packet-loss' }),
       lost(4, dead),
       lost(20, dead),
     ];
     expect(told(events, 0, 21)).toEqual([
-      [`${dead}: 3 lost`, 1, 4],
-      ['loss: 1 lost', 3, 3],
-      [`${dead}: 1 lost`, 20, 20],
+      ['node1 is powered off. Messages lost: 3.', 1, 4],
+      ['The link loses packets. Messages lost: 1.', 3, 3],
+      ['node1 is powered off. Messages lost: 1.', 20, 20],
     ]);
   });
   it('are counted from before what is shown', () => {
     const events = Array.from({ length: 60 }, (_, second) => lost(second, dead));
-    expect(told(events, 30, 59)).toEqual([[`${dead}: 60 lost`, 0, 59]]);
+    expect(told(events, 30, 59)).toEqual([['node1 is powered off. Messages lost: 60.', 0, 59]]);
     expect(told(events, 60, 120)).toEqual([]);
   });
 });
