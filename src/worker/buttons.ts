@@ -61,7 +61,9 @@ export class Buttons {
     const name = machine ?? this.#freeName();
     if (machine === undefined) {
       // Simplified: the node boots at once; the typed command spends 15 s on provisioning.
-      this.#echo(terminal, `docker-machine create ${name}`);
+      const command = `docker-machine create ${name}`;
+      this.#echo(terminal, command);
+      this.#onCommand(terminal, command);
       const error = this.#runner.createMachine({ name });
       if (error !== null) return this.#fail(terminal, error);
     }

@@ -632,8 +632,12 @@ export class Session {
   #stopLoad(page: PageView, id: number): void {
     page.network?.stopLoad(id);
     const other = this.#other;
-    const twin = this.#loadsBeside.get(id) ?? null;
-    if (other && twin !== null) other.#ownNetwork.stopLoad(twin);
+    if (!other) return;
+    // Both sides may have had their ambient clients before the comparison began.
+    const ambientOf = (side: Session) =>
+      side.#loaded.driver.world.snapshot().network?.loads.find(({ ambient }) => ambient)?.id;
+    const twin = (id === ambientOf(this) ? ambientOf(other) : this.#loadsBeside.get(id)) ?? null;
+    if (twin !== null) other.#ownNetwork.stopLoad(twin);
   }
 
   /** The network as nobody's page uses it. */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { MachineView, NodeView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
-import { actionForKey, actions, actionsFor, commandHost, subjectName, subjectOf, typingHost } from './actions.ts';
+import { actionForKey, actions, actionsFor, subjectName, subjectOf, typingHost } from './actions.ts';
+import { commandHost } from './effects.ts';
 import { neighbourMachine } from './keyboard.ts';
 import { neighbourSpeed } from './time-control.ts';
 

@@ -22,8 +22,6 @@ import { commandHost, type Effect } from './effects.ts';
 import { partitionActs } from './link-acts.ts';
 import { killEffect } from './quick-actions.ts';
 
-export { commandHost };
-
 /** The object of an action, with its related rows. */
 export interface Subject {
   snapshot: Snapshot;

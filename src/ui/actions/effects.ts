@@ -10,7 +10,7 @@ import { ensureSession, printNote, typeCommand } from '../state/terminal-session
 import { useTools } from '../state/tools.ts';
 import { watchedNow } from '../state/watched.ts';
 import { call, causeFault, send } from '../state/worker-client.ts';
-import { isPast, useWorld } from '../state/world.ts';
+import { useWorld } from '../state/world.ts';
 import { faultCommand } from './fault-command.ts';
 
 export type Effect =
@@ -83,14 +83,18 @@ export function shownTerminal(): string {
   return watchedNow()?.terminal ?? usePanels.getState().terminalHost ?? snapshot?.machines[0]?.name ?? '';
 }
 
-/** Waits for a snapshot that satisfies the condition, unless the user has gone to another cluster, branch or moment. */
+/** The awaited snapshot never comes if the user turns to another moment or cluster first. */
+const SNAPSHOT_PATIENCE_MS = 2000;
+
+/** Waits for a snapshot that satisfies the condition. */
 async function shown(condition: (snapshot: Snapshot) => boolean): Promise<void> {
-  const { worldNumber, branch } = useWorld.getState();
-  await storeUntil(() => {
-    const state = useWorld.getState();
-    if (state.worldNumber !== worldNumber || state.branch !== branch || isPast(state)) return true;
-    return !state.snapshot || condition(state.snapshot);
-  });
+  let isLate = false;
+  const isShown = (): boolean => {
+    const { snapshot } = useWorld.getState();
+    return isLate || !snapshot || condition(snapshot);
+  };
+  await Promise.race([storeUntil(isShown), new Promise((resolve) => setTimeout(resolve, SNAPSHOT_PATIENCE_MS))]);
+  isLate = true;
 }
 
 async function press(request: ButtonRequest): Promise<ButtonResult> {

@@ -4,8 +4,6 @@ import { useWorld } from '../state/world.ts';
 import { type Action, actionForKey, actionsFor, subjectOf } from './actions.ts';
 import { carryOut } from './effects.ts';
 
-export { carryOut };
-
 /** Skips objects for which the action is disabled or means the opposite, such as Start for Kill. */
 export function performAction(action: Action, ref: ObjectRef): void {
   const { snapshot, picked } = useWorld.getState();

@@ -7,7 +7,8 @@ import type { ContainerView, MachineView, Snapshot } from '../../protocol/snapsh
 import { startLoad, stopLoad } from '../state/page-network.ts';
 import { usePanels } from '../state/panels.ts';
 import { containerOfTask, containerWithId, machineNamed, taskWithId } from '../state/rows.ts';
-import { useWatched, watchedNow } from '../state/watched.ts';
+import { useWatched } from '../state/watched.ts';
+import { hasOwnWorker } from '../state/worker-client.ts';
 import { useWorld } from '../state/world.ts';
 import { type Effect, perform, refuse } from './effects.ts';
 
@@ -68,10 +69,10 @@ export function addNode(role: 'manager' | 'worker'): void {
   void perform({ type: 'join', role });
 }
 
-/** Runs a `docker service create` command. The first published port gets clients, except in a lesson. */
+/** Runs a `docker service create` command. The first published port gets clients, except in a lesson or on a server. */
 export async function addService(command: string, publishesPort: boolean): Promise<ButtonResult> {
   const result = await perform({ type: 'command', host: null, command });
-  const wantsClients = publishesPort && !watchedNow() && usePanels.getState().lesson === null;
+  const wantsClients = publishesPort && hasOwnWorker() && usePanels.getState().lesson === null;
   if (result.exit === 0 && wantsClients && !ambientLoad(snapshotNow())) await setClientRate(DEFAULT_CLIENT_RATE);
   return result;
 }

@@ -9,7 +9,7 @@ import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Comparison, Move } from './comparison-plan.ts';
 import { splitRef } from './rows.ts';
-import { call, canCompare, causeFault, onCompare, openBeside } from './worker-client.ts';
+import { call, causeFault, hasOwnWorker, onCompare, openBeside } from './worker-client.ts';
 import { useWorld } from './world.ts';
 
 /** The interface that the iframe finds on its parent window. */
@@ -69,7 +69,7 @@ export const useComparison = create<ComparisonState>()((set) => ({
 /** Starts a comparison. Resolves to false and sets `failure` if it cannot. */
 export async function compare(wanted: Omit<Comparison, 'id'>): Promise<boolean> {
   const { set } = useComparison.getState();
-  if (!canCompare()) {
+  if (!hasOwnWorker()) {
     set({ failure: t`A served cluster cannot be compared with another one.` });
     return false;
   }

@@ -58,8 +58,8 @@ export function onCompare(listener: (message: CompareMessage) => void): void {
   compareListener = listener;
 }
 
-/** Can anything be put beside this world? Only a page's own worker makes another one. */
-export function canCompare(): boolean {
+/** Returns false for a served or watched cluster, which cannot be compared and gets no default clients. */
+export function hasOwnWorker(): boolean {
   return link instanceof Worker;
 }
 
@@ -135,7 +135,7 @@ export function call<Kind extends PageCall['call']>(request: CallOf<Kind>): Prom
 
 /** Loads another cluster and resolves when its first snapshot is in the store. `clients` sends traffic to its published ports. */
 export async function loadStart(start: Start | string, { clients = false } = {}): Promise<void> {
-  await call<'load'>({ call: 'load', start, clients });
+  await call<'load'>({ call: 'load', start, clients: clients && hasOwnWorker() });
 }
 
 /** Makes something go wrong, or right again. */
