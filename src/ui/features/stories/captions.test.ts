@@ -10,7 +10,7 @@ import { describeCluster } from './resting-caption.ts';
 const read = ({ lead, rest }) => `${lead} ${rest}`.trim().replaceAll('\u00a0', ' ');
 
 /** The default cluster some seconds after these nodes were powered off. */
-function after(seconds, ...killed) {
+function snapshotAfter(seconds, ...killed) {
   const cluster = Cluster.create(startNamed('first-swarm'));
   cluster.startLoad(ambientOrder(2));
   for (const machine of killed) cluster.fault({ kind: 'power-off', machine });
@@ -19,7 +19,7 @@ function after(seconds, ...killed) {
 }
 
 describe('at rest', () => {
-  const healthy = after(0);
+  const healthy = snapshotAfter(0);
 
   test.each([
     ['cluster', 'A swarm of 5 nodes runs the web service. What happens when its leader fails?'],
@@ -45,12 +45,12 @@ describe('at rest', () => {
     [1, ['node2', 'node3'], /^The swarm has no quorum\. .*1 of 3.* 4 containers keep running\.$/],
     [90, ['node1'], /^node1 is Down\. .* One more manager failure would cost the quorum\.$/],
   ])('%d s after losing %j', (seconds, killed, text) => {
-    expect(read(describeCluster(after(seconds, ...killed), 'cluster', true))).toMatch(text);
+    expect(read(describeCluster(snapshotAfter(seconds, ...killed), 'cluster', true))).toMatch(text);
   });
 
   test('a wait is skipped despite the background clients, but not without a leader', () => {
-    expect(waitedFor(after(1, 'node4'))).toBe('The leader waits before it gives up on node4.');
-    expect(waitedFor(after(1, 'node2', 'node3'))).toBeNull();
+    expect(waitedFor(snapshotAfter(1, 'node4'))).toBe('The leader waits before it gives up on node4.');
+    expect(waitedFor(snapshotAfter(1, 'node2', 'node3'))).toBeNull();
     expect(waitedFor(healthy)).toBeNull();
   });
 });

@@ -41,7 +41,7 @@ export function StepBar({ story, className }: { story: StoryView; className: str
   const { steps, step: current, nodes, phase } = story;
   const labelled = Math.min(current, steps.length - 1);
   const roomForLabels =
-    steps.length > 5 ? '@max-[1300px]:sr-only' : steps.length > 3 ? '@max-[1080px]:sr-only' : '@max-[860px]:sr-only';
+    steps.length > 5 ? '@max-[1300px]:hidden' : steps.length > 3 ? '@max-[1080px]:hidden' : '@max-[860px]:hidden';
   return (
     <ol
       aria-label={t`Steps`}
@@ -59,6 +59,7 @@ export function StepBar({ story, className }: { story: StoryView; className: str
         return (
           <li
             key={step}
+            aria-label={labelOf(step, nodes)}
             aria-current={index === current ? 'step' : undefined}
             className="flex items-center gap-1.5 @min-[1080px]:gap-2"
           >
