@@ -128,7 +128,7 @@ function moveSprite(sprite: Sprite, flight: Flight, position: FlightPosition, ri
   // A label may cover a manager's timer ring, but not the text inside it.
   const fits =
     !labels.some((other) => boxesOverlap(box, other)) &&
-    [...ring.centers.values()].every((center) => distanceToBox(center, box) >= ring.radius * 0.7);
+    [...ring.centers.values()].every((center) => distanceToBox(center, box) >= ring.radius * 0.8);
   if (fits) labels.push(box);
   label.style.visibility = fits ? 'visible' : 'hidden';
   dot.style.visibility = fits ? 'hidden' : 'visible';

@@ -70,7 +70,7 @@ export function RingNode({ manager, position, radius, isDimmed }: Props): JSX.El
           aria-label={isOff ? t`Start ${name}` : t`Kill ${name}`}
           onClick={() => toggleNodePower(name)}
         >
-          {isOff ? t`Start` : t`Kill`}
+          {isOff ? t({ message: 'Start', context: 'node button' }) : t({ message: 'Kill', context: 'node button' })}
         </Button>
       </div>
     </div>
@@ -88,8 +88,7 @@ function ElectionTimer({ manager, radius }: { manager: Manager; radius: number }
       const milliseconds = Math.round(left / 1000);
       const timeout = manager.raft?.electionTimeout ?? 1;
       const label = timeout < 1e6 ? t`${milliseconds} ms` : t`${seconds} s`;
-      if (!text.current || text.current.textContent === label) return;
-      text.current.textContent = label;
+      if (text.current && text.current.textContent !== label) text.current.textContent = label;
       arc.current?.setAttribute('stroke-dasharray', `${left / timeout} 1`);
     };
     draw();

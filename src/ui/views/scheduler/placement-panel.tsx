@@ -55,10 +55,10 @@ export function PlacementPanel({ service, nodes, className }: Props): JSX.Elemen
   return (
     <section aria-label={label} className={`@container flex min-w-0 flex-col ${className}`}>
       <div className="flex min-h-8 flex-none flex-wrap items-center gap-x-2 px-4">
-        <h2 className="mr-auto text-large font-semibold wrap-anywhere">
+        <h2 className="mr-auto text-large font-semibold wrap-anywhere max-[720px]:mt-2 max-[720px]:w-full">
           {chosen === null ? t`Why ${task} has no node` : t`Why ${task} went to ${chosen}`}
         </h2>
-        <span className="text-small text-t2">{t`Decision ${number} of ${total}, at ${time}`}</span>
+        <span className="text-small text-t2 max-[720px]:mr-auto">{t`Decision ${number} of ${total}, at ${time}`}</span>
         <Button
           size="small"
           icon={ChevronLeft}

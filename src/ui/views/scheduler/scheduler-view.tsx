@@ -33,12 +33,16 @@ export default function SchedulerView(): JSX.Element {
   return (
     <div ref={root} data-view="scheduler" className={`h-full bg-stage ${isWide ? 'flex flex-col' : 'overflow-y-auto'}`}>
       {hasServices && (
-        <div className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1 border-b border-line px-4 pb-1.5">
+        <div className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1 border-b border-line px-4 py-1">
           {service && (
             <>
               <span className="text-small text-t2">{t`Service`}</span>
               <ServicePicker services={services} shown={service} onChoose={setChosen} width={width - HEADER_RESERVE} />
-              {service.updateStatus && <p className="text-small text-t2">{service.updateStatus.message}</p>}
+              {service.updateStatus && (
+                <p className="text-small text-t2 first-letter:uppercase max-[720px]:order-last">
+                  {service.updateStatus.message}
+                </p>
+              )}
             </>
           )}
           <div className="ml-auto">

@@ -1,6 +1,5 @@
 /** Chooses the service that the Scheduler view shows: buttons while they fit on one line, otherwise a menu. */
 import { t } from '@lingui/core/macro';
-import { ChevronDown } from 'lucide-react';
 import type { JSX } from 'react';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
@@ -29,7 +28,6 @@ export function ServicePicker({ services, shown, onChoose, width }: Props): JSX.
     return (
       <Menu sections={[{ title: t`Services`, selection: 'single', items }]}>
         <ServiceLabel service={shown} />
-        <ChevronDown size={14} aria-hidden="true" />
       </Menu>
     );
   }

@@ -5,6 +5,7 @@
 import { t } from '@lingui/core/macro';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { ServiceView, Snapshot, TaskStateName, TaskView } from '../../../protocol/snapshot.ts';
+import { shortImageName } from '../../narration/docker-terms.ts';
 import { taskReasonText } from '../../narration/reasons.ts';
 
 /** How a state is drawn: not on a node yet, being started by an agent, running, or running with desired state Shutdown. */
@@ -203,8 +204,10 @@ function markText(event: TraceEvent): string | null {
     case 'service.created':
       return t`Created`;
     case 'service.updated': {
-      if (event.data.image) return t`New image`;
-      if (event.data.forced) return t`Forced update`;
+      const { image, forced } = event.data;
+      // The CLI pins an unchanged image to its digest, which is not a new image.
+      if (image && shortImageName(image.from) !== shortImageName(image.to)) return t`New image`;
+      if (forced) return t`Forced update`;
       const replicas = event.data.replicas?.to;
       return replicas === undefined ? t`Updated` : t`Scaled to ${replicas}`;
     }
