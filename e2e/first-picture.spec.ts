@@ -1,47 +1,43 @@
-/** What is there before the engine is: a picture of the usual world, which takes hands and keys already. */
+/** The page shows a recorded picture of the default cluster before the engine has loaded, and already accepts input. */
 import { expect } from '@playwright/test';
 import { test } from './swarm-page.ts';
 
-test('the page draws its world before it has the engine, which then goes on from that very picture', async ({
-  swarm,
-}) => {
+test('the page draws the cluster before it has the engine, which continues from that picture', async ({ swarm }) => {
   const { page } = swarm;
-  const letCome = await swarm.holdBack(/\/worker-(?!client)[^/]*\.js$/);
+  const release = await swarm.holdBack(/\/worker-(?!client)[^/]*\.js$/);
   await swarm.openRunning();
-  await expect(swarm.narrator).toHaveText(/Kill the leader\./);
-  await expect(page.getByText('recorded picture: the engine is still being fetched')).toBeVisible();
-  await expect(swarm.clock).toHaveText('0:04.95');
+  await expect(page.getByText('Loading the simulator')).toBeVisible();
+  await expect(swarm.clock).toHaveText(/^0:04/);
 
-  // What is done meanwhile is done as soon as there is an engine.
-  await page
-    .getByRole('treeitem', { name: /^node1/ })
-    .first()
-    .focus();
-  await page.keyboard.press('Enter');
-  await expect(swarm.selected).toHaveText(/^node1/);
-  await page.keyboard.press('k');
-  letCome();
-  await expect.poll(async () => (await swarm.machine('node1')).power).toBe(false);
-  // Another world, or another picture of it, would have begun without a selection.
-  await expect(swarm.selected).toHaveText(/^node1/);
-  await expect(page.getByText('recorded picture')).toHaveCount(0);
-  await expect(swarm.clock).not.toHaveText('0:04.95');
+  // Actions taken meanwhile are carried out as soon as the engine runs.
+  await swarm.selectButton('node1, Leader').click();
+  await expect(swarm.selected).toHaveText('node1');
+  await page.getByRole('button', { name: 'Kill node1', exact: true }).click();
+  release();
+  await expect(swarm.card('node1')).toContainText('Powered off');
+  // Loading the cluster anew would have cleared the selection.
+  await expect(swarm.selected).toHaveText('node1');
+  await expect(page.getByText('Loading the simulator')).toHaveCount(0);
+  await expect(swarm.clock).not.toHaveText(/^0:04/);
 });
 
-test('the stage is laid out again when its typeface comes late', async ({ swarm }) => {
+test('the Overview is laid out again when its font arrives late', async ({ swarm }) => {
   const { page } = swarm;
-  const letCome = await swarm.holdBack(/\.woff2$/);
-  const asked = page.waitForRequest(/\.woff2$/);
+  const release = await swarm.holdBack(/\.woff2$/);
+  const requested = page.waitForRequest(/\.woff2$/);
   await swarm.open();
-  await asked;
-  letCome();
+  await requested;
+  release();
   await page.evaluate(() => document.fonts.ready);
   await swarm.painted();
-  const first = await swarm.pixels();
-  // After another lens the stage is made anew.
+  const boxes = () =>
+    swarm.stage.locator('[data-node]').evaluateAll((cards) => cards.map((card) => card.getAttribute('style')));
+  const first = await boxes();
+  // Returning from another view builds the Overview from scratch.
   for (const name of ['Network', 'Overview'] as const) {
     await swarm.view(name).click();
     await swarm.painted();
   }
-  expect(await swarm.pixels()).toBe(first);
+  expect(first).toHaveLength(5);
+  expect(await boxes()).toEqual(first);
 });

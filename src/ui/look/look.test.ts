@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { networkIdentity, serviceIdentity, termIdentity } from './identity.ts';
+import { networkColour } from './network-colour.ts';
 import { palettes, projectorPalettes } from './palette.ts';
 import css from './tokens.css?raw';
 
@@ -118,4 +119,10 @@ it.each(Object.entries(eyes))('services keep apart with %s', (_, eye) => {
   for (const [i, one] of fills.entries())
     for (const other of fills.slice(i + 1))
       expect(Math.hypot(...one.map((value, axis) => value - other[axis]!))).toBeGreaterThan(14);
+});
+
+describe.each(['light', 'dark'] as const)('the network colours of the %s theme', (theme) => {
+  it.each(['ingress', 0, 1, 2, 3] as const)('can be read as text in presentation mode: %s', (position) => {
+    expect(contrast(networkColour(position, theme), palettes[theme].stage)).toBeGreaterThanOrEqual(7);
+  });
 });

@@ -3,6 +3,8 @@ import { plural, t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { MachineView, NodeView, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
 
+import { spanText } from '../../narration/time-text.ts';
+
 export type NodeTone = 'leader' | 'candidate' | 'member' | 'failed' | 'outside';
 
 export type Countdown = 'election' | 'down';
@@ -112,12 +114,14 @@ function livenessNotes(machine: MachineView, node: NodeView, { links = [] }: Sna
 function faultNotes({ cable, troubles = {}, closedPorts }: MachineView): Note[] {
   const { paused, diskFull, diskSync, clockRate, clockOffset } = troubles;
   const ports = closedPorts.map(({ port, protocol }) => `${port}/${protocol}`).join(', ');
+  const span = spanText(Math.abs(clockOffset ?? 0) * 1e6);
   const faults = [
     !cable && t`Disconnected`,
     paused && t`Docker frozen`,
     diskFull && t`Disk full`,
-    diskSync && t`Slow disk`,
-    (clockRate || clockOffset) && t`Wrong clock`,
+    diskSync && t`Slow disk: ${diskSync} ms`,
+    clockRate && t`Clock speed ×${clockRate}`,
+    clockOffset && (clockOffset > 0 ? t`Clock ${span} ahead` : t`Clock ${span} behind`),
     ports && t`Blocked: ${ports}`,
   ];
   return faults.flatMap((text) => (text ? [{ text, tone: 'danger' }] : []));

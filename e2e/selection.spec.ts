@@ -1,0 +1,221 @@
+/** Selecting objects in the Overview, and acting on the selected node or container by mouse and by keyboard. */
+import { expect } from '@playwright/test';
+import { type SwarmPage, test } from './swarm-page.ts';
+
+/** Returns the first task that should run on a node. */
+async function taskOn(swarm: SwarmPage, node: string) {
+  const task = (await swarm.wantedTasks()).find((row) => row.machine === node);
+  if (!task) throw new Error(`nothing runs on ${node}`);
+  return { ...task, name: `${task.serviceName}.${task.slot}` };
+}
+
+test('the selection shows in the picture, the timeline and the inspector', async ({ swarm }) => {
+  const { page, inspector, selected } = swarm;
+  await swarm.open();
+  await swarm.openEvents();
+  await swarm.openTimeline();
+  const task = await taskOn(swarm, 'node4');
+  const marked = swarm.stage.locator('[data-density] [data-highlight]');
+  await swarm.painted();
+  const timeline = await swarm.timelinePixels();
+
+  await swarm.clickOn('machine:node2');
+  await expect(selected).toHaveText('node2');
+  await expect(swarm.selectButton('node2, ')).toHaveAttribute('aria-pressed', 'true');
+  await expect.poll(() => swarm.timelinePixels(), "other nodes' events are dimmed").not.toBe(timeline);
+
+  await swarm.clickOn(`task:${task.id}`);
+  await expect(selected).toHaveText(task.name);
+  await expect(swarm.object(`task:${task.id}`)).toHaveAttribute('data-highlight', 'selected');
+  await inspector.getByRole('tab', { name: 'JSON' }).click();
+  await expect(inspector.getByRole('region', { name: /^JSON/ })).toContainText(`"ID": "${task.id}"`);
+  await inspector.getByRole('tab', { name: 'Details' }).click();
+  await inspector.getByRole('button', { name: 'node4', exact: true }).click();
+  await expect(swarm.card('node4')).toHaveAttribute('data-highlight', 'selected');
+
+  await swarm.clickOn(`service:${task.serviceId}`);
+  await expect(inspector.getByText('6 of 6 running')).toBeVisible();
+  await expect(marked).toHaveCount(6);
+  await swarm.stage.getByText('ingress', { exact: true }).click();
+  await expect(selected).toHaveText('ingress');
+
+  await page.keyboard.press('Escape');
+  await page.mouse.move(10, 10);
+  await expect(marked).toHaveCount(0);
+});
+
+test('a terminal row and its task highlight each other', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open();
+  const task = await taskOn(swarm, 'node1');
+  const tile = swarm.object(`task:${task.id}`);
+  const terminal = await swarm.openTerminal('node1');
+  await terminal.enter('docker service ps web');
+  await swarm.advance(1);
+  await terminal.waitForPrompt();
+  const row = terminal.box.locator('.xterm-rows > div', { hasText: new RegExp(`${task.name}\\b`) });
+  const at = (await row.boundingBox())!;
+  await page.mouse.move(at.x + 200, at.y + at.height / 2);
+  await expect(tile).toHaveAttribute('data-highlight', 'hovered');
+  await page.mouse.move(10, 10);
+  await expect(tile).not.toHaveAttribute('data-highlight');
+
+  const background = () =>
+    row
+      .locator('span')
+      .first()
+      .evaluate((cell) => getComputedStyle(cell).backgroundColor);
+  const plain = await background();
+  await swarm.selectButton(`${task.name}, `).hover();
+  await expect.poll(background).not.toBe(plain);
+  await page.mouse.move(10, 10);
+  await expect.poll(background).toBe(plain);
+});
+
+test('the event log can be searched, and an event leads to its causes', async ({ swarm }) => {
+  const { page, inspector, selected } = swarm;
+  await swarm.open();
+  await page.evaluate(() => window.swarmscope.fault('cable-cut', 'node5'));
+  await swarm.advance(30);
+  await swarm.openEvents();
+  await inspector.getByRole('searchbox', { name: 'Search events' }).fill('node5 down');
+  await inspector.getByRole('button', { name: /marked node5 as Down/ }).click();
+  await expect(selected).toHaveText(/marked node5 as Down/);
+  await expect(inspector.getByText('You disconnected node5 from the network.')).toBeVisible();
+});
+
+test('a task has a context menu, and a double click on a node opens its terminal', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open();
+  const task = await taskOn(swarm, 'node4');
+  await swarm.clickOn(`task:${task.id}`, 'right');
+  await expect(page.getByRole('menu').getByRole('menuitem')).toHaveText([/Kill container/, /Crash with exit code 1/]);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('menu')).toBeHidden();
+
+  // The first click opens the inspector, which moves another card under the pointer.
+  await swarm.selectButton('node3, ').dblclick({ delay: 50 });
+  await expect(swarm.hostButton).toContainText('node3');
+  await expect(swarm.selected).toHaveText('node3');
+});
+
+test('the arrow keys go from node to node', async ({ swarm }) => {
+  const { page, selected } = swarm;
+  await swarm.open();
+  const steps = [
+    ['ArrowRight', 1],
+    ['ArrowRight', 2],
+    ['ArrowDown', 3],
+    ['ArrowLeft', 2],
+    ['ArrowUp', 1],
+    ['ArrowUp', 5],
+  ] as const;
+  for (const [key, node] of steps) {
+    await page.keyboard.press(key);
+    await expect(selected).toHaveText(`node${node}`);
+  }
+  await page.keyboard.press('t');
+  await expect(swarm.terminal('node5').input).toBeFocused();
+});
+
+test('drain and promote run their docker commands, and the card follows', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open();
+  const terminal = swarm.terminal('node1');
+  await swarm.clickOn('machine:node4');
+  await swarm.actionButton('Drain').click();
+  await terminal.expectText('docker node update --availability drain node4');
+  await swarm.advance(20);
+  await expect(swarm.card('node4')).toContainText('Drain');
+  const shown = await swarm.tasksShown();
+  expect(shown.node4).toEqual([]);
+  expect(
+    Object.values(shown)
+      .flat()
+      .filter((tile) => tile.endsWith('Running')),
+  ).toHaveLength(6);
+
+  await page.keyboard.press('d');
+  await terminal.expectText('docker node update --availability active node4');
+  await swarm.advance(2);
+  await expect(swarm.card('node4')).not.toContainText('Drain');
+
+  await swarm.actionButton('Promote').click();
+  await terminal.expectText('docker node promote node4');
+  await swarm.advance(10);
+  await expect(swarm.raftTitle).toContainText('4 of 4 managers, quorum 3');
+  await expect(swarm.selectButton('node4, Manager')).toBeVisible();
+
+  await page.keyboard.press('p');
+  await terminal.expectText('docker node demote node4');
+  await swarm.advance(10);
+  await expect(swarm.raftTitle).toContainText('3 of 3 managers, quorum 2');
+});
+
+test('faults print the commands that they stand for', async ({ swarm }) => {
+  await swarm.open();
+  const terminal = swarm.terminal('node1');
+  await swarm.clickOn('machine:node5');
+  await swarm.actionButton('Kill node').click();
+  await terminal.expectText('docker-machine kill node5');
+  await expect(swarm.actionButton('Start daemon')).toHaveAttribute('aria-disabled', 'true');
+  await swarm.page.keyboard.press('k');
+  await terminal.expectText('docker-machine start node5');
+  await swarm.advance(10);
+  await swarm.actionButton('Restart daemon').click();
+  await terminal.expectText('docker-machine ssh node5 sudo systemctl restart docker');
+  await swarm.advance(20);
+  await expect(swarm.selectButton('node5, Worker')).toBeVisible();
+});
+
+test('a task killed by keyboard keeps the focus, and is replaced after the restart delay of 5 s', async ({ swarm }) => {
+  await swarm.open();
+  const task = await taskOn(swarm, 'node4');
+  await swarm.selectButton(`${task.name}, `).focus();
+  await swarm.page.keyboard.press('Tab');
+  await expect(swarm.stage.getByRole('button', { name: `Kill ${task.name}`, exact: true })).toBeFocused();
+  await swarm.page.keyboard.press('Enter');
+  await swarm.terminal('node1').expectText(`docker kill ${task.name}`);
+  await swarm.advance(3);
+  await expect(swarm.selectButton(`${task.name}, Failed`)).toBeFocused();
+  await expect(swarm.selectButton(`${task.name}, Waiting to start`)).toBeVisible();
+  await swarm.advance(4);
+  await expect(swarm.selectButton(`${task.name}, Running`)).toBeVisible();
+  await swarm.advance(4);
+  await expect(swarm.selectButton(`${task.name}, `)).toHaveCount(1);
+});
+
+test("a standalone container is shown on its node's card, and can be selected and killed", async ({ swarm }) => {
+  await swarm.open();
+  await swarm.run('node4', 'docker run -d --name lone redis:7');
+  await swarm.selectButton('lone, Running').click();
+  await expect(swarm.selected).toHaveText('lone');
+  await swarm.card('node4').getByRole('button', { name: 'Kill lone' }).click();
+  await swarm.terminal('node1').expectText('docker kill lone');
+  await swarm.advance(2);
+  await expect(swarm.selectButton('lone, Exited (137)')).toBeVisible();
+});
+
+test('a disconnected node is marked Down while its containers still run, and stops them when it is back', async ({
+  swarm,
+}) => {
+  const { page } = swarm;
+  await swarm.open();
+  const task = await taskOn(swarm, 'node5');
+  await swarm.clickOn('machine:node5');
+  await page.keyboard.press('c');
+  await expect(swarm.card('node5')).toContainText('Disconnected');
+  await swarm.advance(10);
+  await expect(swarm.card('node5')).toContainText(/Down in \d+ s/);
+  await swarm.advance(20);
+  await expect(swarm.card('node5')).toContainText('Marked Down');
+  await expect(swarm.selectButton(`${task.name}, Still running`)).toBeVisible();
+  await expect(swarm.selectButton(`${task.name}, Running`)).toBeVisible();
+
+  await page.keyboard.press('c');
+  await expect(swarm.card('node5')).not.toContainText('Disconnected');
+  await swarm.advance(30);
+  await expect(swarm.card('node5')).not.toContainText('Down');
+  expect((await swarm.tasksShown()).node5).toEqual([]);
+  expect((await swarm.machine('node5')).containers.filter(({ state }) => state === 'running')).toEqual([]);
+});
