@@ -49,8 +49,8 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
 
 function roleOf(machine: MachineView, node: NodeView | undefined): Pick<NodeStatus, 'role' | 'tone'> {
   if (!machine.power) return { role: t`Powered off`, tone: 'failed' };
-  if (machine.daemon === 'stopped') return { role: t`Docker stopped`, tone: 'failed' };
-  if (machine.daemon === 'starting') return { role: t`Docker starting`, tone: 'outside' };
+  if (machine.daemon === 'stopped') return { role: t`Daemon stopped`, tone: 'failed' };
+  if (machine.daemon === 'starting') return { role: t`Daemon starting`, tone: 'outside' };
   if (machine.swarm === 'inactive') return { role: t`Not in a swarm`, tone: 'outside' };
   if (machine.swarm === 'locked') return { role: t`Locked`, tone: 'failed' };
   if (machine.swarm === 'error') return { role: t`Swarm error`, tone: 'failed' };
@@ -117,7 +117,7 @@ function faultNotes({ cable, troubles = {}, closedPorts }: MachineView): Note[] 
   const span = spanText(Math.abs(clockOffset ?? 0) * 1e6);
   const faults = [
     !cable && t`Disconnected`,
-    paused && t`Docker frozen`,
+    paused && t`Daemon frozen`,
     diskFull && t`Disk full`,
     diskSync && t`Slow disk: ${diskSync} ms`,
     clockRate && t`Clock speed ×${clockRate}`,
