@@ -49,6 +49,7 @@ test('a promoted node gets a manager certificate and joins the Raft group', asyn
   expect(Object.keys(await swarm.tasksShown())).toEqual(['node1', 'node2', 'node3', 'node5', 'node4']);
   await swarm.selectButton('node5, Manager').click();
   await openTab(swarm, 'Events');
+  await swarm.inspector.getByRole('checkbox', { name: 'Show routine steps' }).check();
   for (const sentence of ['node5 was issued a manager certificate.', 'node5 was promoted to manager.'])
     await expect(swarm.inspector.getByText(sentence)).toBeVisible();
 });
@@ -80,9 +81,11 @@ test('a health check decides when a task runs, and ends it', async ({ swarm }) =
   await expect(detail(swarm, 'Health')).toHaveText('healthy');
   await expect(swarm.selectButton('web.1, Healthy')).toBeVisible();
   await swarm.run('node1', `docker service create -d --name sick ${check('exit 1')} nginx`);
-  await swarm.advanceUntil('it fails', ({ tasks }) => tasks.some(({ state }) => state === 'failed'));
-  await swarm.selectButton('sick.1, Failed').click();
-  await expect(detail(swarm, 'Error')).toContainText('unhealthy');
+  await swarm.advanceUntil('its check fails', ({ machines }) =>
+    machines.some(({ containers }) => containers.some(({ health }) => health === 'unhealthy')),
+  );
+  await expect(swarm.selectButton('sick.1, Unhealthy')).toBeVisible();
+  await swarm.advanceUntil('it is replaced', ({ tasks }) => tasks.some(({ successor }) => successor !== null));
 });
 
 test("a wrong clock shows on its node's card and in its terminal", async ({ swarm }) => {
