@@ -76,6 +76,7 @@ test('on a phone a button opens the preview', async ({ swarm }) => {
   const { page } = swarm;
   await page.setViewportSize({ width: 390, height: 844 });
   await swarm.open();
+  await page.getByRole('button', { name: 'Show the terminal' }).click();
   await page.locator('.xterm').first().click();
   await page.keyboard.type('docker service rm web');
   await page.getByRole('button', { name: 'Preview this command' }).click();

@@ -1,4 +1,4 @@
-/** Sessions that come and go: opens one from the address, a link or a file, and makes a link of the moment that is shown. */
+/** Opens sessions from the address, a link or a file, and creates a link to the moment that is shown. */
 import type { KeptOutcome, SessionSource } from '../../protocol/worker-messages.ts';
 import { usePanels } from '../state/panels.ts';
 import { addressWith, sessionInAddress } from '../state/requested-session.ts';
@@ -11,7 +11,7 @@ import { linkedView } from './requested-view.ts';
 /** Chats and mail cut longer addresses; browsers themselves take far longer ones. */
 export const longestLink = 16_000;
 
-/** Called once, before the page is on the line: the session of the address may have been opened already. */
+/** Called once before the page connects to the worker, which may already have opened the address's session. */
 export function startSharing(): void {
   onSession(({ failure, lens, marks, kept }) => {
     if (marks) takeBookmarks(marks);
@@ -26,7 +26,7 @@ export function startSharing(): void {
   });
 }
 
-/** The world that was here before goes on, or what the address asks for takes its place. */
+/** Resumes the autosaved cluster, or falls back to what the address asks for. */
 function noteKept(kept: KeptOutcome): void {
   usePanels.getState().set({ kept });
   if (kept.is === 'here') takeBookmarks(kept.view.marks ?? []);
@@ -42,13 +42,13 @@ export function beginLessonOfAddress(): void {
   if (lesson) usePanels.getState().set({ lesson, sheet: 'lesson', sheetUp: true });
 }
 
-/** Plays a session to its moment. True: it is shown now; else the dialog says why not. */
+/** Replays a session. Returns true if it is shown; otherwise the dialog explains why not. */
 export async function openSession(moment: SessionSource): Promise<boolean> {
   const { failure, kept } = await call<'open'>({ call: 'open', moment });
   return failure === null && (kept === undefined || kept.is === 'here');
 }
 
-/** The moment that is shown, to be handed on. */
+/** Returns the moment that is shown in shareable form. */
 export interface Shared {
   address: string;
   file: string;

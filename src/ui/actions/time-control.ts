@@ -1,4 +1,4 @@
-/** What the transport's buttons and keys do to virtual time. */
+/** Controls virtual time for the scrubber's buttons and the keyboard. */
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { LookTarget, Pace, PaceChange } from '../../protocol/worker-messages.ts';
 import { readSetting, writeSetting } from '../state/panels.ts';
@@ -23,7 +23,7 @@ export function setSpeed(speed: number): void {
 
 const paceSetting = 'swarmscope.pace-off';
 
-/** Turns one of the changes that the pace makes by itself on or off, and remembers it. */
+/** Turns one kind of automatic speed change on or off, and remembers the choice. */
 export function setPace(change: PaceChange, on: boolean): void {
   const pace = { ...wantedTime(useWorld.getState()).pace, [change]: on };
   const off = (Object.keys(pace) as PaceChange[]).filter((one) => !pace[one]);
@@ -31,7 +31,7 @@ export function setPace(change: PaceChange, on: boolean): void {
   askTime({ pace });
 }
 
-/** What was turned off the last time stays off. */
+/** Restores the automatic speed changes that the user turned off earlier. */
 export function startPace(): void {
   const off = (readSetting(paceSetting) ?? '').split(' ');
   if (off[0] === '') return;
@@ -39,24 +39,24 @@ export function startPace(): void {
   askTime({ pace: Object.fromEntries(Object.keys(pace).map((change) => [change, !off.includes(change)])) as Pace });
 }
 
-/** To the next event and no further; a playing world is paused first. */
+/** Pauses and steps to the next event. */
 export async function stepToNextEvent(): Promise<TraceEvent | null> {
   if (wantedTime(useWorld.getState()).playing) setPlaying(false);
   const { event } = await call<'step'>({ call: 'step' });
   return event;
 }
 
-/** Shows another moment of the world. Time stands still there; acting there begins a branch. */
+/** Shows another moment, paused. Acting there starts a branch. */
 export async function lookAt(target: LookTarget): Promise<Micros> {
   const { at } = await call<'look'>({ call: 'look', target });
   return at;
 }
 
-/** Where the hand that scrubs is now, while the moment asked for before is still being made. */
+/** The latest scrub target, while an earlier one is still being computed. */
 let scrubbed: Micros | null = null;
 let isScrubbing = false;
 
-/** Follows a hand along the timeline: the moments it passes while one is being made are left out. */
+/** Follows the scrubber, skipping the positions that it passes while one is being computed. */
 export async function scrubTo(at: Micros): Promise<void> {
   scrubbed = Math.max(0, Math.round(at));
   if (isScrubbing) return;
@@ -72,7 +72,7 @@ export async function scrubTo(at: Micros): Promise<void> {
   }
 }
 
-/** Back to the newest moment, where time goes on. */
+/** Returns to the newest moment. */
 export async function lookNow(): Promise<void> {
   await lookAt('now');
 }
@@ -82,7 +82,7 @@ export async function showBranch(id: number): Promise<void> {
   await call<'branch'>({ call: 'branch', id });
 }
 
-/** From now on time stops at these conditions. Throws with the worker's words when one is none. */
+/** Sets the conditions at which time stops. Throws the worker's message for an invalid one. */
 export async function stopAt(conditions: readonly string[]): Promise<void> {
   await call<'stop-at'>({ call: 'stop-at', conditions: [...conditions] });
   useWorld.getState().setStops(conditions);
@@ -93,7 +93,7 @@ const stops = [-3, -2, -1, 0, 1, 2]
   .flatMap((power) => [1, 2, 5].map((digit) => Number((digit * 10 ** power).toPrecision(1))))
   .concat(maxSpeed);
 
-/** To the next stop. */
+/** Changes to the next faster or slower speed. */
 export function changeSpeed(direction: 1 | -1): void {
   setSpeed(neighbourSpeed(wantedTime(useWorld.getState()).speed, direction));
 }

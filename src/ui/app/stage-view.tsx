@@ -41,10 +41,10 @@ export function StageView() {
     if (!afterPicture) return;
     let leave = (): void => {};
     let gone = false;
-    const fetched = retrying(() => import('../views/canvas/lens-switch.ts')).then(({ LensSwitch }) => {
+    const fetched = retrying(() => import('../views/canvas/view-transition.ts')).then(({ ViewTransition }) => {
       if (gone || !over.current || !content.current) return;
-      const lenses = new LensSwitch(over.current, content.current);
-      leave = () => lenses.dispose();
+      const transition = new ViewTransition(over.current, content.current);
+      leave = () => transition.dispose();
     });
     // The transition is optional: without it, views switch at once.
     fetched.catch(() => {});

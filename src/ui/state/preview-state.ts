@@ -1,11 +1,11 @@
-/** What a command that stands at a prompt would do, while it is being looked at; and at which prompts there is such a command. */
+/** The preview of a typed command, and the terminals in which one is offered. */
 import { create } from 'zustand';
 import type { Preview } from '../../protocol/preview.ts';
 import { onCommandRun, onPreview } from './worker-client.ts';
 
 interface Previews {
   preview: Preview | null;
-  /** Hosts at whose prompt a line stands that takes something away. */
+  /** The hosts that have a destructive command at their prompt. */
   destructive: ReadonlySet<string>;
 }
 
@@ -23,14 +23,14 @@ export function startPreviews(): void {
   });
 }
 
-/** Says whether there was one. */
+/** Closes the preview. Returns true if there was one. */
 export function clearPreview(): boolean {
   if (usePreview.getState().preview === null) return false;
   usePreview.setState({ preview: null });
   return true;
 }
 
-/** Another world. */
+/** Resets the state for another cluster. */
 export function forgetPreviews(): void {
   usePreview.setState({ preview: null, destructive: new Set() });
 }

@@ -1,21 +1,21 @@
 /**
- * In the place of a machine's title while its agent misses heartbeats: how long until the swarm counts it as Down, with a pip for each heartbeat
- * period of its grace, hollow when it has passed. `swarmkit: manager/dispatcher/dispatcher.go`: three periods, twice as many after a change of
- * leaders.
+ * Draws the time until a silent node is marked Down, in place of its title, with one pip per heartbeat period. The grace is three
+ * periods, and twice that after a change of leader.
+ * Source: `swarmkit: manager/dispatcher/dispatcher.go`.
  */
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { MachineMark } from './scene.ts';
 import { type Brush, drawText, type StageLook } from './stage-look.ts';
 
-/** As wide as the words become. */
+/** The widest text that the countdown can have. */
 export const WIDEST_COUNTDOWN = t`Down in 00 s`;
-/** Where there is less room. */
+/** The countdown for narrow nodes. */
 export const SHORT_COUNTDOWN = '00 s';
 
-/** Draws it; `x`, `y`: the machine's corner. Returns the virtual time until it says something else. */
+/** Draws the countdown of the node whose corner is at `x`, `y`. Returns the virtual time until its text changes. */
 export function drawCountdown(
-  brush: Brush,
+  ctx: Brush,
   { title, facts: { silence } }: MachineMark,
   x: number,
   y: number,
@@ -30,8 +30,8 @@ export function drawCountdown(
   if (title.text) {
     const seconds = Math.ceil(left / 1e6);
     const words = title.text === SHORT_COUNTDOWN ? `${seconds} s` : t`Down in ${seconds} s`;
-    drawText(brush, words, right, base, { size: title.size, weight: 700, color: palette.t1, align: 'right' });
-    end -= brush.measureText(words).width + title.size * 0.35;
+    drawText(ctx, words, right, base, { size: title.size, weight: 700, color: palette.t1, align: 'right' });
+    end -= ctx.measureText(words).width + title.size * 0.35;
   }
   const gap = periods > 3 ? 1 : 2;
   const width = Math.max(2, Math.round((title.size * 1.1) / periods) - gap);
@@ -39,8 +39,8 @@ export function drawCountdown(
   const passed = Math.floor(((now - heardAt) / (downAt - heardAt)) * periods);
   for (let pip = 0; pip < periods; pip++) {
     const from = Math.round(end) - (periods - pip) * (width + gap);
-    brush.fillStyle = pip < passed ? palette.line2 : palette.t1;
-    brush.fillRect(from, Math.round(base) - height, width, height);
+    ctx.fillStyle = pip < passed ? palette.line2 : palette.t1;
+    ctx.fillRect(from, Math.round(base) - height, width, height);
   }
   return left % 1e6 || 1e6;
 }

@@ -1,6 +1,6 @@
 /**
- * One machine: hexagon (manager) or rounded rectangle (worker, or no swarm). Outline says its standing: double and crowned = leader, dashed
- * = candidate, hatched with a cross = the swarm holds it for down, dotted = its host has no power. A cut cable shows as a gap.
+ * Draws a node: a hexagon for a manager, otherwise a rounded rectangle. The outline is double for the leader, dashed for a candidate,
+ * dotted without power and open where it is disconnected. A node that is marked Down is hatched.
  */
 import { drawCross, drawCrown, drawPower, drawScissors } from './draw-glyphs.ts';
 import { drawHolding } from './draw-holding.ts';
@@ -8,7 +8,7 @@ import { drawTask, drawWords } from './draw-task.ts';
 import type { MachineMark, TaskMark } from './scene.ts';
 import { type Brush, drawText, forgetFont, type StageLook } from './stage-look.ts';
 
-/** How strongly each part is drawn: 1, or less when it is not in the story. */
+/** The opacity of each part: 1, or less while something else is selected. */
 export interface Emphasis {
   machine(mark: MachineMark): number;
   task(mark: TaskMark): number;
@@ -16,7 +16,7 @@ export interface Emphasis {
 
 /** Draws a machine with its upper left corner at `x`, `y` and the size `w`, `h`, all in screen pixels. */
 export function drawMachine(
-  brush: Brush,
+  ctx: Brush,
   mark: MachineMark,
   x: number,
   y: number,
@@ -26,21 +26,21 @@ export function drawMachine(
   emphasis: Emphasis,
 ): void {
   const strength = emphasis.machine(mark);
-  brush.globalAlpha = strength;
-  drawOutline(brush, mark, x, y, w, h, look);
-  drawHeader(brush, mark, x, y, look);
-  if (mark.foot) drawFoot(brush, mark, x, y, look);
-  for (const holding of mark.holdings) drawHolding(brush, holding, x, y, look);
-  for (const group of mark.groups) drawGroupLabel(brush, x, y, group, look);
+  ctx.globalAlpha = strength;
+  drawOutline(ctx, mark, x, y, w, h, look);
+  drawHeader(ctx, mark, x, y, look);
+  if (mark.foot) drawFoot(ctx, mark, x, y, look);
+  for (const holding of mark.holdings) drawHolding(ctx, holding, x, y, look);
+  for (const group of mark.groups) drawGroupLabel(ctx, x, y, group, look);
   for (const task of tasksOf(mark)) {
-    brush.globalAlpha = emphasis.task(task);
-    drawTask(brush, task, x, y, look);
+    ctx.globalAlpha = emphasis.task(task);
+    drawTask(ctx, task, x, y, look);
   }
   for (const words of mark.words) {
-    brush.globalAlpha = strength;
-    drawWords(brush, words, x, y, Math.max(12, Math.round((mark.tasks[0]!.box.w / 48) * 13)), look);
+    ctx.globalAlpha = strength;
+    drawWords(ctx, words, x, y, Math.max(12, Math.round((mark.tasks[0]!.box.w / 48) * 13)), look);
   }
-  brush.globalAlpha = 1;
+  ctx.globalAlpha = 1;
 }
 
 function* tasksOf(mark: MachineMark): Iterable<TaskMark> {
@@ -50,7 +50,7 @@ function* tasksOf(mark: MachineMark): Iterable<TaskMark> {
 
 /** The path of a machine's outline, `inset` pixels within its box. */
 export function tracePath(
-  brush: Brush,
+  ctx: Brush,
   mark: Pick<MachineMark, 'shape' | 'point' | 'level'>,
   x: number,
   y: number,
@@ -58,142 +58,126 @@ export function tracePath(
   h: number,
   inset: number,
 ): void {
-  brush.beginPath();
+  ctx.beginPath();
   if (mark.shape === 'rounded') {
     const radius = mark.level === 'card' ? 12 : mark.level === 'cell' ? 7 : 3;
-    brush.roundRect(x + inset, y + inset, w - 2 * inset, h - 2 * inset, Math.max(0, radius - inset));
+    ctx.roundRect(x + inset, y + inset, w - 2 * inset, h - 2 * inset, Math.max(0, radius - inset));
     return;
   }
   const [left, right, top, foot] = [x + inset * 1.15, x + w - inset * 1.15, y + inset, y + h - inset];
   const point = mark.point * (1 - (2 * inset) / Math.max(1, h)) + inset * 0.35;
-  brush.moveTo(left + point, top);
-  brush.lineTo(right - point, top);
-  brush.lineTo(right, (top + foot) / 2);
-  brush.lineTo(right - point, foot);
-  brush.lineTo(left + point, foot);
-  brush.lineTo(left, (top + foot) / 2);
-  brush.closePath();
+  ctx.moveTo(left + point, top);
+  ctx.lineTo(right - point, top);
+  ctx.lineTo(right, (top + foot) / 2);
+  ctx.lineTo(right - point, foot);
+  ctx.lineTo(left + point, foot);
+  ctx.lineTo(left, (top + foot) / 2);
+  ctx.closePath();
 }
 
-function drawOutline(
-  brush: Brush,
-  mark: MachineMark,
-  x: number,
-  y: number,
-  w: number,
-  h: number,
-  look: StageLook,
-): void {
+function drawOutline(ctx: Brush, mark: MachineMark, x: number, y: number, w: number, h: number, look: StageLook): void {
   const { facts } = mark;
   const { palette } = look;
   const small = mark.level === 'dot';
-  tracePath(brush, mark, x, y, w, h, 0.75);
-  brush.fillStyle = facts.power && facts.role !== null ? palette.node : palette.stage;
-  brush.fill();
+  tracePath(ctx, mark, x, y, w, h, 0.75);
+  ctx.fillStyle = facts.power && facts.role !== null ? palette.node : palette.stage;
+  ctx.fill();
   if (facts.down) {
-    brush.fillStyle = look.hatch;
-    brush.fill();
-    clearWithin(brush, mark, x, y, w, h, look);
+    ctx.fillStyle = look.hatch;
+    ctx.fill();
+    clearWithin(ctx, mark, x, y, w, h, look);
   }
-  tracePath(brush, mark, x, y, w, h, 0.75);
-  brush.lineJoin = 'miter';
-  if (facts.down) stroke(brush, palette.ghost, 1.5, small ? [2, 2] : [5, 4]);
-  else if (!facts.power) stroke(brush, palette.ghost, 1.5, small ? [1, 2] : [2, 4]);
-  else if (facts.leads) stroke(brush, palette.t1, small ? 1.5 : 2, []);
-  else if (facts.candidate) stroke(brush, palette.t1, small ? 1.5 : 2.5, small ? [3, 2] : [8, 5]);
-  else if (facts.role === null) stroke(brush, palette.line2, 1, [2, 3]);
-  else stroke(brush, palette.nodeEdge, small ? 1 : 1.5, []);
+  tracePath(ctx, mark, x, y, w, h, 0.75);
+  ctx.lineJoin = 'miter';
+  if (facts.down) stroke(ctx, palette.ghost, 1.5, small ? [2, 2] : [5, 4]);
+  else if (!facts.power) stroke(ctx, palette.ghost, 1.5, small ? [1, 2] : [2, 4]);
+  else if (facts.leads) stroke(ctx, palette.t1, small ? 1.5 : 2, []);
+  else if (facts.candidate) stroke(ctx, palette.t1, small ? 1.5 : 2.5, small ? [3, 2] : [8, 5]);
+  else if (facts.role === null) stroke(ctx, palette.line2, 1, [2, 3]);
+  else stroke(ctx, palette.nodeEdge, small ? 1 : 1.5, []);
   if (facts.leads && !small) {
-    // Where it is tight inside, the second line goes around.
+    // In a tight node the second line goes outside.
     const roomy = mark.level === 'card' && w >= 160;
-    tracePath(brush, mark, x, y, w, h, roomy ? 5.5 : -2.75);
-    stroke(brush, palette.t1, 1, []);
+    tracePath(ctx, mark, x, y, w, h, roomy ? 5.5 : -2.75);
+    stroke(ctx, palette.t1, 1, []);
   }
-  drawCable(brush, mark, x, y, w, h, look);
+  drawCable(ctx, mark, x, y, w, h, look);
 }
 
-function stroke(brush: Brush, color: string, width: number, dash: number[]): void {
-  brush.setLineDash(dash);
-  brush.strokeStyle = color;
-  brush.lineWidth = width;
-  brush.stroke();
-  brush.setLineDash([]);
+function stroke(ctx: Brush, color: string, width: number, dash: number[]): void {
+  ctx.setLineDash(dash);
+  ctx.strokeStyle = color;
+  ctx.lineWidth = width;
+  ctx.stroke();
+  ctx.setLineDash([]);
 }
 
 /** Text and squares stand on plain ground, the hatch only around them. */
-function clearWithin(
-  brush: Brush,
-  mark: MachineMark,
-  x: number,
-  y: number,
-  w: number,
-  h: number,
-  look: StageLook,
-): void {
-  brush.fillStyle = look.palette.stage;
+function clearWithin(ctx: Brush, mark: MachineMark, x: number, y: number, w: number, h: number, look: StageLook): void {
+  ctx.fillStyle = look.palette.stage;
   if (mark.level === 'dot') return;
   const margin = mark.level === 'card' ? (w < 150 ? 5 : 9) : 4;
   const left = mark.shape === 'hexagon' ? Math.max(margin, mark.point * 0.75) : margin;
   if (mark.level !== 'card') {
-    brush.fillRect(x + left, y + 3, w - 2 * left, h - 6);
+    ctx.fillRect(x + left, y + 3, w - 2 * left, h - 6);
     return;
   }
   const header = mark.nameAt.y + 6;
   const hasFoot = mark.foot !== null || mark.holdings.length > 0;
-  brush.fillRect(x + left, y + margin, w - 2 * left, header - margin);
+  ctx.fillRect(x + left, y + margin, w - 2 * left, header - margin);
   if (mark.tasks.length === 0 && mark.groups.length === 0 && !hasFoot) return;
   const foot = hasFoot ? h - margin : Math.max(...mark.tasks.map(({ box }) => box.y + box.h), 0) + 8;
   const bottom = mark.words.length > 0 && !hasFoot ? Math.max(...mark.words.map((words) => words.y)) + 7 : foot;
-  brush.fillRect(x + left, y + header + 5, w - 2 * left, Math.min(h - margin, Math.max(bottom, foot)) - header - 5);
+  ctx.fillRect(x + left, y + header + 5, w - 2 * left, Math.min(h - margin, Math.max(bottom, foot)) - header - 5);
 }
 
-/** The plug on the edge that faces the network; when it is out, the edge is open and the plug lies beside it. */
-function drawCable(brush: Brush, mark: MachineMark, x: number, y: number, w: number, h: number, look: StageLook): void {
+/** Draws a disconnected node's outline as open on the side that faces the network. */
+function drawCable(ctx: Brush, mark: MachineMark, x: number, y: number, w: number, h: number, look: StageLook): void {
   const { palette } = look;
   if (mark.facts.cable) return;
   // The network is below the managers and above the workers.
   const socket = { x: x + Math.round(w / 2), y: mark.shape === 'hexagon' ? y + h : y };
   const gap = mark.level === 'dot' ? 6 : 22;
   const size = mark.level === 'dot' ? 3 : 6;
-  brush.fillStyle = palette.stage;
-  brush.fillRect(socket.x - gap / 2, socket.y - 4, gap, 8);
-  brush.strokeStyle = palette.t1;
-  brush.lineWidth = mark.level === 'dot' ? 1.2 : 2;
-  brush.beginPath();
+  ctx.fillStyle = palette.stage;
+  ctx.fillRect(socket.x - gap / 2, socket.y - 4, gap, 8);
+  ctx.strokeStyle = palette.t1;
+  ctx.lineWidth = mark.level === 'dot' ? 1.2 : 2;
+  ctx.beginPath();
   for (const end of [-1, 1]) {
-    brush.moveTo(socket.x + (end * gap) / 2 - size * 0.4, socket.y + size);
-    brush.lineTo(socket.x + (end * gap) / 2 + size * 0.4, socket.y - size);
+    ctx.moveTo(socket.x + (end * gap) / 2 - size * 0.4, socket.y + size);
+    ctx.lineTo(socket.x + (end * gap) / 2 + size * 0.4, socket.y - size);
   }
-  brush.stroke();
-  if (mark.level === 'card') drawScissors(brush, socket.x, socket.y, 13, palette.t1);
+  ctx.stroke();
+  if (mark.level === 'card') drawScissors(ctx, socket.x, socket.y, 13, palette.t1);
 }
 
-function drawHeader(brush: Brush, mark: MachineMark, x: number, y: number, look: StageLook): void {
+function drawHeader(ctx: Brush, mark: MachineMark, x: number, y: number, look: StageLook): void {
   const { palette } = look;
   const dead = mark.facts.down || !mark.facts.power;
-  drawText(brush, mark.nameText, x + mark.nameAt.x, y + mark.nameAt.y, {
+  drawText(ctx, mark.nameText, x + mark.nameAt.x, y + mark.nameAt.y, {
     size: mark.nameSize,
     weight: 700,
     color: dead ? palette.t2 : palette.t1,
   });
   const { title } = mark;
-  // A countdown moves.
+  // The countdown is drawn on the upper canvas.
   if (!title || title.glyph === 'pips') return;
   const right = x + title.at.x;
   const base = y + title.at.y;
-  drawText(brush, title.text, right, base, {
+  drawText(ctx, title.text, right, base, {
     size: title.size,
     weight: title.strong ? 700 : 400,
     color: title.strong ? palette.t1 : palette.t3,
     align: 'right',
   });
   if (title.glyph === null) return;
-  const width = title.text ? brush.measureText(title.text).width + title.size * 0.85 : title.size * 0.5;
+  const width = title.text ? ctx.measureText(title.text).width + title.size * 0.85 : title.size * 0.5;
   const cy = base - title.size * 0.33;
-  if (title.glyph === 'crown') drawCrown(brush, right - width, cy, title.size * 1.05, palette.t1);
-  else if (title.glyph === 'cross') drawCross(brush, right - width, cy, title.size * 0.72, palette.t1, null, 2.5);
+  if (title.glyph === 'crown') drawCrown(ctx, right - width, cy, title.size * 1.05, palette.t1);
+  else if (title.glyph === 'cross') drawCross(ctx, right - width, cy, title.size * 0.72, palette.t1, null, 2.5);
   else {
-    drawText(brush, '?', right - width, base, {
+    drawText(ctx, '?', right - width, base, {
       size: title.size * 1.1,
       weight: 750,
       color: palette.t1,
@@ -202,27 +186,21 @@ function drawHeader(brush: Brush, mark: MachineMark, x: number, y: number, look:
   }
 }
 
-function drawFoot(brush: Brush, mark: MachineMark, x: number, y: number, look: StageLook): void {
+function drawFoot(ctx: Brush, mark: MachineMark, x: number, y: number, look: StageLook): void {
   const foot = mark.foot!;
   let left = x + foot.at.x;
   const base = y + foot.at.y;
   if (!mark.facts.power) {
-    drawPower(brush, left + foot.size * 0.45, base - foot.size * 0.35, foot.size * 0.9, look.palette.t1);
+    drawPower(ctx, left + foot.size * 0.45, base - foot.size * 0.35, foot.size * 0.9, look.palette.t1);
     left += foot.size * 1.25;
   }
-  drawText(brush, foot.text, left, base, { size: foot.size, color: look.palette.t2 });
+  drawText(ctx, foot.text, left, base, { size: foot.size, color: look.palette.t2 });
 }
 
-function drawGroupLabel(
-  brush: Brush,
-  x: number,
-  y: number,
-  group: MachineMark['groups'][number],
-  look: StageLook,
-): void {
+function drawGroupLabel(ctx: Brush, x: number, y: number, group: MachineMark['groups'][number], look: StageLook): void {
   if (!group.label) return;
   const size = Math.min(14, Math.max(12, group.box.h * 0.6));
-  drawText(brush, group.label, x + group.box.x, y + group.box.y + group.dot * 0.4 + size * 0.35, {
+  drawText(ctx, group.label, x + group.box.x, y + group.box.y + group.dot * 0.4 + size * 0.35, {
     size,
     weight: 650,
     color: look.palette.t1,
@@ -230,9 +208,9 @@ function drawGroupLabel(
 }
 
 /** Restores what a clip or a transform may have left. */
-export function resetBrush(brush: Brush): void {
-  brush.globalAlpha = 1;
-  brush.setLineDash([]);
-  brush.textBaseline = 'alphabetic';
-  forgetFont(brush);
+export function resetContext(ctx: Brush): void {
+  ctx.globalAlpha = 1;
+  ctx.setLineDash([]);
+  ctx.textBaseline = 'alphabetic';
+  forgetFont(ctx);
 }

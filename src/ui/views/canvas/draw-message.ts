@@ -1,6 +1,6 @@
 /**
- * Messages: their shapes (kept as small bitmaps, drawn once per kind, colour and density), the lane they fly on, the cross and the ghost
- * of a lost one, and the numbered steps that stand for flight when motion is reduced.
+ * Draws messages: their shapes (cached as bitmaps), their lanes, the mark of a lost one, and the numbered steps that replace the
+ * flight when motion is reduced.
  */
 
 import type { MessageShape } from '../../narration/message-shapes.ts';
@@ -10,7 +10,7 @@ import type { FlightState } from './flights.ts';
 import { pointAt, type Route } from './routes.ts';
 import { type Brush, drawText, fontOf, type Pen, type ShapeInk, type StageLook } from './stage-look.ts';
 
-/** Bitmaps of shapes, found by the shape's and the ink's own objects. Made anew with the theme and the density. */
+/** Caches bitmaps by shape and colour. A new theme or pixel density needs a new store. */
 export class ShapeStore {
   #bitmaps = new Map<MessageShape, Map<ShapeInk, Map<string, Bitmap>>>();
   #scale = 0;
@@ -23,7 +23,7 @@ export class ShapeStore {
   }
 
   /** Draws a shape centred on a point. */
-  draw(brush: Brush, shape: MessageShape, label: string, ink: ShapeInk, scale: number, x: number, y: number): void {
+  draw(ctx: Brush, shape: MessageShape, label: string, ink: ShapeInk, scale: number, x: number, y: number): void {
     if (scale !== this.#scale) {
       this.#bitmaps.clear();
       this.#scale = scale;
@@ -43,7 +43,7 @@ export class ShapeStore {
       bitmap = this.#make(shape, label, ink, scale);
       byLabel.set(label, bitmap);
     }
-    brush.drawImage(bitmap.image, x - bitmap.half, y - bitmap.half, bitmap.side, bitmap.side);
+    ctx.drawImage(bitmap.image, x - bitmap.half, y - bitmap.half, bitmap.side, bitmap.side);
   }
 
   #make(shape: MessageShape, label: string, ink: ShapeInk, scale: number): Bitmap {
@@ -54,7 +54,7 @@ export class ShapeStore {
     pen.scale(this.#density, this.#density);
     pen.translate(half, half);
     paintShape(pen, shape, label, ink, scale, this.#look.palette.stage);
-    // Drawn from a canvas, every single time would first take a picture of it.
+    // A bitmap is faster to draw than a canvas, which is copied every time.
     return { image: canvas.transferToImageBitmap(), half, side: side / this.#density };
   }
 }
@@ -217,7 +217,7 @@ function centred(pen: Pen, text: string, size: number, color: string, y: number)
 }
 
 /** Traces a lane, from `from` to `to` (shares of the way). */
-export function traceRoute(brush: Brush, route: Route, from = 0, to = 1): void {
+export function traceRoute(ctx: Brush, route: Route, from = 0, to = 1): void {
   const [low, high] = [from * route.total, to * route.total];
   let drawing = false;
   for (let index = 0; index < route.points.length; index++) {
@@ -225,21 +225,21 @@ export function traceRoute(brush: Brush, route: Route, from = 0, to = 1): void {
     if (length < low || length > high) continue;
     if (!drawing) {
       const start = pointAt(route, from);
-      brush.moveTo(start.x, start.y);
+      ctx.moveTo(start.x, start.y);
       drawing = true;
     }
-    brush.lineTo(route.points[index]!.x, route.points[index]!.y);
+    ctx.lineTo(route.points[index]!.x, route.points[index]!.y);
   }
   const end = pointAt(route, to);
   if (!drawing) {
     const start = pointAt(route, from);
-    brush.moveTo(start.x, start.y);
+    ctx.moveTo(start.x, start.y);
   }
-  brush.lineTo(end.x, end.y);
+  ctx.lineTo(end.x, end.y);
 }
 
 export interface MessageBrush {
-  brush: Brush;
+  ctx: Brush;
   look: StageLook;
   shapes: ShapeStore;
   scale: number;
@@ -248,7 +248,7 @@ export interface MessageBrush {
 
 /** Draws one message in its state of flight on a route in screen pixels. */
 export function drawFlight(
-  { brush, look, shapes, scale, reducedMotion }: MessageBrush,
+  { ctx, look, shapes, scale, reducedMotion }: MessageBrush,
   shape: MessageShape,
   label: string,
   ink: ShapeInk,
@@ -258,39 +258,39 @@ export function drawFlight(
 ): void {
   if (state.phase === 'flying') {
     if (reducedMotion) {
-      drawSteps(brush, look, shapes, shape, label, ink, route, state.share, scale, strength);
+      drawSteps(ctx, look, shapes, shape, label, ink, route, state.share, scale, strength);
       return;
     }
     const at = pointAt(route, state.share);
-    brush.globalAlpha = strength * state.pale;
-    shapes.draw(brush, shape, label, ink, scale, at.x, at.y);
+    ctx.globalAlpha = strength * state.pale;
+    shapes.draw(ctx, shape, label, ink, scale, at.x, at.y);
   } else if (state.phase === 'streak') {
-    brush.globalAlpha = strength * state.strength * (shape.quiet ? 0.55 : 0.9);
-    brush.strokeStyle = look.palette.t2;
-    brush.lineWidth = shape.quiet ? 1 : 1.6;
-    brush.setLineDash([]);
-    brush.beginPath();
-    traceRoute(brush, route);
-    brush.stroke();
+    ctx.globalAlpha = strength * state.strength * (shape.quiet ? 0.55 : 0.9);
+    ctx.strokeStyle = look.palette.t2;
+    ctx.lineWidth = shape.quiet ? 1 : 1.6;
+    ctx.setLineDash([]);
+    ctx.beginPath();
+    traceRoute(ctx, route);
+    ctx.stroke();
     const at = pointAt(route, 0.86);
-    shapes.draw(brush, shape, label, ink, scale, at.x, at.y);
+    shapes.draw(ctx, shape, label, ink, scale, at.x, at.y);
   } else if (state.phase === 'lost') {
     const at = pointAt(route, state.share);
     const left = state.strength;
-    brush.globalAlpha = strength * left * 0.8;
-    brush.strokeStyle = look.palette.line2;
-    brush.lineWidth = 1;
-    brush.setLineDash([2, 5]);
-    brush.beginPath();
-    traceRoute(brush, route, state.share, 1);
-    brush.stroke();
-    brush.setLineDash([]);
-    brush.globalAlpha = strength * left * 0.5;
-    shapes.draw(brush, shape, label, ink, scale, at.x, at.y);
-    brush.globalAlpha = strength * left;
-    drawCross(brush, at.x, at.y, Math.max(9, shape.size * scale * 0.9), look.palette.t1, look.palette.stage, 2.6);
+    ctx.globalAlpha = strength * left * 0.8;
+    ctx.strokeStyle = look.palette.line2;
+    ctx.lineWidth = 1;
+    ctx.setLineDash([2, 5]);
+    ctx.beginPath();
+    traceRoute(ctx, route, state.share, 1);
+    ctx.stroke();
+    ctx.setLineDash([]);
+    ctx.globalAlpha = strength * left * 0.5;
+    shapes.draw(ctx, shape, label, ink, scale, at.x, at.y);
+    ctx.globalAlpha = strength * left;
+    drawCross(ctx, at.x, at.y, Math.max(9, shape.size * scale * 0.9), look.palette.t1, look.palette.stage, 2.6);
   }
-  brush.globalAlpha = 1;
+  ctx.globalAlpha = 1;
 }
 
 /** To the left of the direction of travel, so that the numbers of both directions stand apart. */
@@ -300,7 +300,7 @@ function besideLane({ x, y, angle }: Point & { angle: number }): Point {
 
 /** Three numbered places on the way; the message stands at one of them. */
 function drawSteps(
-  brush: Brush,
+  ctx: Brush,
   look: StageLook,
   shapes: ShapeStore,
   shape: MessageShape,
@@ -312,26 +312,26 @@ function drawSteps(
   strength: number,
 ): void {
   const step = Math.min(2, Math.floor(share * 3));
-  brush.globalAlpha = strength;
+  ctx.globalAlpha = strength;
   for (let index = 0; index < 3; index++) {
     const at = besideLane(pointAt(route, [0.16, 0.5, 0.84][index]!));
     if (index === step) {
-      shapes.draw(brush, shape, label, ink, scale, at.x, at.y);
+      shapes.draw(ctx, shape, label, ink, scale, at.x, at.y);
       continue;
     }
-    brush.beginPath();
-    brush.arc(at.x, at.y, 7, 0, Math.PI * 2);
-    brush.fillStyle = look.palette.stage;
-    brush.fill();
-    brush.strokeStyle = look.palette.line2;
-    brush.lineWidth = 1;
-    brush.stroke();
-    drawText(brush, String(index + 1), at.x, at.y + 4.2, {
+    ctx.beginPath();
+    ctx.arc(at.x, at.y, 7, 0, Math.PI * 2);
+    ctx.fillStyle = look.palette.stage;
+    ctx.fill();
+    ctx.strokeStyle = look.palette.line2;
+    ctx.lineWidth = 1;
+    ctx.stroke();
+    drawText(ctx, String(index + 1), at.x, at.y + 4.2, {
       size: 12,
       weight: 650,
       color: look.palette.t2,
       align: 'center',
     });
   }
-  brush.globalAlpha = 1;
+  ctx.globalAlpha = 1;
 }

@@ -7,7 +7,7 @@ import { type Brush, drawText, type StageLook } from './stage-look.ts';
 
 /** Draws an open box with the first few tasks, and their total above it. */
 export function drawTray(
-  brush: Brush,
+  ctx: Brush,
   tray: TrayMark,
   x: number,
   y: number,
@@ -20,23 +20,23 @@ export function drawTray(
   const left = Math.round(x) + 0.5;
   const right = Math.round(x + w) - 0.5;
   const foot = Math.round(y + h) + 1.5;
-  brush.strokeStyle = palette.t1;
-  brush.lineWidth = 1.5;
-  brush.setLineDash([]);
+  ctx.strokeStyle = palette.t1;
+  ctx.lineWidth = 1.5;
+  ctx.setLineDash([]);
   const wall = Math.min(14, h * 0.4);
-  brush.beginPath();
-  brush.moveTo(left, foot - wall);
-  brush.lineTo(left, foot);
-  brush.lineTo(right, foot);
-  brush.lineTo(right, foot - wall);
-  brush.stroke();
+  ctx.beginPath();
+  ctx.moveTo(left, foot - wall);
+  ctx.lineTo(left, foot);
+  ctx.lineTo(right, foot);
+  ctx.lineTo(right, foot - wall);
+  ctx.stroke();
   for (const task of tray.tasks) {
-    brush.globalAlpha = emphasis.task(task);
-    drawTask(brush, task, x, y, look);
+    ctx.globalAlpha = emphasis.task(task);
+    drawTask(ctx, task, x, y, look);
   }
-  brush.globalAlpha = 1;
+  ctx.globalAlpha = 1;
   const style = { size: 12, weight: 650, color: palette.t1, align: 'center', halo: palette.stage } as const;
   // The gap between two managers has room for one word, so the number goes above it.
-  drawText(brush, t`pending`, x + w / 2, y - 3, style);
-  if (tray.more > 0) drawText(brush, String(tray.total), x + w / 2, y - 16, style);
+  drawText(ctx, t`pending`, x + w / 2, y - 3, style);
+  if (tray.more > 0) drawText(ctx, String(tray.total), x + w / 2, y - 16, style);
 }

@@ -1,7 +1,7 @@
 /**
- * What the selected thing puts in the foreground. A selected service: its squares and the nodes they are on stay, the
- * rest is dimmed to half. A selected machine that lives: squares elsewhere are dimmed; machines, timers and messages are not, because
- * the story may be there. A dead machine dims nothing (its story goes on elsewhere), nor does a task.
+ * Decides what to dim while something is selected. A service keeps its tasks and their nodes opaque. A live node dims the tasks
+ * elsewhere, but no nodes, timers or messages. A task or a dead node dims nothing, because the effects of a failure show on the
+ * other nodes.
  */
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -13,15 +13,15 @@ const DIM = 0.5;
 
 export interface Selected {
   ref: ObjectRef;
-  /** Machine by name, if the thing is one (or a node on one). */
+  /** The host name, if a host or its node is selected. */
   machine: string | null;
-  /** That machine has power and is not held for down. */
+  /** That host has power and is not marked Down. */
   alive: boolean;
   service: string | null;
   task: string | null;
 }
 
-/** The selected thing in the stage's own words: nodes are machines, containers are their tasks. */
+/** Resolves a selection to what the map draws: a node to its host, a container to its task. */
 export function resolveSelection(snapshot: Snapshot, ref: ObjectRef | null): Selected | null {
   if (ref === null) return null;
   const { kind, id } = splitRef(ref);
@@ -31,7 +31,7 @@ export function resolveSelection(snapshot: Snapshot, ref: ObjectRef | null): Sel
     const machine = nodeWithId(snapshot, id)?.machine;
     return machine ? { ...none, ref: `machine:${machine}`, machine, alive: isAlive(snapshot, machine) } : none;
   }
-  // A thing that is gone puts nothing in the foreground.
+  // An object that no longer exists dims nothing.
   if (kind === 'service') return { ...none, service: serviceWithId(snapshot, id) ? id : null };
   if (kind === 'task') return { ...none, task: taskWithId(snapshot, id) ? id : null };
   if (kind === 'container') {
@@ -47,7 +47,7 @@ function isAlive(snapshot: Snapshot, name: string): boolean {
   return machineNamed(snapshot, name)?.power === true && nodeOfMachine(snapshot, name)?.state !== 'down';
 }
 
-/** How strongly to draw each thing. */
+/** Returns the opacity of each object. */
 export function emphasisOf(selected: Selected | null): Emphasis & { key: string } {
   const service = selected?.service ?? null;
   const machine = selected?.alive ? selected.machine : null;

@@ -1,8 +1,8 @@
 /**
- * Messages on their way, and for how long each is to be seen. A message moves evenly from `departs` to `arrives` in virtual time. One that
- * is over before an eye could see it (a millisecond of network at normal speed) leaves a streak on its lane for a moment of wall time;
- * one that is dropped leaves a cross and a ghost where it was lost, for one virtual second. Where such moments follow each other so fast
- * that they would flicker, a lane has one of each kind that stays lit, half as strong.
+ * Tracks messages in flight and how long each stays visible. A message moves evenly from `departs` to `arrives` in virtual time. One
+ * that is too fast to follow leaves a streak on its lane for a moment of wall time, and a dropped one leaves a cross for one virtual
+ * second. Streaks that would flicker are merged into one per lane and kind, which stays lit at half
+ * the opacity.
  */
 import type { Micros } from '../../../protocol/events.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
@@ -14,7 +14,7 @@ export const LOST_MICROS: Micros = 1_000_000;
 const SHORT_MS = 120;
 /** ... that fades within this time. */
 export const STREAK_MS = 220;
-/** Moments that follow each other within this time on the same lane are one that stays. */
+/** Streaks that follow each other within this time on one lane are merged. */
 export const STEADY_MS = 450;
 /** Enough to show that much is going on; more would only be noise. */
 const MOST_MOMENTS = 80;
@@ -61,7 +61,7 @@ export function flightState(flight: Flight, now: Micros, wall: number, rate: num
   return { phase: 'flying', share: shareAt(message, now), pale: flight.shape.quiet ? 0.6 : 1 };
 }
 
-/** Is it over before an eye could follow it? Nothing is while time stands. */
+/** Returns true if the flight is too short to follow. None is while time is paused. */
 function isFleeting({ departs, arrives, dropped }: MessageView, rate: number): boolean {
   const span = dropped ? LOST_MICROS : arrives - departs;
   return span / 1000 < SHORT_MS * rate;
@@ -76,14 +76,14 @@ function shareAt({ departs, arrives }: MessageView, at: Micros): number {
   return arrives > departs ? Math.max(0, Math.min(1, (at - departs) / (arrives - departs))) : 1;
 }
 
-/** Keeps the flights between pictures. */
+/** Holds the flights from one snapshot to the next. */
 export class Flights {
   readonly live = new Map<number, Flight>();
   #finished = new Set<number>();
   /** The fleeting ones by lane and kind. */
   #moments = new Map<string, Flight>();
 
-  /** Takes the messages of a new picture: new ones begin, known ones stay until they are over. */
+  /** Adds the new messages of a snapshot. Known ones stay until they have ended. */
   take(messages: readonly MessageView[], wall: number, rate: number): void {
     const present = new Set<number>();
     for (const message of messages) {

@@ -1,4 +1,4 @@
-/** What a lens is told when it draws: size, zoom, looks, and what is selected. One object per change, not per frame. */
+/** The inputs for painting the map: size, zoom, colours and selection. A new object is made per change, not per frame. */
 
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { View } from '../../state/geometry.ts';
@@ -18,17 +18,17 @@ export interface Frame {
   measure: Measure;
   emphasis: ReturnType<typeof emphasisOf>;
   selection: ObjectRef | null;
-  /** Several at once; empty while it is one or none. */
+  /** The multiple selection; empty while at most one object is selected. */
   picked: readonly ObjectRef[];
   hover: ObjectRef | null;
-  /** Where the keyboard is, when it is in the outline. */
+  /** The object that has the keyboard focus in the outline. */
   focus: ObjectRef | null;
   reducedMotion: boolean;
-  /** Virtual seconds per wall second; 0 while time stands. */
+  /** Virtual seconds per wall second; 0 while time is paused. */
   rate: number;
 }
 
-/** What a frame of the overlay leaves to do. */
+/** Tells the painter when the upper canvas needs its next frame. */
 export interface Moving {
   /** Something flies or fades: the next frame must come at once. */
   flying: boolean;
@@ -36,20 +36,20 @@ export interface Moving {
   timerMs: number | null;
 }
 
-/** Traces the outline of a thing, `away` pixels outside of it; false if it is not on the stage. */
+/** Traces an object's outline, `away` pixels outside it. Returns false if it is not on the map. */
 export type TraceThing = (ref: ObjectRef, away: number) => boolean;
 
-/** Selection, hover and focus as rings around things. */
-export function drawRings(brush: Brush, frame: Frame, trace: TraceThing): void {
+/** Draws rings around the selected, hovered and focused objects. */
+export function drawRings(ctx: Brush, frame: Frame, trace: TraceThing): void {
   const { palette } = frame.look;
   const ring = (ref: ObjectRef | null, width: number, color: string, offset: number, dash: number[]) => {
     if (ref === null || !trace(ref, offset + width / 2)) return;
-    brush.setLineDash(dash);
-    brush.lineWidth = width;
-    brush.strokeStyle = color;
-    brush.lineJoin = 'round';
-    brush.stroke();
-    brush.setLineDash([]);
+    ctx.setLineDash(dash);
+    ctx.lineWidth = width;
+    ctx.strokeStyle = color;
+    ctx.lineJoin = 'round';
+    ctx.stroke();
+    ctx.setLineDash([]);
   };
   if (frame.hover !== frame.selection) ring(frame.hover, 1.5, palette.t2, 2, []);
   for (const ref of frame.picked) if (ref !== frame.selection) ring(ref, 2.5, palette.t1, 2, []);
@@ -58,10 +58,10 @@ export function drawRings(brush: Brush, frame: Frame, trace: TraceThing): void {
 }
 
 /** A rounded box, `away` pixels outside of `box`. */
-export function traceBox(brush: Brush, box: Box, away: number): void {
+export function traceBox(ctx: Brush, box: Box, away: number): void {
   const radius = box.w > 120 ? 12 + away : Math.min(4 + away, box.w * 0.16 + 2);
-  brush.beginPath();
-  brush.roundRect(
+  ctx.beginPath();
+  ctx.roundRect(
     Math.round(box.x) - away,
     Math.round(box.y) - away,
     Math.round(box.w) + 2 * away,

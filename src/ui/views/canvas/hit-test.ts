@@ -1,6 +1,6 @@
 /**
- * What lies under the pointer: a quadtree over the centres of squares and machines, smallest first, so that a task wins over the machine it
- * stands in. Boxes are in screen pixels before panning; a change of the scene makes a new index.
+ * Finds the object under the pointer with a quadtree over the centres of tasks and nodes. The smallest wins, so a task is found before
+ * its node. Boxes are in screen pixels before panning, and each scene has its own index.
  */
 import { type Quadtree, quadtree } from 'd3-quadtree';
 import type { ObjectRef } from '../../../protocol/events.ts';
@@ -8,9 +8,9 @@ import type { Scene } from './layout.ts';
 import type { Box, Target } from './scene.ts';
 
 export interface HitIndex {
-  /** The thing at this point, the smallest first; `slack` widens small things (fingers). */
+  /** Returns the smallest object at this point. `slack` enlarges small ones for touch. */
   at(x: number, y: number, slack?: number): Target | null;
-  /** Box of a thing, or null if it is not on the stage. */
+  /** Returns an object's box, or null if it is not on the map. */
   boxOf(ref: ObjectRef): Box | null;
 }
 
@@ -66,7 +66,7 @@ function nearestHolding(tree: Quadtree<Target>, x: number, y: number, slack: num
   return best;
 }
 
-/** All that can be reached in the Cluster lens, in screen pixels before panning. Machines first, so that tasks lie above them. */
+/** Lists the map's objects in screen pixels before panning, nodes first so that tasks lie above them. */
 export function clusterTargets(scene: Scene): Target[] {
   const zoom = scene.options.zoom;
   const targets: Target[] = [];

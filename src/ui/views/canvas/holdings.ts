@@ -1,6 +1,6 @@
 /**
- * What a machine's disk and its agent's memory hold beside containers: named volumes, and the secrets and configs that came because a
- * task here needs them. They stand on the foot line of its card, so that a volume which stays behind when its task moves can be seen.
+ * Lists a node's named volumes, and the secrets and configs that it holds for its tasks. They appear on the node's bottom line, which
+ * shows when a volume stays behind after its task has moved.
  */
 
 import { t } from '@lingui/core/macro';

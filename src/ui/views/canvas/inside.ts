@@ -1,7 +1,7 @@
 /**
- * The inside of one machine: name, title, foot line, election timer, and its tasks as squares as large as there is room for.
- * Levels by size on the screen: a card has words, a cell has name and small squares, a dot is a tile. Above sixty tasks the squares
- * become rows of dots per service with counts.
+ * Lays out the inside of a node: name, title, bottom line, election timer, and tasks as squares that are as large as possible. The
+ * detail depends on the size on screen: a card has text, a cell has a name and small squares, a dot is a plain tile. More than sixty
+ * tasks become rows of dots per service.
  */
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
@@ -15,7 +15,7 @@ import type { Places } from './places.ts';
 import type { Box, Level, MachineMark, ServiceMark, TaskGroup, TaskMark, TaskWords } from './scene.ts';
 import type { TaskLook } from './task-facts.ts';
 
-/** A task, or a container that belongs to none, to be drawn, before it has a place. */
+/** A task or standalone container that has no position yet. */
 export interface VisibleTask {
   task: TaskView | LoneContainer;
   service: ServiceMark;
@@ -120,7 +120,7 @@ function sameLook(a: TaskLook, b: TaskLook): boolean {
   );
 }
 
-/** How much of a machine there is room for. */
+/** Chooses the level of detail that fits the box. */
 export function levelOf(w: number, h: number): Level {
   if (w >= 104 && h >= 74) return 'card';
   if (w >= 58 && h >= 34) return 'cell';
@@ -156,8 +156,8 @@ function layCard(mark: MachineMark, input: InsideInput, w: number, h: number, me
 }
 
 /**
- * The title at the right end, a strong one even at the price of the term; where only its glyph fits, or nothing, its word is handed back for
- * the foot. On a phone the crown alone says Leader.
+ * Places the title at the right end; an important one displaces the term. If its text does not fit, the text is returned for the
+ * bottom line. On a phone the crown alone marks the leader.
  */
 function layTitle(mark: MachineMark, right: number, y: number, compact: boolean, measure: Measure): string[] {
   const { title } = mark.facts;
@@ -306,7 +306,7 @@ function layTasks(mark: MachineMark, tasks: VisibleTask[], measure: Measure, lar
     layGroups(mark, tasks, measure);
     return;
   }
-  // One manner for all squares of a machine: with slots if every slot can be read.
+  // Labels all squares of a node alike: with slots only if every slot is readable.
   const withSlots = tasks.every((visible) => labelOf(visible, grid.side, measure).length > 0);
   mark.tasks = tasks.map((visible, index): TaskMark => {
     const column = index % grid.columns;

@@ -22,7 +22,7 @@ export interface LayoutOptions {
   height: number;
   /** Zoom: 1 shows the whole world. */
   zoom: number;
-  /** The part of the world that is on the screen; what is elsewhere need not be laid out for this zoom. Absent: all of it. */
+  /** The visible part of the map; nodes outside it are not laid out for this zoom. Absent if all of it is visible. */
   seen?: Box;
   measure: Measure;
 }
@@ -117,7 +117,7 @@ export function layoutScene(
   };
 }
 
-/** Rows that a machine's mark was made of. Fleeting: something in it goes away by itself, or depends on a task elsewhere. */
+/** The rows that a node's mark was made from. A fleeting mark expires by itself or depends on a task on another node. */
 const sources = new WeakMap<
   MachineMark,
   { machine: MachineView; node: NodeView | undefined; tasks: readonly TaskView[]; isFleeting: boolean }
@@ -200,7 +200,7 @@ function regroup(grouped: GroupedTasks, changes: ReadonlyMap<TaskView, TaskView>
   return { on, waiting: grouped.waiting };
 }
 
-/** Whether the places of the scene before hold: same stage, same machines in the same roles. */
+/** Returns true if the previous positions still apply: the size, the nodes and their roles are unchanged. */
 function canKeepPlaces(before: Scene, options: LayoutOptions, order: string[]): boolean {
   if (before.options.width !== options.width || before.options.height !== options.height) return false;
   return orderOf(before.places).join() === order.join();
@@ -253,7 +253,7 @@ interface Surroundings {
 
 type Seen = VisibleTask & { task: TaskView };
 
-/** Of these tasks those to be seen at `now`, in order of service, slot and age. */
+/** Returns the tasks that are visible at `now`, ordered by service, slot and age. */
 function visibleOn(tasks: readonly TaskView[], { machine, node, services, now, taskById }: Surroundings): Seen[] {
   const visible: Seen[] = [];
   for (const task of tasks) {

@@ -1,6 +1,6 @@
 /**
- * Containers that belong to no task (`docker run`, `docker compose up`), in the terms in which the stage draws tasks: the swarm knows nothing of
- * them, so only their machine says what they are.
+ * Describes standalone containers (`docker run`, `docker compose up`) in the form in which the map draws tasks. The swarm does not
+ * know them, so their state comes from their host alone.
  */
 import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../../protocol/events.ts';
@@ -10,28 +10,28 @@ import type { VisibleTask } from './inside.ts';
 import type { ServiceMark } from './scene.ts';
 import type { EndGlyph, TaskLook } from './task-facts.ts';
 
-/** What a square needs to know of such a container. Its row is a new object whenever anything of its machine changes. */
+/** The fields that a square needs of a standalone container. */
 export interface LoneContainer {
   id: string;
   /** Number among the containers of its Compose service; 0: it is of none. */
   slot: number;
   machine: string;
   successor: null;
-  /** All that is to be seen of it, for the outline. */
+  /** Its description for the outline. */
   sentence: string;
 }
 
-/** Whether it is a container that belongs to no task. */
+/** Returns true for a standalone container. */
 export const isLone = (task: TaskView | LoneContainer): task is LoneContainer => 'sentence' in task;
 
-/** What is selected with a square. */
+/** Returns the object that a click on the square selects. */
 export const refOf = (task: TaskView | LoneContainer): ObjectRef =>
   isLone(task) ? `container:${task.id}` : `task:${task.id}`;
 
-/** All such containers of a machine where there are too many for squares. */
+/** The group for a node's standalone containers where there are too many for squares. */
 export const loneGroup: ServiceMark = { serviceId: null, name: t`containers`, monogram: 'c', hueIndex: NO_SERVICE };
 
-/** Containers of the machine that no task has asked for, in the order in which they were made. */
+/** Returns the host's standalone containers in order of creation. */
 export function loneContainersOn(machine: MachineView): VisibleTask[] {
   const lone: VisibleTask[] = [];
   for (const container of machine.containers) if (container.taskId === null) lone.push(visibleOf(container, machine));

@@ -1,6 +1,6 @@
 /**
- * A machine in words: what its host is doing (power, cable, daemon) and what the swarm believes of its node (role, state,
- * availability, reachability), kept apart because they may differ. The canvas, the outline and the tests read the same words.
+ * Describes a node for the map and its outline. The host's real state (power, network, daemon) and the managers' view of the node
+ * (role, state, availability, reachability) are kept apart, because they can differ.
  */
 import { t } from '@lingui/core/macro';
 import type { MachineView, NodeView } from '../../../protocol/snapshot.ts';
@@ -28,7 +28,7 @@ export interface MachineFacts {
   alive: boolean;
   power: boolean;
   cable: boolean;
-  /** A machine of a real swarm: of its power, daemon and cable nothing is known. */
+  /** The node belongs to a watched swarm, so its power, daemon and network are unknown. */
   watched: boolean;
   /** Raft term it is in; null when it runs no Raft. */
   term: number | null;
@@ -40,7 +40,7 @@ export interface MachineFacts {
   notes: string[];
   /** Volumes, secrets and configs that are here. */
   holdings: Holding[];
-  /** All of it for a reader of the outline. */
+  /** The full description, for the outline. */
   sentence: string;
 }
 
@@ -70,7 +70,7 @@ export function machineFacts(machine: MachineView, node: NodeView | undefined): 
     title,
     notes,
     holdings,
-    // A countdown is told by its end: words that hold for who reads them.
+    // The countdown is described by its deadline, which stays true while it is being read.
     sentence: sentenceOf(machine, role, title.glyph === 'pips' ? '' : title.text, [
       ...notes,
       ...(title.glyph === 'pips' ? [silenceText(node!.silence!)] : []),

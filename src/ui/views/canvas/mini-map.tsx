@@ -13,8 +13,7 @@ const STEP = 0.25;
 
 export default function MiniMap({ scene }: { scene: Scene }): JSX.Element | null {
   const view = useTools((state) => state.view);
-  const isCluster = useWorld(({ lens }) => lens === 'cluster');
-  return view.k > 1.001 && isCluster ? <Shown scene={scene} /> : null;
+  return view.k > 1.001 ? <Shown scene={scene} /> : null;
 }
 
 function Shown({ scene }: { scene: Scene }): JSX.Element {
@@ -30,18 +29,18 @@ function Shown({ scene }: { scene: Scene }): JSX.Element {
     const density = window.devicePixelRatio || 1;
     element.width = Math.round(WIDTH * density);
     element.height = Math.round(high * density);
-    const brush = element.getContext('2d')!;
-    brush.scale(density, density);
+    const ctx = element.getContext('2d')!;
+    ctx.scale(density, density);
     const palette = paletteNow(theme);
     for (const { box, facts } of scene.machines) {
       const [w, h] = [Math.max(1.5, box.w * scale - 1), Math.max(1.5, box.h * scale - 1)];
       const isThere = facts.alive && !facts.down;
-      brush.fillStyle = facts.leads ? palette.t1 : facts.role === 'manager' ? palette.t3 : palette.line2;
-      brush.strokeStyle = palette.t2;
-      brush.lineWidth = 1;
+      ctx.fillStyle = facts.leads ? palette.t1 : facts.role === 'manager' ? palette.t3 : palette.line2;
+      ctx.strokeStyle = palette.t2;
+      ctx.lineWidth = 1;
       // A node that is down is drawn hollow.
-      if (isThere) brush.fillRect(box.x * scale, box.y * scale, w, h);
-      else brush.strokeRect(box.x * scale + 0.5, box.y * scale + 0.5, w - 1, h - 1);
+      if (isThere) ctx.fillRect(box.x * scale, box.y * scale, w, h);
+      else ctx.strokeRect(box.x * scale + 0.5, box.y * scale + 0.5, w - 1, h - 1);
     }
   }, [scene, theme, scale, high]);
   const move = (toX: number, toY: number) => useTools.getState().move?.moveTo(toX, toY);

@@ -1,6 +1,6 @@
 /**
- * One or two letters that stand for a service where its name does not fit: unique in the cluster, given out in order of creation,
- * so that a service keeps its letters as long as it lives.
+ * Assigns each service one or two letters for places where its name does not fit. They are unique and assigned in order of creation,
+ * so a service keeps its letters.
  */
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 

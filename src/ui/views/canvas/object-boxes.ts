@@ -6,8 +6,8 @@ import { useFilter } from '../../state/filter.ts';
 import { throttled } from '../../state/throttle.ts';
 import { useTools } from '../../state/tools.ts';
 import { useWorld } from '../../state/world.ts';
-import { paintedThings } from './lens-things.ts';
 import type { Box } from './scene.ts';
+import { paintedShapes } from './view-shapes.ts';
 
 export type ObjectBoxes = ReadonlyMap<ObjectRef, Box>;
 
@@ -40,7 +40,7 @@ export function objectElements(): Map<ObjectRef, { element: Element; box: Box }>
 /** Returns the box of every object in the current view, relative to `#stage`. */
 export function objectBoxes(): ObjectBoxes {
   const boxes = new Map([...objectElements()].map(([ref, { box }]) => [ref, box]));
-  for (const { ref, box } of paintedThings(useWorld.getState().lens)) boxes.set(ref, box);
+  for (const { ref, box } of paintedShapes(useWorld.getState().lens)) boxes.set(ref, box);
   return boxes;
 }
 

@@ -5,21 +5,21 @@ import { beatNow } from '../../state/frames.ts';
 import { flushThrottled } from '../../state/throttle.ts';
 import { call } from '../../state/worker-client.ts';
 import { isPast, useWorld } from '../../state/world.ts';
-import { finishSwitches } from './lens-things.ts';
+import { finishTransitions } from './view-shapes.ts';
 
-/** Frames have been painted with all that the store held when it began. */
+/** Waits until everything that the store holds now has been painted. */
 async function frame(): Promise<void> {
   await nextFrame();
-  // A lens may still be on its way over the network.
+  // A view's code may still be loading.
   while (document.querySelector('#stage [aria-busy="true"]')) await nextFrame();
   beatNow();
   flushThrottled();
-  finishSwitches();
+  finishTransitions();
   // A frame is painted when the next one begins.
   for (let count = 0; count < 2; count++) await nextFrame();
 }
 
-/** The frame is painted that shows everything the engine has said so far. */
+/** Resolves after the frame that shows the engine's current state. */
 export async function painted(): Promise<void> {
   const { snapshot: said } = await call<'snapshot'>({ call: 'snapshot' });
   const { worldNumber } = useWorld.getState();

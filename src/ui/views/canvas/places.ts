@@ -1,7 +1,7 @@
 /**
- * Fixed places: managers in the first row or rows, workers below, machines outside the swarm last, each group in the order in which
- * the machines were made. A place depends only on who is a manager and on the size of the stage, never on what runs or fails.
- * Above the managers there is room for the arcs of their messages, between managers and workers a corridor for the rest.
+ * Positions the nodes: managers on top, workers below, hosts outside the swarm last, each group in order of creation. Positions depend
+ * only on the roles and the size of the map, never on tasks or failures. Room is left above the managers for the arcs of their
+ * messages, and a corridor between managers and workers for the other messages.
  */
 import type { Box } from './scene.ts';
 
@@ -40,7 +40,7 @@ interface Grid {
   score: number;
 }
 
-/** Below this width of the stage everything is set for a phone. */
+/** Below this width the map uses its phone layout. */
 export const COMPACT_WIDTH = 600;
 
 /** Places for the machines; `managers` and `others` in their fixed order. */
@@ -109,7 +109,7 @@ interface Spacing {
   maxHeight: number;
 }
 
-/** So many machines that most are tiles. */
+/** Returns true if there are so many nodes that most are plain tiles. */
 const isDense = (machines: number): boolean => machines > 120;
 
 function spacing(managers: number, others: number, inner: number, compact: boolean): Spacing {

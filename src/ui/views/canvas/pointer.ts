@@ -1,4 +1,4 @@
-/** What pointer, wheel and fingers do on the stage: pan and zoom by d3, hover, selection, menu, terminal. Comes after the first picture. */
+/** Handles pointer, wheel and touch input on the map: pan and zoom (with d3), hover, selection and the context menu. */
 
 import { select } from 'd3-selection';
 import { type D3ZoomEvent, type ZoomBehavior, zoom, zoomIdentity } from 'd3-zoom';
@@ -17,7 +17,7 @@ const TOUCH_SLACK = 8;
 export interface PointerBinding {
   reset(): void;
   zoomBy(factor: number): void;
-  /** Brings this place of the world into the middle. */
+  /** Centres the view on this point of the map. */
   moveTo(x: number, y: number): void;
   unbind(): void;
 }
@@ -35,7 +35,7 @@ export function bindPointer(element: HTMLElement, painter: StagePainter, onView:
   const onCanvas = (event: Event) => event.target instanceof HTMLCanvasElement;
   const cancel = new AbortController();
   const on = <Kind extends keyof HTMLElementEventMap>(kind: Kind, handle: (event: HTMLElementEventMap[Kind]) => void) =>
-    // Touches are caught on their way down: d3-zoom lets none pass.
+    // Touch events are captured, because d3-zoom stops them.
     element.addEventListener(kind, handle, { signal: cancel.signal, capture: kind.startsWith('touch') });
 
   let press: ReturnType<typeof setTimeout> | null = null;
@@ -117,7 +117,7 @@ function zoomOver(
   painter: StagePainter,
   onView: (view: View) => void,
 ): ZoomBehavior<HTMLElement, unknown> {
-  // d3 reckons in pixels of the page.
+  // d3 works in page pixels.
   const scale = () => ownSize(element).scale;
   return zoom<HTMLElement, unknown>()
     .scaleExtent([1, 12])
@@ -130,7 +130,7 @@ function zoomOver(
       [1, 1],
     ])
     .constrain((transform) => {
-      // The world never leaves the stage.
+      // Panning stops at the edges of the map.
       const { k } = transform;
       const x = Math.min(0, Math.max(painter.width * scale() * (1 - k), transform.x));
       const y = Math.min(0, Math.max(painter.height * scale() * (1 - k), transform.y));

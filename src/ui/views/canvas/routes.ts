@@ -1,12 +1,11 @@
 /**
- * The way of a message between two machines on the Cluster lens, in world pixels. Managers talk to managers in arcs above their row;
- * managers and workers talk through the corridor between them, and down the gaps between columns to later rows: so a message covers
- * no text. Each direction has its own lane beside the other.
+ * Routes a message between two nodes of the map so that it covers no text. Messages between managers arc above their row. Those
+ * between managers and workers use the corridor, and the gaps between columns for later rows. Each direction has its own lane.
  */
 import type { Point } from '../../state/geometry.ts';
 import type { Box } from './scene.ts';
 
-/** A way as points with the length gone at each. */
+/** A route as points, with the distance covered at each. */
 export interface Route {
   points: Point[];
   lengths: number[];
@@ -30,7 +29,7 @@ export interface RouteRoom {
   lane: number;
 }
 
-/** The way from one machine to another; the way back is another lane. */
+/** Returns the route from one node to another; the way back uses another lane. */
 export function routeBetween(from: Stop, to: Stop, room: RouteRoom): Route {
   if (from.manager && to.manager) {
     return from.row === to.row && from.row === 0 ? arcAbove(from, to, room) : straight(from, to, room);

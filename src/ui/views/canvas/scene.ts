@@ -1,8 +1,7 @@
 /**
- * What the stage is going to draw, as data: machines at their places, tasks inside them, the tray. Boxes of machines are
- * in world pixels (the whole world fits the stage at zoom 1); boxes of what is inside a machine are in screen pixels from the
- * machine's upper left corner, so that text keeps its size while the map grows (semantic zoom).
- * A part that did not change since the scene before is the same object: `===` tells what to draw again.
+ * The map as data: nodes, their tasks and the tray. Node boxes are in map pixels, and the whole map fits at zoom 1. Boxes inside a node
+ * are in screen pixels from its upper left corner, so text keeps its size while the map grows (semantic zoom).
+ * A part that has not changed since the previous scene is the same object, so `===` decides what to repaint.
  */
 
 import type { Micros, ObjectRef } from '../../../protocol/events.ts';
@@ -18,7 +17,7 @@ export interface Box extends Point {
   h: number;
 }
 
-/** How much of a machine there is room for: name, words and labelled tasks; name and small tasks; a tile. */
+/** The level of detail: a card with labelled tasks, a cell with small tasks, or a plain tile. */
 export type Level = 'card' | 'cell' | 'dot';
 
 /** A hue that stands for a service: index into the fills, striped from the seventh on. */
@@ -29,7 +28,7 @@ export interface ServiceMark {
   hueIndex: number;
 }
 
-/** One task, or one container that belongs to none, as a square in its machine (or in the tray). */
+/** A task or standalone container as a square in its node or in the tray. */
 export interface TaskMark {
   ref: ObjectRef;
   task: TaskView | LoneContainer;
@@ -100,7 +99,7 @@ export interface MachineMark {
   inner: Box;
 }
 
-/** Tasks without a place yet, beside the leader (the scheduler runs only there). */
+/** The pending tasks. They are drawn beside the leader, where the scheduler runs. */
 export interface TrayMark {
   /** World pixels; squares are in screen pixels from its corner. */
   box: Box;
@@ -110,5 +109,5 @@ export interface TrayMark {
   total: number;
 }
 
-/** What the pointer or the keyboard can reach. */
+/** An object that the pointer or the keyboard can reach. */
 export type Target = { ref: ObjectRef; box: Box };

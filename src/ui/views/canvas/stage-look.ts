@@ -1,6 +1,6 @@
 /**
- * Everything the drawing functions need beside the thing they draw: colours of the theme, hues of identities, typefaces, and the
- * pattern of dead machines. Made once per theme and per device pixel ratio.
+ * The styles for painting the map: theme colours, service hues, fonts and the hatch of dead nodes. They are created once per theme
+ * and device pixel ratio.
  */
 import { type Identity, serviceIdentity, termIdentity } from '../../look/identity.ts';
 import { fontMono, fontUi, type Palette, paletteNow, type Theme } from '../../look/palette.ts';
@@ -10,7 +10,7 @@ export type Brush = CanvasRenderingContext2D;
 /** What a bitmap that is made beforehand is painted with. */
 export type Pen = Brush | OffscreenCanvasRenderingContext2D;
 
-/** Colours of a message's shape: the term's hue in the Raft lens, ink elsewhere. */
+/** The colours of a message's shape. */
 export interface ShapeInk {
   fill: string;
   /** On the fill. */
@@ -26,11 +26,11 @@ export interface StageLook {
   term(term: number): Identity;
   /** The same object for the same term; null = plain ink. */
   ink(term: number | null): ShapeInk;
-  /** Diagonal hatch of what is dead. */
+  /** The diagonal hatch of a dead node. */
   hatch: CanvasPattern | string;
 }
 
-export function createLook(theme: Theme, brush: Brush): StageLook {
+export function createLook(theme: Theme, ctx: Brush): StageLook {
   const palette = paletteNow(theme);
   const services = new Map<number, Identity>();
   const plain: ShapeInk = { fill: palette.t1, on: palette.onInverse };
@@ -51,12 +51,12 @@ export function createLook(theme: Theme, brush: Brush): StageLook {
     },
     term: (term) => termIdentity(term, theme),
     ink: (term) => (term === null ? plain : terms[term % 6]!),
-    hatch: hatchPattern(brush, palette) ?? palette.ghost,
+    hatch: hatchPattern(ctx, palette) ?? palette.ghost,
   };
 }
 
 /** Lines at 45 degrees, 7 px apart, in a tile that repeats without a seam. */
-function hatchPattern(brush: Brush, palette: Palette): CanvasPattern | null {
+function hatchPattern(ctx: Brush, palette: Palette): CanvasPattern | null {
   const side = 10;
   const density = 2;
   const tile = document.createElement('canvas');
@@ -74,7 +74,7 @@ function hatchPattern(brush: Brush, palette: Palette): CanvasPattern | null {
     pen.lineTo(shift + side + 2, -2);
   }
   pen.stroke();
-  const pattern = brush.createPattern(tile, 'repeat');
+  const pattern = ctx.createPattern(tile, 'repeat');
   pattern?.setTransform(new DOMMatrix().scale(1 / density));
   return pattern;
 }
@@ -97,30 +97,30 @@ export interface TextStyle {
 }
 
 /** Draws one line of text on its base line. */
-export function drawText(brush: Brush, text: string, x: number, y: number, style: TextStyle): void {
+export function drawText(ctx: Brush, text: string, x: number, y: number, style: TextStyle): void {
   if (text === '') return;
   const font = fontOf(style.size, style.weight ?? 400, style.family);
-  if (lastFont.get(brush) !== font) {
-    brush.font = font;
-    lastFont.set(brush, font);
+  if (lastFont.get(ctx) !== font) {
+    ctx.font = font;
+    lastFont.set(ctx, font);
   }
-  brush.textAlign = style.align ?? 'left';
+  ctx.textAlign = style.align ?? 'left';
   if (style.halo) {
-    brush.strokeStyle = style.halo;
-    brush.lineWidth = 5;
-    brush.lineJoin = 'round';
-    brush.strokeText(text, x, y);
+    ctx.strokeStyle = style.halo;
+    ctx.lineWidth = 5;
+    ctx.lineJoin = 'round';
+    ctx.strokeText(text, x, y);
   }
-  brush.fillStyle = style.color;
-  brush.fillText(text, x, y);
+  ctx.fillStyle = style.color;
+  ctx.fillText(text, x, y);
 }
 
 /** Setting the font costs more than looking up which is set. Cleared when a canvas is resized or restored. */
 const lastFont = new WeakMap<Brush, string>();
 
 /** After `restore()` or a resize the canvas has another font than we last set. */
-export function forgetFont(brush: Brush): void {
-  lastFont.delete(brush);
+export function forgetFont(ctx: Brush): void {
+  lastFont.delete(ctx);
 }
 
 /** Measures text with a canvas of its own; widths grow evenly with size, so one width per text and weight is kept. */

@@ -1,24 +1,25 @@
 /**
- * The two canvases of the stage and when they are painted. The lower one (what stands) is painted when rows, size, zoom, theme or emphasis
- * changed, and then only the machines that differ; the upper one (what moves) at display rate while something flies and time plays, at
- * a timer's own pace while only timers run, and not at all while nothing moves.
+ * Schedules the painting of the map's two canvases. The lower one holds the nodes and is repainted only where rows, size, zoom, theme
+ * or selection changed. The upper one is repainted at display rate while messages fly, at the timers' pace while only timers run, and
+ * not at all while nothing moves.
  */
 
 import type { Micros, ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { paletteNow, type Theme } from '../../look/palette.ts';
 import type { View } from '../../state/geometry.ts';
-import { clusterAt, paintCluster, paintClusterMoving, Routes } from './cluster-lens.ts';
 import { ShapeStore } from './draw-message.ts';
 import { emphasisOf, resolveSelection } from './emphasis.ts';
 import { Flights } from './flights.ts';
 import type { Frame, Moving } from './frame.ts';
 import { layoutScene, type Scene } from './layout.ts';
-import { clusterThings, type Thing } from './lens-things.ts';
+import { mapShapes } from './map-shapes.ts';
+import { clusterAt, paintCluster, paintClusterMoving, Routes } from './paint-map.ts';
 import { type Brush, createLook, createMeasure, forgetFont } from './stage-look.ts';
 import { Stills } from './stills.ts';
+import type { ObjectShape } from './view-shapes.ts';
 
-/** What the painter is told by the page. */
+/** The page state that the painter depends on. */
 export interface StageInput {
   snapshot: Snapshot | null;
   theme: Theme;
@@ -46,12 +47,12 @@ declare global {
   }
 }
 
-/** Of a map with more tasks than this, pictures are moved while a hand zooms it ... */
+/** While the user zooms a map with more tasks than this, a still image is scaled instead of repainting. */
 const MOST_LIVE = 3000;
-/** ... until it has rested for so long. */
+/** The map is repainted when zooming has paused for this long. */
 const REST_MS = 140;
 
-/** A timer that begins anew is drawn anew within this wall time. */
+/** A timer that restarts is redrawn within this wall time. */
 const TIMER_NEWS_MS = 50;
 
 const emptyInput: StageInput = {
@@ -69,8 +70,8 @@ const emptyInput: StageInput = {
 export class StagePainter {
   readonly #lower: HTMLCanvasElement;
   readonly #upper: HTMLCanvasElement;
-  readonly #lowerBrush: Brush;
-  readonly #upperBrush: Brush;
+  readonly #lowerCtx: Brush;
+  readonly #upperCtx: Brush;
   readonly #virtualNow: () => Micros;
   readonly #measure = createMeasure();
   readonly #flights = new Flights();
@@ -78,7 +79,7 @@ export class StagePainter {
   #input = emptyInput;
   #view: View = { k: 1, x: 0, y: 0 };
   readonly #stills = new Stills();
-  /** Wall time at which the hand that zooms a large map will have rested; 0: none does. */
+  /** The wall time at which zooming counts as finished; 0 while the user is not zooming. */
   #restAt = 0;
   /** The last scene of the whole map. */
   #whole: Scene | null = null;
@@ -106,9 +107,9 @@ export class StagePainter {
   ) {
     this.#lower = lower;
     this.#upper = upper;
-    this.#lowerBrush = lower.getContext('2d')!;
+    this.#lowerCtx = lower.getContext('2d')!;
     // Its frames go to the screen without a frame of the whole page: a third of the main thread's time without a GPU.
-    this.#upperBrush = upper.getContext('2d', { desynchronized: true })!;
+    this.#upperCtx = upper.getContext('2d', { desynchronized: true })!;
     this.#virtualNow = virtualNow;
     this.#onScene = onScene;
   }
@@ -130,10 +131,10 @@ export class StagePainter {
   }
 
   /** Returns the shapes for the transition between views, or null before the first layout. */
-  things(): Thing[] | null {
+  shapes(): ObjectShape[] | null {
     const look = this.#frame?.look;
     if (!look) return null;
-    return this.#scene ? clusterThings(this.#scene, this.#view, look) : null;
+    return this.#scene ? mapShapes(this.#scene, this.#view, look) : null;
   }
 
   resize(width: number, height: number, density: number): void {
@@ -145,9 +146,9 @@ export class StagePainter {
       canvas.width = Math.round(width * density);
       canvas.height = Math.round(height * density);
     }
-    for (const brush of [this.#lowerBrush, this.#upperBrush]) {
-      brush.setTransform(density, 0, 0, density, 0, 0);
-      forgetFont(brush);
+    for (const ctx of [this.#lowerCtx, this.#upperCtx]) {
+      ctx.setTransform(density, 0, 0, density, 0, 0);
+      forgetFont(ctx);
     }
     this.#frame = null;
     this.#repaint();
@@ -156,13 +157,13 @@ export class StagePainter {
     this.#paint(performance.now());
   }
 
-  /** The page is set for a room, or no longer: other colours, another size. */
+  /** Repaints with the current palette, after presentation mode was switched. */
   setPalette(): void {
     this.#frame = null;
     this.#repaint();
   }
 
-  /** Fonts have come: every measured width may be wrong. */
+  /** Lays out again after the fonts have loaded, because every measured width may be wrong. */
   fontsChanged(): void {
     this.#measure.forget();
     this.#scene = null;
@@ -198,7 +199,7 @@ export class StagePainter {
     this.#schedule();
   }
 
-  /** The thing at a point of the stage. */
+  /** Returns the object at a point of the map. */
   at(x: number, y: number, slack: number): ObjectRef | null {
     return this.#scene ? clusterAt(this.#scene, this.#view, x, y, slack) : null;
   }
@@ -217,7 +218,7 @@ export class StagePainter {
     if (snapshot && snapshot.messages !== before?.messages)
       this.#flights.take(snapshot.messages, performance.now(), this.#input.playing ? this.#input.rate : 0);
     if (this.#flights.live.size > 0 || !this.#input.playing) this.#needsMoving = true;
-    // Timers begin anew with every heartbeat: soon enough to be seen, not with every picture.
+    // Every heartbeat restarts a timer. They are redrawn soon, but not for every snapshot.
     if (snapshot?.machines !== before?.machines)
       this.#nextTimerAt = Math.min(this.#nextTimerAt, this.#movedAt + TIMER_NEWS_MS);
     if (!before || !snapshot || !sameRows(before, snapshot)) this.#needsLayout = true;
@@ -248,7 +249,7 @@ export class StagePainter {
     const look =
       this.#frame?.look.theme === theme && this.#frame.look.palette === paletteNow(theme)
         ? this.#frame.look
-        : createLook(theme, this.#lowerBrush);
+        : createLook(theme, this.#lowerCtx);
     const emphasis = emphasisOf(selected);
     if (this.#frame && this.#frame.emphasis.key !== emphasis.key) this.#painted = null;
     this.#frame = {
@@ -292,7 +293,7 @@ export class StagePainter {
     else this.#wakeAt(isStill ? this.#restAt + 8 : this.#nextTimerAt, wall);
   }
 
-  /** While a hand zooms a large map, its pictures are moved; says whether they were. */
+  /** Scales the still images while the user zooms a large map. Returns true if it did. */
   #paintStills(frame: Frame, wall: number): boolean {
     const scene = this.#scene;
     if (this.#restAt === 0 || !scene) return false;
@@ -302,7 +303,7 @@ export class StagePainter {
       return false;
     }
     const { stage } = frame.look.palette;
-    return this.#stills.paint(this.#lowerBrush, frame.view, frame.width, frame.height, stage);
+    return this.#stills.paint(this.#lowerCtx, frame.view, frame.width, frame.height, stage);
   }
 
   #layout(snapshot: Snapshot, now: Micros): void {
@@ -320,7 +321,7 @@ export class StagePainter {
     const scene = this.#scene;
     if (!scene || this.#painted === scene) return 0;
     const before = this.#painted;
-    const count = paintCluster(this.#lowerBrush, scene, frame, before);
+    const count = paintCluster(this.#lowerCtx, scene, frame, before);
     // Timers stand beside names, rings around squares: where those are new, so is what moves.
     if (count > 0) this.#needsMoving = true;
     this.#painted = scene;
@@ -333,7 +334,7 @@ export class StagePainter {
     this.#flights.sweep(now, wall, rate);
     let moving: Moving = { flying: false, timerMs: null };
     if (this.#scene) {
-      moving = paintClusterMoving(this.#upperBrush, this.#scene, frame, this.#flights, this.#routes, now, wall);
+      moving = paintClusterMoving(this.#upperCtx, this.#scene, frame, this.#flights, this.#routes, now, wall);
     }
     const playing = rate > 0;
     this.#needsMoving = playing && moving.flying;
@@ -346,7 +347,7 @@ export class StagePainter {
   }
 }
 
-/** Whether nothing that has a place on the stage is new: only time has passed, or messages fly. */
+/** Returns true if only time or messages have changed, so that the layout still holds. */
 function sameRows(a: Snapshot, b: Snapshot): boolean {
   return (
     a.machines === b.machines &&

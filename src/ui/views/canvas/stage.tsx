@@ -1,6 +1,6 @@
 /**
- * The stage: the pair of canvases, pan and zoom, pointer and touch, and the outline that mirrors it for the keyboard and for readers. It reads
- * the world's store itself; pictures go to the painter without a render of React.
+ * The zoomable map of a large cluster: two canvases, their pointer input, and an outline for keyboards and screen readers. Snapshots go
+ * from the store to the painter without a React render.
  */
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, Suspense, useEffect, useMemo, useRef, useState } from 'react';
@@ -19,15 +19,14 @@ import { useTools, wholeView } from '../../state/tools.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { useWorld } from '../../state/world.ts';
 import type { Scene } from './layout.ts';
-import { type Thing, tellThings } from './lens-things.ts';
 import { measureIn } from './object-boxes.ts';
 import { Outline } from './outline.tsx';
 import type { PointerBinding } from './pointer.ts';
-import { stageOnPage } from './stage-on-page.ts';
 import { StagePainter } from './stage-painter.ts';
+import { type ObjectShape, registerShapes } from './view-shapes.ts';
 import { withPreview } from './with-preview.ts';
 
-/** What one does on the stage comes after the first picture. */
+/** The mini-map loads after the first picture. */
 const MiniMap = part(() => import('./mini-map.tsx'));
 
 export default function Stage(): JSX.Element {
@@ -45,10 +44,9 @@ export default function Stage(): JSX.Element {
   useEffect(() => {
     const own = new StagePainter(lower.current!, upper.current!, virtualNow, throttled(setScene, 250));
     painter.current = own;
-    stageOnPage.painter = own;
-    const untell = tellThings('cluster', () => inStage(own.things(), place.current));
+    const unregister = registerShapes('cluster', () => inStage(own.shapes(), place.current));
     const resize = () => {
-      // It may be told of its last change after it has left the page.
+      // The observer may fire once more after unmounting.
       if (!place.current) return;
       const { width, height, scale } = ownSize(place.current);
       own.resize(Math.floor(width), Math.floor(height), (window.devicePixelRatio || 1) * scale);
@@ -57,7 +55,7 @@ export default function Stage(): JSX.Element {
     observer.observe(place.current!);
     resize();
     const forgetDensity = onDensityChange(resize);
-    // A canvas does not wait for a typeface: what was painted without it is painted again.
+    // A canvas does not wait for fonts, so it is repainted when they arrive.
     void fontsThere.then(() => own.fontsChanged());
     let pointer: PointerBinding | null = null;
     let gone = false;
@@ -75,8 +73,7 @@ export default function Stage(): JSX.Element {
       gone = true;
       useTools.getState().set({ move: null, view: wholeView });
       pointer?.unbind();
-      untell();
-      if (stageOnPage.painter === own) stageOnPage.painter = null;
+      unregister();
       own.dispose();
     };
   }, []);
@@ -128,11 +125,11 @@ export default function Stage(): JSX.Element {
 }
 
 /** Moves boxes from the map's coordinates to those of the whole view, in which the sidebar comes first. */
-function inStage(things: Thing[] | null, map: HTMLElement | null): Thing[] | null {
+function inStage(shapes: ObjectShape[] | null, map: HTMLElement | null): ObjectShape[] | null {
   const stage = map?.closest<HTMLElement>('#stage');
-  if (!things || !map || !stage) return null;
+  if (!shapes || !map || !stage) return null;
   const { x, y } = measureIn(stage)(map);
-  return things.map((thing) => ({ ...thing, box: { ...thing.box, x: thing.box.x + x, y: thing.box.y + y } }));
+  return shapes.map((shape) => ({ ...shape, box: { ...shape.box, x: shape.box.x + x, y: shape.box.y + y } }));
 }
 
 /** Describes the canvas briefly; the outline has the details. */
@@ -148,7 +145,7 @@ function summaryOf({ from, machines }: Scene): string {
   ].join(' ');
 }
 
-/** Calls when the page moves to a screen of another pixel density, or its zoom changes. */
+/** Calls the listener when the pixel density changes, on another screen or with the browser's zoom. */
 function onDensityChange(listener: () => void): () => void {
   const gone = new AbortController();
   const listen = () => {

@@ -1,6 +1,6 @@
 /**
- * Pictures of the map to be moved and stretched while a hand zooms a large cluster: laying out and painting tens of thousands of squares for every
- * turn of the wheel would take longer than a frame. When the hand rests, the map is painted as it should be.
+ * Still images of the map, which are moved and scaled while the user zooms a large cluster. Laying out and painting tens of thousands
+ * of squares for every wheel event would take longer than a frame.
  */
 import type { View } from '../../state/geometry.ts';
 import type { Brush } from './stage-look.ts';
@@ -11,7 +11,7 @@ interface Still {
 }
 
 export class Stills {
-  /** The map as a whole, under all else; and as it was when the hand began. */
+  /** The whole map as a backdrop, and the view at the start of the zoom. */
   #whole: Still | null = null;
   #near: Still | null = null;
 
@@ -28,25 +28,25 @@ export class Stills {
   }
 
   /** Paints the stills as this view would show them. Returns false if there are none. */
-  paint(brush: Brush, view: View, width: number, height: number, ground: string): boolean {
+  paint(ctx: Brush, view: View, width: number, height: number, ground: string): boolean {
     const stills = [this.#whole, this.#near].filter((still) => still !== null);
     if (stills.length === 0) return false;
-    brush.save();
-    brush.clearRect(0, 0, width, height);
-    brush.imageSmoothingQuality = 'low';
+    ctx.save();
+    ctx.clearRect(0, 0, width, height);
+    ctx.imageSmoothingQuality = 'low';
     for (const { canvas, view: from } of stills) {
       const scale = view.k / from.k;
       const [x, y] = [view.x - from.x * scale, view.y - from.y * scale];
-      // Where a still has nothing to say, the one under it must not shine through.
-      brush.fillStyle = ground;
-      brush.fillRect(x, y, width * scale, height * scale);
-      brush.drawImage(canvas, x, y, width * scale, height * scale);
+      // The still below must not show through transparent areas.
+      ctx.fillStyle = ground;
+      ctx.fillRect(x, y, width * scale, height * scale);
+      ctx.drawImage(canvas, x, y, width * scale, height * scale);
     }
-    brush.restore();
+    ctx.restore();
     return true;
   }
 
-  /** The near one is of a part that is no longer looked at. */
+  /** Drops the still of the previous view. */
   forgetNear(): void {
     this.#near = null;
   }

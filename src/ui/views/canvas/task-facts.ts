@@ -1,6 +1,6 @@
 /**
- * A task as the stage shows it: which look its state has (fill, outline, glyph), for how long a dead one leaves a trace, and the
- * words under it where what is wanted differs from what is. States as in SwarmKit's task model; a state never goes back.
+ * Decides how the map shows a task: the look of its state, how long an ended one stays visible, and the text under it where desired and
+ * current state differ. The states are SwarmKit's, and they only move forward.
  */
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
@@ -31,9 +31,9 @@ export interface TaskLook {
   glyph: EndGlyph | null;
   /** Share of the bar at the foot, 0 to 1 (working only). */
   progress: number;
-  /** Its container runs although the swarm has given the task up (a cut cable). */
+  /** Its container still runs on a disconnected node, although the swarm has given up the task. */
   stillRuns: boolean;
-  /** Wanted state is another than the actual one, and not just the next step: a flag on the square. */
+  /** The desired state differs from the current one by more than normal progress. */
   flagged: boolean;
   /** Words under the square, longest first; the first that fits is drawn. */
   words: string[];
@@ -78,12 +78,12 @@ export function hasEnded(state: TaskStateName): boolean {
   return rank[state] >= rank.complete;
 }
 
-/** The swarm wants this task to end (or to have ended). */
+/** Returns true if the task's desired state is an ended one. */
 export function isWantedDown(task: TaskView): boolean {
   return rank[task.desiredState] > rank.complete || (task.desiredState === 'complete' && hasEnded(task.state));
 }
 
-/** It has ended by itself, and the restart policy lets nothing follow: swarm wants it shut down, and that is all. */
+/** Returns true if the task ended by itself and the restart policy allows no replacement. */
 function isLeft({ state, desiredState }: TaskView): boolean {
   return desiredState === 'shutdown' && (state === 'complete' || state === 'failed' || state === 'rejected');
 }
@@ -152,7 +152,7 @@ export function taskLook(
   };
 }
 
-/** What went wrong is said; an end that was wanted has its glyph. */
+/** A failure gets a text; an intended end gets only its icon. */
 function endWords(state: TaskStateName): string[] {
   return state === 'failed' || state === 'rejected' ? [state] : [];
 }
@@ -164,7 +164,7 @@ function runsIn(machine: MachineView | undefined, task: TaskView): boolean {
   );
 }
 
-/** The swarm takes the task for running, its container is over: the machine's agent has nobody to tell. */
+/** Returns true if the container has ended while the managers still count the task as running. */
 function hasEndedUnseen(machine: MachineView, task: TaskView): boolean {
   const container = machine.containers.find(({ taskId }) => taskId === task.id);
   return container?.state === 'exited' || container?.state === 'dead';

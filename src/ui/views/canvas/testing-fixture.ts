@@ -142,6 +142,7 @@ function raftOf(
     votesRejected: [],
     refusals: [],
     members,
+    memberIds: members.map((_, member) => `r${member}`),
     peers:
       name === leader
         ? members

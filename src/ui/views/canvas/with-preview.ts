@@ -1,11 +1,11 @@
-/** The picture with a preview in it: tasks that would go and tasks that would come are marked as such, for the stage to draw as ghosts. */
+/** Adds a command's preview to a snapshot: tasks that would stop or start are marked, for the views to draw as outlines. */
 import type { Preview } from '../../../protocol/preview.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { PreviewedTask } from './task-facts.ts';
 
 let last: { tasks: Snapshot['tasks']; preview: Preview; made: Snapshot['tasks'] } | null = null;
 
-/** The same rows while neither the tasks nor the preview changed. */
+/** Returns the same task rows while neither the tasks nor the preview change. */
 export function withPreview(snapshot: Snapshot, preview: Preview | null): Snapshot {
   if (!preview || (preview.goes.length === 0 && preview.comes.length === 0)) return snapshot;
   if (last?.tasks !== snapshot.tasks || last.preview !== preview)

@@ -7,7 +7,7 @@ import type { Micros, ObjectRef } from '../../../protocol/events.ts';
 import type { View } from '../../state/geometry.ts';
 import { machineNamed } from '../../state/rows.ts';
 import { drawCountdown } from './draw-countdown.ts';
-import { drawMachine, resetBrush, tracePath } from './draw-machine.ts';
+import { drawMachine, resetContext, tracePath } from './draw-machine.ts';
 import { drawFlight, traceRoute } from './draw-message.ts';
 import { drawTimer } from './draw-timer.ts';
 import { drawTray } from './draw-tray.ts';
@@ -21,14 +21,14 @@ import { type Route, routeBetween, type Stop } from './routes.ts';
 import type { Box, MachineMark, TaskMark, TrayMark } from './scene.ts';
 import { type Brush, drawText } from './stage-look.ts';
 
-/** Paints what stands. With the scene before (same frame otherwise) only what changed; returns how many machines were painted. */
-export function paintCluster(brush: Brush, scene: Scene, frame: Frame, before: Scene | null): number {
-  resetBrush(brush);
+/** Paints the nodes, or with `before` only those that changed since. Returns how many it painted. */
+export function paintCluster(ctx: Brush, scene: Scene, frame: Frame, before: Scene | null): number {
+  resetContext(ctx);
   const part = before !== null && canPaintParts(scene, before);
   if (!part) {
-    brush.clearRect(0, 0, frame.width, frame.height);
-    for (const mark of scene.machines) paintMachine(brush, mark, frame);
-    paintTray(brush, scene, frame);
+    ctx.clearRect(0, 0, frame.width, frame.height);
+    for (const mark of scene.machines) paintMachine(ctx, mark, frame);
+    paintTray(ctx, scene, frame);
     return scene.machines.length;
   }
   let painted = 0;
@@ -36,14 +36,14 @@ export function paintCluster(brush: Brush, scene: Scene, frame: Frame, before: S
     if (mark === before.machines[index]) continue;
     const box = screenBox(mark, frame.view);
     const margin = Math.min(9, (scene.places.workerGap * frame.view.k) / 2);
-    brush.clearRect(box.x - margin, box.y - margin, box.w + 2 * margin, box.h + 2 * margin);
-    paintMachine(brush, mark, frame);
+    ctx.clearRect(box.x - margin, box.y - margin, box.w + 2 * margin, box.h + 2 * margin);
+    paintMachine(ctx, mark, frame);
     painted++;
   }
   return painted;
 }
 
-/** The tray hangs between machines, and a leader's second line may lie there: with a tray, or another leader, all is painted. */
+/** The tray and the leader's second outline reach between nodes, so a change to either needs a full repaint. */
 function canPaintParts(scene: Scene, before: Scene): boolean {
   return (
     scene.places === before.places &&
@@ -54,19 +54,19 @@ function canPaintParts(scene: Scene, before: Scene): boolean {
   );
 }
 
-function paintMachine(brush: Brush, mark: MachineMark, frame: Frame): void {
+function paintMachine(ctx: Brush, mark: MachineMark, frame: Frame): void {
   const box = screenBox(mark, frame.view);
   if (box.x > frame.width || box.y > frame.height || box.x + box.w < 0 || box.y + box.h < 0) return;
-  drawMachine(brush, mark, box.x, box.y, box.w, box.h, frame.look, frame.emphasis);
+  drawMachine(ctx, mark, box.x, box.y, box.w, box.h, frame.look, frame.emphasis);
 }
 
-function paintTray(brush: Brush, scene: Scene, frame: Frame): void {
+function paintTray(ctx: Brush, scene: Scene, frame: Frame): void {
   if (!scene.tray) return;
   const box = screenBox(scene.tray, frame.view);
-  drawTray(brush, scene.tray, box.x, box.y, box.w, box.h, frame.look, frame.emphasis);
+  drawTray(ctx, scene.tray, box.x, box.y, box.w, box.h, frame.look, frame.emphasis);
 }
 
-/** A box of the world on the screen, on whole pixels. */
+/** Converts a box of the map to whole screen pixels. */
 export function screenBox({ box }: { box: Box }, { k, x, y }: View): Box {
   const left = Math.round(box.x * k + x);
   const top = Math.round(box.y * k + y);
@@ -78,14 +78,14 @@ export function screenBox({ box }: { box: Box }, { k, x, y }: View): Box {
   };
 }
 
-/** Ways between machines of one scene, kept until the places or the view change. */
+/** Caches the routes between nodes until their positions or the zoom change. */
 export class Routes {
   #places: Scene['places'] | null = null;
   #view: View | null = null;
   #stops = new Map<string, Stop>();
   #routes = new Map<string, Map<string, Route>>();
 
-  /** The way on the screen; null when one end is not on the stage. */
+  /** Returns the route in screen pixels, or null if one end is not on the map. */
   between(scene: Scene, view: View, from: string, to: string): Route | null {
     if (scene.places !== this.#places || view !== this.#view) {
       this.#places = scene.places;
@@ -126,7 +126,7 @@ function stopsOf(scene: Scene): Map<string, Stop> {
 
 /** Paints what moves at virtual time `now` and wall time `wall`. */
 export function paintClusterMoving(
-  brush: Brush,
+  ctx: Brush,
   scene: Scene,
   frame: Frame,
   flights: Flights,
@@ -134,16 +134,16 @@ export function paintClusterMoving(
   now: Micros,
   wall: number,
 ): Moving {
-  resetBrush(brush);
-  brush.clearRect(0, 0, frame.width, frame.height);
-  const timerMs = paintTimers(brush, scene, frame, now);
-  const flying = paintFlights(brush, scene, frame, flights, routes, now, wall);
-  drawRings(brush, frame, (ref, away) => traceThing(brush, scene, frame.view, ref, away));
+  resetContext(ctx);
+  ctx.clearRect(0, 0, frame.width, frame.height);
+  const timerMs = paintTimers(ctx, scene, frame, now);
+  const flying = paintFlights(ctx, scene, frame, flights, routes, now, wall);
+  drawRings(ctx, frame, (ref, away) => traceObject(ctx, scene, frame.view, ref, away));
   return { flying, timerMs };
 }
 
 function paintFlights(
-  brush: Brush,
+  ctx: Brush,
   scene: Scene,
   frame: Frame,
   flights: Flights,
@@ -158,7 +158,7 @@ function paintFlights(
   const scale = scene.places.compact ? 0.8 : Math.max(0.75, Math.min(1.4, scene.places.unit * Math.sqrt(frame.view.k)));
   const roundScale = Math.round(scale * 20) / 20;
   const tools = {
-    brush,
+    ctx,
     look: frame.look,
     shapes: frame.shapes,
     scale: roundScale,
@@ -174,18 +174,18 @@ function paintFlights(
     if (state.phase === 'flying') lanes.add(route);
     drawn.push([tools, flight.shape, '', ink, route, state, strengthOf(flight.message, frame)]);
   }
-  brush.strokeStyle = frame.look.palette.line2;
-  brush.lineWidth = 1;
-  brush.globalAlpha = lanes.size > 40 ? 0.45 : 0.8;
-  brush.beginPath();
-  for (const route of lanes) traceRoute(brush, route);
-  brush.stroke();
-  brush.globalAlpha = 1;
+  ctx.strokeStyle = frame.look.palette.line2;
+  ctx.lineWidth = 1;
+  ctx.globalAlpha = lanes.size > 40 ? 0.45 : 0.8;
+  ctx.beginPath();
+  for (const route of lanes) traceRoute(ctx, route);
+  ctx.stroke();
+  ctx.globalAlpha = 1;
   for (const call of drawn) drawFlight(...call);
   return drawn.length > 0 || waiting;
 }
 
-/** Messages of a selected machine stay strong, the others go back a little. */
+/** The selected node's messages stay opaque; the others are dimmed a little. */
 function strengthOf(message: { from: string; to: string }, frame: Frame): number {
   const { selection } = frame;
   if (selection === null || !selection.startsWith('machine:')) return 1;
@@ -193,12 +193,12 @@ function strengthOf(message: { from: string; to: string }, frame: Frame): number
   return message.from === name || message.to === name ? 1 : 0.6;
 }
 
-function paintTimers(brush: Brush, scene: Scene, frame: Frame, now: Micros): number | null {
+function paintTimers(ctx: Brush, scene: Scene, frame: Frame, now: Micros): number | null {
   let soonest: number | null = null;
   for (const mark of scene.machines) {
     if (mark.title?.glyph === 'pips') {
       const { x, y } = screenBox(mark, frame.view);
-      const untilNews = drawCountdown(brush, mark, x, y, now, frame.look);
+      const untilNews = drawCountdown(ctx, mark, x, y, now, frame.look);
       if (frame.rate > 0) soonest = Math.min(soonest ?? Number.POSITIVE_INFINITY, untilNews / 1000 / frame.rate);
     }
     if (!mark.timer) continue;
@@ -206,7 +206,7 @@ function paintTimers(brush: Brush, scene: Scene, frame: Frame, now: Micros): num
     if (!raft) continue;
     const box = screenBox(mark, frame.view);
     if (mark.timer.term) {
-      drawText(brush, termText(mark), box.x + mark.timer.term.x, box.y + mark.timer.term.y, {
+      drawText(ctx, termText(mark), box.x + mark.timer.term.x, box.y + mark.timer.term.y, {
         size: timerTextSize(mark),
         weight: 600,
         color: frame.look.palette.t2,
@@ -214,7 +214,7 @@ function paintTimers(brush: Brush, scene: Scene, frame: Frame, now: Micros): num
     }
     const arcs = timerArcs(raft, now);
     if (!arcs) continue;
-    drawTimer(brush, arcs, box.x + mark.timer.at.x, box.y + mark.timer.at.y, mark.timer.radius, frame.look);
+    drawTimer(ctx, arcs, box.x + mark.timer.at.x, box.y + mark.timer.at.y, mark.timer.radius, frame.look);
     if (arcs.elapsed < arcs.total) {
       soonest = Math.min(
         soonest ?? Number.POSITIVE_INFINITY,
@@ -232,20 +232,20 @@ export function msPerHalfPixel(base: Micros, radius: number, frame: Pick<Frame, 
   return Math.max(frame.reducedMotion ? 500 : 33, 0.5 / pixelsPerMs);
 }
 
-/** The outline of a thing on the screen. A search, not the index: it is asked for one or two things per frame. */
-function traceThing(brush: Brush, scene: Scene, view: View, ref: ObjectRef, away: number): boolean {
+/** Traces an object's outline. A linear search is enough for the one or two objects per frame. */
+function traceObject(ctx: Brush, scene: Scene, view: View, ref: ObjectRef, away: number): boolean {
   const machine = scene.machines.find((mark) => mark.ref === ref);
   if (machine) {
     const box = screenBox(machine, view);
-    if (machine.shape === 'hexagon') tracePath(brush, machine, box.x, box.y, box.w, box.h, -away);
-    else traceBox(brush, box, away);
+    if (machine.shape === 'hexagon') tracePath(ctx, machine, box.x, box.y, box.w, box.h, -away);
+    else traceBox(ctx, box, away);
     return true;
   }
   for (const mark of [...scene.machines, ...(scene.tray ? [scene.tray] : [])]) {
     const inside = mark.tasks.find((task) => task.ref === ref) ?? groupsOf(mark).find((task) => task.ref === ref);
     if (!inside) continue;
     const place = screenBox(mark, view);
-    traceBox(brush, { ...inside.box, x: place.x + inside.box.x, y: place.y + inside.box.y }, away);
+    traceBox(ctx, { ...inside.box, x: place.x + inside.box.x, y: place.y + inside.box.y }, away);
     return true;
   }
   return false;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { between } from './lens-switch.ts';
-import type { Thing } from './lens-things.ts';
+import type { ObjectShape } from './view-shapes.ts';
+import { between } from './view-transition.ts';
 
-const card: Thing = {
+const card: ObjectShape = {
   ref: 'machine:node1',
   box: { x: 0, y: 0, w: 300, h: 150 },
   point: 28,
@@ -15,7 +15,7 @@ const card: Thing = {
   at: { x: 30, y: 30 },
   centred: false,
 };
-const seat: Thing = {
+const seat: ObjectShape = {
   ...card,
   box: { x: 100, y: 200, w: 80, h: 70 },
   point: 20,
@@ -25,7 +25,7 @@ const seat: Thing = {
   centred: true,
 };
 
-describe('a thing between two lenses', () => {
+describe('a shape between two lenses', () => {
   it.each([
     [0, card],
     [1, seat],

@@ -5,9 +5,9 @@
 import { interpolateRgb } from 'd3-interpolate';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { type Lens, useWorld } from '../../state/world.ts';
-import { elementThings } from './element-things.ts';
-import { paintedThings, switches, type Thing } from './lens-things.ts';
+import { elementShapes } from './element-shapes.ts';
 import { type Brush, fontOf } from './stage-look.ts';
+import { type ObjectShape, paintedShapes, transitions } from './view-shapes.ts';
 
 const SWITCH_MS = 400;
 /** How long to wait for a view whose code is loading, and for a loaded one to show a node or task. */
@@ -16,29 +16,29 @@ const LAYOUT_MS = 100;
 /** The new view itself fades in from this share of the time on. */
 const REVEAL = 0.7;
 
-type Things = ReadonlyMap<ObjectRef, Thing>;
+type Shapes = ReadonlyMap<ObjectRef, ObjectShape>;
 
 /** With more shapes than this, only the nodes move. */
 const MAX_MOVING = 900;
 
 /** Returns the shapes of the view that is on the page now. */
-function thingsOf(lens: Lens): Things {
-  const painted = paintedThings(lens);
-  const things = painted.length > 0 ? painted : elementThings();
-  const moving = things.length > MAX_MOVING ? things.filter(({ ref }) => ref.startsWith('machine:')) : things;
-  return new Map(moving.map((thing) => [thing.ref, thing]));
+function shapesOf(lens: Lens): Shapes {
+  const painted = paintedShapes(lens);
+  const shapes = painted.length > 0 ? painted : elementShapes();
+  const moving = shapes.length > MAX_MOVING ? shapes.filter(({ ref }) => ref.startsWith('machine:')) : shapes;
+  return new Map(moving.map((shape) => [shape.ref, shape]));
 }
 
 interface Switch {
-  from: Things;
+  from: Shapes;
   to: Lens;
   begun: number;
   /** When the new view's shapes were known; null until then. */
   since: number | null;
-  things: Things;
+  shapes: Shapes;
 }
 
-export class LensSwitch {
+export class ViewTransition {
   readonly #canvas: HTMLCanvasElement;
   readonly #content: HTMLElement;
   #now: Switch | null = null;
@@ -53,13 +53,13 @@ export class LensSwitch {
       if (state.lens !== before.lens) this.#begin(before.lens, state.lens);
       else if (state.worldNumber !== before.worldNumber) this.finish();
     });
-    switches.add(this);
+    transitions.add(this);
   }
 
   dispose(): void {
     this.finish();
     this.#stop();
-    switches.delete(this);
+    transitions.delete(this);
   }
 
   /** Shows the new view at once. */
@@ -72,9 +72,9 @@ export class LensSwitch {
 
   #begin(from: Lens, to: Lens): void {
     if (this.#still.matches) return;
-    const now = this.#now ? shownAt(this.#now, this.#shareNow()) : thingsOf(from);
+    const now = this.#now ? shownAt(this.#now, this.#shareNow()) : shapesOf(from);
     if (now.size === 0) return this.finish();
-    this.#now = { from: now, to, begun: performance.now(), since: null, things: new Map() };
+    this.#now = { from: now, to, begun: performance.now(), since: null, shapes: new Map() };
     this.#content.style.opacity = '0';
     cancelAnimationFrame(this.#request);
     this.#paint();
@@ -91,8 +91,8 @@ export class LensSwitch {
     const wall = performance.now();
     if (now.since === null && wall > now.begun) {
       const isLoading = this.#content.querySelector('[aria-busy="true"]') !== null;
-      const things = isLoading ? now.things : thingsOf(now.to);
-      if (things.size > 0) Object.assign(now, { things, since: wall });
+      const shapes = isLoading ? now.shapes : shapesOf(now.to);
+      if (shapes.size > 0) Object.assign(now, { shapes, since: wall });
       else if (wall - now.begun > (isLoading ? PATIENCE_MS : LAYOUT_MS)) return this.finish();
     }
     const share = this.#shareNow();
@@ -107,33 +107,33 @@ export class LensSwitch {
     const density = window.devicePixelRatio || 1;
     this.#canvas.width = Math.round(width * density);
     this.#canvas.height = Math.round(height * density);
-    const brush = this.#canvas.getContext('2d');
-    if (!brush) return;
-    brush.scale(density, density);
+    const ctx = this.#canvas.getContext('2d');
+    if (!ctx) return;
+    ctx.scale(density, density);
     const fades = share > REVEAL ? 1 - (share - REVEAL) / (1 - REVEAL) : 1;
-    for (const [ref, thing] of shownAt(now, share)) {
-      const [was, is] = [now.from.has(ref), now.since === null || now.things.has(ref)];
+    for (const [ref, shape] of shownAt(now, share)) {
+      const [was, is] = [now.from.has(ref), now.since === null || now.shapes.has(ref)];
       const strength = was && is ? 1 : was ? Math.max(0, 1 - share * 1.6) : Math.min(1, share * 1.6);
-      drawThing(brush, thing, strength * fades);
+      drawShape(ctx, shape, strength * fades);
     }
   }
 }
 
 /** Returns the shapes at a share of the transition, nodes first so that tasks are drawn over them. */
-function shownAt({ from, things }: Switch, share: number): Map<ObjectRef, Thing> {
+function shownAt({ from, shapes }: Switch, share: number): Map<ObjectRef, ObjectShape> {
   // Slow at both ends.
   const eased = share < 0.5 ? 4 * share ** 3 : 1 - (-2 * share + 2) ** 3 / 2;
-  const shown = new Map<ObjectRef, Thing>();
-  for (const [ref, thing] of from) {
-    const goal = things.get(ref);
-    shown.set(ref, goal ? between(thing, goal, eased) : thing);
+  const shown = new Map<ObjectRef, ObjectShape>();
+  for (const [ref, shape] of from) {
+    const goal = shapes.get(ref);
+    shown.set(ref, goal ? between(shape, goal, eased) : shape);
   }
-  for (const [ref, thing] of things) if (!shown.has(ref)) shown.set(ref, thing);
+  for (const [ref, shape] of shapes) if (!shown.has(ref)) shown.set(ref, shape);
   return new Map([...shown].sort(([a], [b]) => Number(a.startsWith('task:')) - Number(b.startsWith('task:'))));
 }
 
 /** Interpolates between two shapes of an object. */
-export function between(a: Thing, b: Thing, share: number): Thing {
+export function between(a: ObjectShape, b: ObjectShape, share: number): ObjectShape {
   const mix = (from: number, to: number): number => from + (to - from) * share;
   const isNear = share < 0.5;
   return {
@@ -148,32 +148,32 @@ export function between(a: Thing, b: Thing, share: number): Thing {
   };
 }
 
-function drawThing(brush: Brush, thing: Thing, strength: number): void {
+function drawShape(ctx: Brush, shape: ObjectShape, strength: number): void {
   if (strength <= 0.01) return;
-  const { x, y, w, h } = thing.box;
-  brush.globalAlpha = strength;
-  brush.beginPath();
-  if (thing.point > 0.5) {
-    const point = Math.min(thing.point, w / 2);
-    brush.moveTo(x + point, y);
-    brush.lineTo(x + w - point, y);
-    brush.lineTo(x + w, y + h / 2);
-    brush.lineTo(x + w - point, y + h);
-    brush.lineTo(x + point, y + h);
-    brush.lineTo(x, y + h / 2);
-    brush.closePath();
-  } else brush.roundRect(x, y, w, h, Math.max(0, Math.min(thing.radius, w / 2, h / 2)));
-  brush.fillStyle = thing.fill;
-  brush.fill();
-  brush.strokeStyle = thing.edge;
-  brush.lineWidth = 1.5;
-  brush.stroke();
-  if (thing.label && thing.size >= 8) {
-    brush.font = fontOf(thing.size, 700);
-    brush.textAlign = thing.centred ? 'center' : 'left';
-    brush.fillStyle = thing.ink;
-    const at = thing.centred ? { x: w / 2, y: thing.at.y } : thing.at;
-    brush.fillText(thing.label, x + at.x, y + Math.min(at.y, h - 2));
+  const { x, y, w, h } = shape.box;
+  ctx.globalAlpha = strength;
+  ctx.beginPath();
+  if (shape.point > 0.5) {
+    const point = Math.min(shape.point, w / 2);
+    ctx.moveTo(x + point, y);
+    ctx.lineTo(x + w - point, y);
+    ctx.lineTo(x + w, y + h / 2);
+    ctx.lineTo(x + w - point, y + h);
+    ctx.lineTo(x + point, y + h);
+    ctx.lineTo(x, y + h / 2);
+    ctx.closePath();
+  } else ctx.roundRect(x, y, w, h, Math.max(0, Math.min(shape.radius, w / 2, h / 2)));
+  ctx.fillStyle = shape.fill;
+  ctx.fill();
+  ctx.strokeStyle = shape.edge;
+  ctx.lineWidth = 1.5;
+  ctx.stroke();
+  if (shape.label && shape.size >= 8) {
+    ctx.font = fontOf(shape.size, 700);
+    ctx.textAlign = shape.centred ? 'center' : 'left';
+    ctx.fillStyle = shape.ink;
+    const at = shape.centred ? { x: w / 2, y: shape.at.y } : shape.at;
+    ctx.fillText(shape.label, x + at.x, y + Math.min(at.y, h - 2));
   }
-  brush.globalAlpha = 1;
+  ctx.globalAlpha = 1;
 }

@@ -2,15 +2,15 @@
 import { paletteNow } from '../../look/palette.ts';
 import { refName } from '../../state/rows.ts';
 import { useWorld } from '../../state/world.ts';
-import type { Thing } from './lens-things.ts';
 import { objectElements } from './object-boxes.ts';
+import type { ObjectShape } from './view-shapes.ts';
 
 const isPaint = (colour: string): boolean => /^rgb\(/.test(colour);
 const LABEL_SIZE = 14;
 /** A narrower shape travels without its name. */
 const MIN_LABELLED_WIDTH = 56;
 
-export function elementThings(): Thing[] {
+export function elementShapes(): ObjectShape[] {
   const { snapshot, theme } = useWorld.getState();
   const palette = paletteNow(theme);
   const moving = [...objectElements()].filter(([ref]) => /^(machine|task):/.test(ref));
