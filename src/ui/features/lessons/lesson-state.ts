@@ -30,6 +30,7 @@ import { chooseEvent } from '../../narration/headline.ts';
 import { eventsAfter } from '../../state/event-log.ts';
 import { usePanels } from '../../state/panels.ts';
 import { setMissing } from '../../state/still-missing.ts';
+import { dismissRecaps } from '../../state/stories.ts';
 import { printNote, typeCommand } from '../../state/terminal-sessions.ts';
 import {
   call,
@@ -134,11 +135,11 @@ export async function beginLesson(lesson: Lesson): Promise<void> {
   if (isIncident(lesson)) useWorld.getState().withhold();
   await prepare(lesson);
   if (mine !== run) return;
-  if (isIncident(lesson)) {
-    const { snapshot } = await call<'snapshot'>({ call: 'snapshot' });
-    if (mine !== run) return;
-    useWorld.getState().withholdUpTo(snapshot.eventCount);
-  }
+  const { snapshot } = await call<'snapshot'>({ call: 'snapshot' });
+  if (mine !== run) return;
+  if (isIncident(lesson)) useWorld.getState().withholdUpTo(snapshot.eventCount);
+  // The lesson's own setup needs no recap.
+  dismissRecaps(snapshot.eventCount);
   set({ busy: null });
   enterStep(0);
   firstBegan = useWorld.getState().snapshot?.now ?? 0;

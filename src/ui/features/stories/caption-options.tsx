@@ -2,11 +2,11 @@
 import { t } from '@lingui/core/macro';
 import { RuleLine } from '../../narration/rule-line.tsx';
 import { eventWithId } from '../../state/event-log.ts';
+import { useShownStory, useStories } from '../../state/stories.ts';
 import { useWatched } from '../../state/watched.ts';
 import { useWorld } from '../../state/world.ts';
 import { LevelChoice } from './level-choice.tsx';
 import { setStepByStep } from './story-controls.tsx';
-import { useShownStory, useStories } from './story-state.ts';
 
 export default function CaptionOptions() {
   const stepByStep = useStories((state) => state.stepByStep);

@@ -16,10 +16,10 @@ import { Popover } from '../../components/popover.tsx';
 import { eventWithId } from '../../state/event-log.ts';
 import { firstPicture } from '../../state/first-picture.ts';
 import { usePanels } from '../../state/panels.ts';
+import { useShownStory } from '../../state/stories.ts';
 import { useWorld } from '../../state/world.ts';
 import { FittedText } from './fitted-text.tsx';
 import { type Cluster, describeCluster } from './resting-caption.ts';
-import { useShownStory } from './story-state.ts';
 import { type CaptionText, say } from './wording.ts';
 
 type StoryParts = typeof import('./story-parts.ts');

@@ -209,7 +209,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
 }
 
 const restartDelay = (skips: boolean): string =>
-  skips ? t`Skipping the restart delay before the start.` : t`The restart delay passes before the start.`;
+  skips ? t`Skipping ahead: new tasks wait for the restart delay.` : t`New tasks wait for the restart delay.`;
 
 function describeFailure({ nodes, outage, role, quorum }: Phase<'failed'>): CaptionText {
   const { reachable, total } = quorum;

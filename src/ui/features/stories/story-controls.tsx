@@ -6,9 +6,9 @@ import type { StoryView } from '../../../protocol/story.ts';
 import { lookAt, lookNow, setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { usePanels } from '../../state/panels.ts';
+import { dismissRecaps, useStories } from '../../state/stories.ts';
 import { send } from '../../state/worker-client.ts';
 import { isPast, useWorld, wantedTime } from '../../state/world.ts';
-import { storyKey, useStories } from './story-state.ts';
 
 export function setStepByStep(stepByStep: boolean): void {
   useStories.setState({ stepByStep });
@@ -42,12 +42,7 @@ export function StoryButtons({ story }: { story: StoryView }) {
       <Button icon={RotateCcw} onClick={() => void replay(story)}>
         {t`Replay`}
       </Button>
-      <Button
-        variant="quiet"
-        icon={X}
-        aria-label={t`Dismiss the recap`}
-        onClick={() => useStories.setState({ dismissed: storyKey(useWorld.getState()) })}
-      />
+      <Button variant="quiet" icon={X} aria-label={t`Dismiss the recap`} onClick={() => dismissRecaps(story.trigger)} />
     </>
   );
 }

@@ -1,0 +1,29 @@
+/** The user's choices about stories, and which story the caption shows. */
+import { create } from 'zustand';
+import type { EventId } from '../../protocol/events.ts';
+import type { StoryView } from '../../protocol/story.ts';
+import { useWorld } from './world.ts';
+
+interface StoryState {
+  stepByStep: boolean;
+  /** Event ids repeat between clusters and between branches, so a dismissal holds for one of each. */
+  dismissed: { worldNumber: number; branch: number; upTo: EventId } | null;
+}
+
+export const useStories = create<StoryState>()(() => ({ stepByStep: false, dismissed: null }));
+
+/** Hides the recap of every story that began at or before this event. */
+export function dismissRecaps(upTo: EventId): void {
+  const { worldNumber, branch } = useWorld.getState();
+  useStories.setState({ dismissed: { worldNumber, branch, upTo } });
+}
+
+/** A story would give away the answer to an incident, so none is shown while events are withheld. */
+export function useShownStory(): StoryView | null {
+  const dismissed = useStories((state) => state.dismissed);
+  return useWorld(({ snapshot, withheld, worldNumber, branch }) => {
+    const story = withheld ? null : (snapshot?.story ?? null);
+    const upTo = dismissed?.worldNumber === worldNumber && dismissed.branch === branch ? dismissed.upTo : 0;
+    return story?.phase.is === 'recap' && story.trigger <= upTo ? null : story;
+  });
+}
