@@ -11,8 +11,8 @@ test('a frame shows the shared moment in its view, with its bookmarks, and leads
   await page.keyboard.press('m');
   await page.getByRole('tab', { name: 'Raft' }).click();
   await page.getByRole('button', { name: 'Share this moment' }).click();
-  await page.getByText('For a slide or a page').click();
-  const code = await page.getByRole('textbox', { name: 'Code of a frame with this moment' }).inputValue();
+  await page.getByText('Embed in a slide or web page').click();
+  const code = await page.getByRole('textbox', { name: 'Embed code' }).inputValue();
   const at = (await swarm.snapshot()).now;
 
   await page.goto('about:blank');

@@ -58,7 +58,7 @@ test('an event leads to its moment, and a task to when it was created', async ({
   await button(swarm, 'Just before it').click();
   await expect.poll(async () => (await swarm.snapshot()).now).toBe(off);
   expect((await power(swarm))[0]).toBe(true);
-  await button(swarm, 'Show this moment').click();
+  await button(swarm, 'Go to this event').click();
   await expect.poll(async () => (await power(swarm))[0]).toBe(false);
 
   await button(swarm, 'Back to now').click();
@@ -67,7 +67,7 @@ test('an event leads to its moment, and a task to when it was created', async ({
   await swarm.painted();
   const task = (await swarm.snapshot()).tasks.find(({ createdAt }) => createdAt > off)!;
   await swarm.clickOn(`task:${task.id}`);
-  await button(swarm, 'When it was created').click();
+  await button(swarm, 'Go to its creation').click();
   await expect.poll(async () => (await swarm.snapshot()).now).toBe(task.createdAt);
 });
 
@@ -118,14 +118,15 @@ test('acting in the past begins a branch, and the other one is kept', async ({ s
 test('the timeline can be zoomed and moved, and put back', async ({ swarm }) => {
   const { page } = swarm;
   await loseLeader(swarm);
+  await page.evaluate(() => document.fonts.ready);
   const box = (await timeline(swarm).boundingBox())!;
-  const before = await timeline(swarm).screenshot();
+  const before = await swarm.timelinePixels();
   await page.mouse.move(box.x + box.width * 0.7, box.y + 60);
   await page.mouse.wheel(0, 400);
   await swarm.painted();
-  await expect.poll(async () => (await timeline(swarm).screenshot()).equals(before)).toBe(false);
+  await expect.poll(() => swarm.timelinePixels()).not.toBe(before);
   await page.mouse.dblclick(box.x + 8, box.y + 60);
   await page.mouse.move(10, 10);
   await swarm.painted();
-  await expect.poll(async () => (await timeline(swarm).screenshot()).equals(before)).toBe(true);
+  await expect.poll(() => swarm.timelinePixels()).toBe(before);
 });

@@ -2,11 +2,14 @@
 import { t } from '@lingui/core/macro';
 import { Minimize2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
+import { shownTerminal } from '../actions/effects.ts';
+import { faultCommand } from '../actions/fault-command.ts';
 import { Button } from '../components/button.tsx';
 import { Scrubber } from '../features/timeline/scrubber.tsx';
 import { StepButtons } from '../features/timeline/transport.tsx';
 import { usePanels } from '../state/panels.ts';
-import { onCommandRun } from '../state/worker-client.ts';
+import { onCommandRun, onFaultCaused } from '../state/worker-client.ts';
+import { useWorld } from '../state/world.ts';
 import { StageView } from './stage-view.tsx';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
 
@@ -62,6 +65,16 @@ function useZoom(): number {
 function LastCommand() {
   const [last, setLast] = useState<{ host: string; command: string } | null>(null);
   useEffect(() => onCommandRun((host, command) => setLast({ host, command })), []);
+  useEffect(
+    () =>
+      onFaultCaused((fault) => {
+        const { snapshot } = useWorld.getState();
+        const host = shownTerminal();
+        const command = snapshot && faultCommand(fault, snapshot, host);
+        if (command) setLast({ host, command });
+      }),
+    [],
+  );
   return (
     <p className="min-w-0 flex-1 truncate text-right font-mono text-body">
       {last && (
