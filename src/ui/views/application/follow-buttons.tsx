@@ -22,7 +22,7 @@ export function FollowButtons({ entrances }: { entrances: readonly Entrance[] })
     <div className="flex flex-none gap-1.5">
       {main && (
         <Button variant="primary" icon={main.takesVotes ? Vote : Route} onClick={() => void followRequest(main)}>
-          {main.takesVotes ? t`Cast a vote` : t`Follow a request`}
+          {main.takesVotes ? t({ message: 'Cast a vote', context: 'button' }) : t`Follow a request`}
         </Button>
       )}
       {entrances.length > 1 && (
