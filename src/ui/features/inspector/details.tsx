@@ -40,7 +40,7 @@ export function Details({
   );
 }
 
-const styles = { mono: 'font-mono text-small', error: 'text-danger' };
+const styles = { mono: 'font-mono text-small', error: 'leading-5 text-danger' };
 
 function Rows({ rows }: { rows: readonly DetailRow[] }) {
   return (

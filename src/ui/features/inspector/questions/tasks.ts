@@ -41,7 +41,8 @@ function stateQuestions(
   const waiting =
     state === 'new' ? allocationQuestion(known, t`Why is ${task} still New?`, `task:${id}`, serviceId) : [];
   if (waiting.length > 0) return waiting;
-  if (!node) return problem(known, t`Why is ${task} not assigned to a node?`, latest);
+  // Details already shows the scheduler's error, so the answer needs no preview.
+  if (!node) return asked(known, t`Why is ${task} not assigned to a node?`, latest);
   const isUnnoticed = state === 'running' && machineNamed(known.snapshot, node)?.power === false;
   return [
     ...problem(
