@@ -1,6 +1,6 @@
 /**
- * What a lesson is: a world to begin with, and steps. Each step says something, has goals that are checked on the world and its
- * history, hints for mistakes, and a solution that "show me" and a test play. Any way to reach the goals counts.
+ * A lesson is a scenario and a list of steps. Each step has text, goals that are checked against the cluster and its history,
+ * hints for mistakes, and a solution that "Show me" and the tests run. Any way of meeting the goals counts.
  */
 import type { Fault } from '../../protocol/faults.ts';
 import type { Start } from '../../protocol/start.ts';
@@ -19,9 +19,9 @@ export interface Lesson {
   /** One line for the chooser. */
   about: string;
   start: Start;
-  /** In place of `start`: a moment of a session, as a link has it. Lessons that people record begin so. */
+  /** A saved session in link format, used instead of `start`. Recorded lessons start this way. */
   moment?: string;
-  /** Played before the learner begins: what `start` alone cannot say. */
+  /** Actions that run before the first step. */
   setup?: readonly string[];
   lens?: 'cluster' | 'raft' | 'network';
   steps: readonly Step[];
@@ -34,13 +34,13 @@ export interface Step {
    * fault, `[wait 30]` lets seconds pass.
    */
   text: readonly string[];
-  /** All at once: done. A step without goals is read. */
+  /** The step is done when all are met at the same time. A step without goals is text only. */
   goals?: readonly Goal[];
   hints?: readonly Hint[];
   predict?: Prediction;
-  /** Moves, written as the buttons are. Absent: the buttons of the text, in their order. */
+  /** Actions in the syntax of buttons. The default is the buttons of the text, in order. */
   solution?: readonly string[];
-  /** Moments at which this step begins with another look. */
+  /** The view that this step switches to. */
   lens?: Lesson['lens'];
 }
 
@@ -49,26 +49,26 @@ export interface Goal {
   check: Check;
 }
 
-/** Said while its check holds and the step is not done: the first one that fits. */
+/** The first hint whose check holds is shown until the step is done. */
 export interface Hint {
   when: Check;
   say: string;
 }
 
-/** Asked before the step, answered by what happens. */
+/** A question that the learner answers before acting. */
 export interface Prediction {
   question: string;
   answers: readonly string[];
   /** Index of the right one. */
   right: number;
-  /** Said when the step is done. */
+  /** The explanation, shown when the step is done. */
   because: string;
 }
 
-/** What stands in a command for a secret of this very swarm: whoever runs it asks a manager for it. */
+/** Placeholders for the swarm's join tokens, which are filled in when the command runs. */
 export const joinTokens = { '{{worker-token}}': 'Worker', '{{manager-token}}': 'Manager' } as const;
 
-/** What a button or a solution does. */
+/** The action of a button or a solution. */
 export type Move =
   | { kind: 'command'; host: string; command: string }
   | { kind: 'fault'; fault: Fault; words: string }
@@ -79,7 +79,7 @@ export type Piece = { kind: 'text' | 'code'; text: string } | { kind: 'move'; mo
 
 const pieces = /`([^`]+)`|\[([^\]]+)\]/g;
 
-/** A paragraph taken apart. */
+/** Splits a paragraph into text, code and buttons. */
 export function piecesOf(paragraph: string): Piece[] {
   const found: Piece[] = [];
   let at = 0;
@@ -99,7 +99,7 @@ export function solutionOf(step: Step): Move[] {
   return step.text.flatMap(piecesOf).flatMap((piece) => (piece.kind === 'move' ? [piece.move] : []));
 }
 
-/** Reads `node1: docker node ls`, `!power-off node1` or `wait 30`. Throws on anything else: lessons are ours, or have been read with care. */
+/** Parses `node1: docker node ls`, `!power-off node1` or `wait 30`. Throws on anything else. */
 export function moveOf(text: string): Move {
   const wait = /^wait (\d+)$/.exec(text);
   if (wait) return { kind: 'wait', seconds: Number(wait[1]) };

@@ -1,4 +1,4 @@
-/** Lessons go out as files and come in as files. */
+/** Exports and imports lesson files. */
 
 import { t } from '@lingui/core/macro';
 import type { Lesson } from '../../../scenarios/lessons/lesson.ts';
@@ -16,7 +16,7 @@ export function saveAsFile(lesson: Lesson): void {
   downloadText(`${name || 'lesson'}.lesson.json`, writeLesson(whole), 'application/json');
 }
 
-/** Takes a file among the lessons that are kept here. Returns why not, in words; null: it is there. */
+/** Adds the file to the stored lessons. Returns an error message, or null on success. */
 export async function openLessonFile(file: Blob): Promise<string | null> {
   if (file.size > MAX_LESSON * 4) return t`This lesson file is too large.`;
   try {

@@ -1,6 +1,6 @@
 /**
- * A lesson being made: what is typed and broken becomes buttons of its present step, and what has changed since the step began is proposed as
- * goals. Whatever is written is kept at once.
+ * Records a lesson. Commands and faults become buttons of the current step, and changes since the step began are proposed as
+ * goals. Every edit is saved at once.
  */
 
 import { t } from '@lingui/core/macro';
@@ -24,14 +24,14 @@ import { keepOwn, newId, tidied, useOwnLessons } from './own-lessons.ts';
 import { prolonged, type Wait, waitedSeconds } from './recorded-wait.ts';
 
 interface RecorderState {
-  /** Null: none is being made. */
+  /** Null while no lesson is being edited. */
   lesson: Lesson | null;
   stepIndex: number;
-  /** What is done goes into the step. */
+  /** Actions are added to the current step. */
   isRecording: boolean;
-  /** Goals that what has changed suggests, and those that were taken out again. */
+  /** The proposed goals, including those that were unticked. */
   proposed: readonly Goal[];
-  /** What was done and cannot stand in a lesson. */
+  /** Explains an action that could not be recorded. */
   notice: string;
 }
 
@@ -42,13 +42,13 @@ export const useRecorder = create<RecorderState>()(() => nothing);
 const get = useRecorder.getState;
 const set = useRecorder.setState;
 
-/** The world when the step began, and what has been run since. */
+/** The snapshot at the start of the step, and the commands run since. */
 let before: Snapshot | null = null;
 let commands: string[] = [];
 
 const emptyStep: Step = { title: '', text: [] };
 
-/** Begins to record a lesson: in the world as it stands, or (`start`) in another one. Rejects with the reason when that cannot be. */
+/** Starts recording from the given scenario, or from the current cluster. Rejects with the reason if that fails. */
 export async function recordLesson(start: Start | null): Promise<void> {
   const { lens } = useWorld.getState();
   const from = start ?? starts[0]!;
@@ -69,7 +69,7 @@ export async function recordLesson(start: Start | null): Promise<void> {
   open(lesson, true);
 }
 
-/** Opens one of the lessons that are kept here, to change it. */
+/** Opens a stored lesson in the editor. */
 export function editOwn(id: string): void {
   const lesson = useOwnLessons.getState().lessons.find((one) => one.id === id);
   if (lesson) open(lesson, false);
@@ -116,7 +116,7 @@ export function changeStep(change: Partial<Step>): void {
     changeLesson({ steps: lesson.steps.map((step, at) => (at === stepIndex ? { ...step, ...change } : step)) });
 }
 
-/** Shows a step; behind the last one a new one begins. */
+/** Shows a step. An index past the last step adds a new one. */
 export function goToStep(index: number): void {
   const { lesson } = get();
   if (!lesson || index < 0) return;
@@ -126,7 +126,7 @@ export function goToStep(index: number): void {
   beginStep();
 }
 
-/** Where no goal waits for what came last, a button does. */
+/** If no goal waits for the effects of the last action, a wait button is added. */
 function keepLastWait(): void {
   const { lesson, stepIndex, isRecording } = get();
   const step = lesson?.steps[stepIndex];
@@ -144,13 +144,13 @@ export function removeStep(): void {
   beginStep();
 }
 
-/** Adds a hint for what is the case now, as one of the proposed goals says it. */
+/** Adds a hint whose condition is a proposed goal. */
 export function addHint({ check }: Goal): void {
   const { lesson, stepIndex } = get();
   changeStep({ hints: [...(lesson?.steps[stepIndex]?.hints ?? []), { when: check, say: '' }] });
 }
 
-/** Makes a proposed goal one of the step, or takes it out again. */
+/** Adds a proposed goal to the step, or removes it. */
 export function tickGoal(goal: Goal, isGoal: boolean): void {
   const { lesson, stepIndex, proposed } = get();
   const others = (lesson?.steps[stepIndex]?.goals ?? []).filter(({ check }) => !isSame(check, goal.check));
@@ -175,7 +175,7 @@ function beginStep(): void {
   set({ proposed: [], notice: '' });
 }
 
-/** What was done becomes a button at the end of the step's text. */
+/** Appends the action to the step's text as a button. */
 function record(text: string | null, what: string, waited: number): void {
   const { lesson, stepIndex } = get();
   const step = lesson?.steps[stepIndex];
@@ -189,7 +189,7 @@ function record(text: string | null, what: string, waited: number): void {
   changeStep({ text: withButton([...paragraphs, ...(waited > 0 ? [`[wait ${waited}]`] : [])], text) });
 }
 
-/** Who moves a slider changes the same link many times: one button has where it came to rest. */
+/** Dragging a slider changes one link many times, so only its final value is kept. */
 function withButton(paragraphs: readonly string[], text: string): string[] {
   const link = /^!link-quality \S+ \S+ /.exec(text)?.[0];
   const first = paragraphs.findLastIndex((paragraph) => !paragraph.startsWith('[!link-quality ')) + 1;
@@ -202,7 +202,7 @@ function withButton(paragraphs: readonly string[], text: string): string[] {
 
 // --- waits ------------------------------------------------------------------------------------------------------------------
 
-/** What was done last was over then, and what came of it went on until then: in virtual time. */
+/** The virtual times at which the last action and its effects ended. */
 let wait: Wait = { since: 0, until: 0 };
 
 function beginWait(): void {
@@ -210,7 +210,7 @@ function beginWait(): void {
   wait = { since: now, until: now };
 }
 
-/** The next thing is done now. */
+/** Records the wait before the next action. */
 function takeWait(): number {
   const waited = waitedSeconds(wait);
   beginWait();
@@ -223,14 +223,14 @@ function noteChange(now: Snapshot, last: Snapshot | null): void {
   wait = prolonged(wait, news, now.now);
 }
 
-/** A token is the secret of this very swarm: in the lesson stands which one it is. */
+/** Replaces this swarm's join tokens with their placeholders. */
 async function withoutTokens(command: string): Promise<string> {
   const tokens = command.includes('SWMTKN-') ? await tokensNow() : null;
   if (!tokens) return command;
   return Object.entries(joinTokens).reduce((text, [mark, role]) => text.replaceAll(tokens[role], mark), command);
 }
 
-/** Commands are written down in the order in which they were run. */
+/** Keeps recorded commands in the order in which they ran. */
 let written: Promise<void> = Promise.resolve();
 
 /** Another lesson may have taken the place of the editor. */
@@ -241,7 +241,7 @@ onCommandRun((host, command) => {
   const waited = takeWait();
   commands.push(command);
   const begun = commands.length;
-  // What passes while it runs passes again when it runs again.
+  // Time that passes during the command passes again on replay, so it needs no wait.
   void promptOf(host).then((isBack) => isBack && begun === commands.length && beginWait());
   written = written.then(async () => record(`${host}: ${await withoutTokens(command)}`, command, waited));
 });
@@ -254,13 +254,13 @@ onFaultCaused((fault: Fault) => {
   written = written.then(() => record(text && `!${text}`, fault.kind, waited));
 });
 
-/** So often what has changed is looked at. */
+/** The interval at which goals are proposed. */
 const LOOK_MS = 400;
 
 const look = throttled((now: Snapshot) => {
   if (!before || !isRecordingNow()) return;
   const { proposed } = get();
-  // Who goes back in time compares with what is there.
+  // After a jump back in time, changes are measured from that moment.
   if (now.eventCount < before.eventCount) before = now;
   const goals = proposeGoals(before, now, commands);
   if (JSON.stringify(goals) !== JSON.stringify(proposed)) set({ proposed: goals });

@@ -1,6 +1,6 @@
 /**
- * The lesson being taken: its step, what of the step's goals holds, and what the panel's buttons do. Watches the world through the
- * same pictures and events as the rest of the page.
+ * The state of the current lesson and the actions of its panel. Goals are checked against the same snapshots and events as
+ * the rest of the page draws.
  */
 import { create } from 'zustand';
 import type { TraceEvent } from '../../../protocol/events.ts';
@@ -47,18 +47,18 @@ import { type Progress, readProgress, writeProgress } from './progress.ts';
 export interface LessonState {
   lesson: Lesson | null;
   stepIndex: number;
-  /** Of the step's goals now. */
+  /** The current state of the step's goals. */
   watched: StepState;
-  /** The step's goals have all held at once. */
+  /** All goals of the step have been met at the same time. */
   isDone: boolean;
   /** The answer given to the step's question. */
   answer: number | null;
-  /** The world is being made, or the solution is being played. */
+  /** The cluster is being set up, or the solution is running. */
   busy: 'beginning' | 'showing' | null;
   progress: Progress;
-  /** An incident that has been mended: how long it took, in virtual time, and its points; none, if the solution was shown. */
+  /** The outcome of a fixed incident. It earns no points if the solution was shown. */
   result: { seconds: number; points: number; shown: boolean } | null;
-  /** The event in which an incident came to light, for the way back to its cause. */
+  /** The event that best shows an incident's effect. Its chain of causes leads to the fault. */
   evidence: TraceEvent | null;
 }
 
@@ -82,15 +82,15 @@ const get = useLesson.getState;
 const set = useLesson.setState;
 
 let watch: StepWatch | null = null;
-/** The newest event that the watch has been told of. */
+/** The newest event that the watch has seen. */
 let told = 0;
 let worldNumber = -1;
-/** The step began after this event, to go back to. */
+/** Restarting the step returns to just after this event. */
 let beganAfter = 0;
 /** When the first step began, and whether the solution of one has been shown. */
 let firstBegan = 0;
 let wasShown = false;
-/** Counts the lessons begun: what was still under way for another one stops. */
+/** Counts the lessons started, so that asynchronous work for an earlier one can stop. */
 let run = 0;
 
 export function lessonWithId(id: string): Lesson | undefined {
@@ -112,7 +112,7 @@ export function lessonAfter(lesson: Lesson): Lesson | null {
   return index < 0 ? null : (all[index + 1] ?? null);
 }
 
-/** Begins a lesson's world, and the lesson in it. */
+/** Loads the lesson's cluster and starts its first step. */
 export async function beginLesson(lesson: Lesson): Promise<void> {
   run += 1;
   const mine = run;
@@ -146,14 +146,14 @@ export async function beginLesson(lesson: Lesson): Promise<void> {
   setPlaying(true);
 }
 
-/** False: its moment cannot be shown, and the page says why. */
+/** Returns false if the lesson's saved session cannot be opened. The page then shows the reason. */
 async function beginWorld({ start, moment }: Lesson): Promise<boolean> {
   if (moment !== undefined) return openSession({ link: moment });
   await loadStart(start);
   return true;
 }
 
-/** A lesson whose world has come back goes on at its step; goals over time are watched from now on. */
+/** Continues a lesson in a restored cluster. Goals that span time are watched from now on. */
 export function resumeLesson(lesson: Lesson, step: number): void {
   run += 1;
   worldNumber = useWorld.getState().worldNumber;
@@ -163,7 +163,7 @@ export function resumeLesson(lesson: Lesson, step: number): void {
   firstBegan = useWorld.getState().snapshot?.now ?? 0;
 }
 
-/** Something to mend, of a level or of any: another one each time, or that of a day. */
+/** Starts a random incident, or the one with the given number, optionally of one level. */
 export function beginIncident(level?: number, number = Math.floor(Math.random() * INCIDENTS)): Promise<void> {
   return beginLesson(incident(number, level));
 }
@@ -172,7 +172,7 @@ export function isIncident({ id }: Lesson): boolean {
   return id.startsWith('incident-');
 }
 
-/** What comes before the first step is done at the same virtual moments each time, so that the lesson goes the same way. */
+/** Runs the lesson's setup at fixed virtual times, so that every run of the lesson is the same. */
 async function prepare(lesson: Lesson): Promise<void> {
   if (!lesson.setup) return;
   setPlaying(false);
@@ -188,7 +188,7 @@ async function prepare(lesson: Lesson): Promise<void> {
   }
 }
 
-/** Leaves the lesson; the world stays. */
+/** Leaves the lesson and keeps the cluster. */
 export function leaveLesson(): void {
   run += 1;
   watch = null;
@@ -209,7 +209,7 @@ export function enterStep(index: number, keepLens = false): void {
   if (!isIncident(lesson)) keep({ steps: { ...get().progress.steps, [lesson.id]: index } });
 }
 
-/** The next step, or the end of the lesson: it is finished. */
+/** Goes to the next step, or completes the lesson. */
 export function goOn(): void {
   const { lesson, stepIndex, progress } = get();
   if (!lesson) return;
@@ -219,10 +219,10 @@ export function goOn(): void {
   set({ stepIndex: lesson.steps.length });
 }
 
-/** The world as it was when this step began; what is done from there on is another branch. */
+/** Returns to the start of the step. The next action starts a new branch. */
 export async function beginStepAgain(): Promise<void> {
   const step = stepOf(get());
-  // Several things happen at one virtual time while the clock stands still: the moment is that before the first event since.
+  // Several events can share one virtual time, so the target is an event and not a time.
   if ((useWorld.getState().snapshot?.eventCount ?? 0) > beganAfter) await lookAt({ before: beganAfter + 1 });
   if (step) watchFrom(step);
   set({ isDone: !step?.goals, answer: null });
@@ -232,7 +232,7 @@ export function answerWith(answer: number): void {
   set({ answer });
 }
 
-/** Does what a button of the text stands for. */
+/** Carries out the action of a button in the text. */
 export async function perform(move: Move): Promise<void> {
   if (move.kind === 'wait') {
     await call<'advance'>({ call: 'advance', seconds: move.seconds });
@@ -240,7 +240,7 @@ export async function perform(move: Move): Promise<void> {
   }
   const host = move.kind === 'command' ? move.host : 'machine' in move.fault ? move.fault.machine : null;
   if (host) usePanels.getState().set({ terminalHost: host });
-  // On a phone the lesson makes room for what comes of it.
+  // On a phone, the lesson's sheet shrinks to show the effect.
   usePanels.getState().set({ sheetUp: false, ...(move.kind === 'command' && { sheet: 'terminal' }) });
   if (move.kind === 'command') {
     typeCommand(move.host, await withTokens(move.command));
@@ -269,14 +269,14 @@ export async function showSolution(): Promise<void> {
   set({ busy: null });
 }
 
-/** Tokens are the swarm's own: its leader tells them. What cannot be had now is left to the learner. */
+/** Replaces the placeholders for join tokens. Without a leader, they stay in the command. */
 async function withTokens(command: string): Promise<string> {
   const tokens = command.includes('{{') ? await tokensNow() : null;
   if (!tokens) return command;
   return Object.entries(joinTokens).reduce((text, [mark, role]) => text.replaceAll(mark, tokens[role]), command);
 }
 
-/** The tokens for joining the swarm; null: nobody can tell them now. */
+/** Asks the leader for the join tokens. Returns null if there is no leader. */
 export async function tokensNow(): Promise<Record<'Worker' | 'Manager', string> | null> {
   const leader = useWorld.getState().snapshot?.quorum?.leader;
   if (!leader) return null;
@@ -286,10 +286,10 @@ export async function tokensNow(): Promise<Record<'Worker' | 'Manager', string> 
   return tokens ?? null;
 }
 
-/** By the wall: who waits longer for a prompt is shown the next move. */
+/** The solution waits this long, in real time, for a command to finish. */
 const PROMPT_MS = 30_000;
 
-/** Resolves when a command that is typed now has ended: its line is over, and the host's prompt is back; false: nobody waits so long. */
+/** Resolves to true when the host's prompt returns, or to false after the timeout. */
 export function promptOf(host: string): Promise<boolean> {
   return new Promise((resolve) => {
     let seen = '';
@@ -322,7 +322,7 @@ function watchFrom(step: Step): void {
   set({ watched: watch.state });
 }
 
-/** The world has moved on, or back. */
+/** Checks the goals against the latest snapshot. */
 function observe(): void {
   const state = useWorld.getState();
   const { snapshot, events } = state;
@@ -341,7 +341,7 @@ function observe(): void {
   if (isIncident(lesson) && get().result === null) void mended(lesson, (snapshot.now - firstBegan) / 1e6);
 }
 
-/** Now it may be told what it was. */
+/** Awards the points and reveals the withheld events. */
 async function mended({ id }: Lesson, seconds: number): Promise<void> {
   const { done, points: before } = get().progress;
   const points = wasShown || done.includes(id) ? 0 : pointsFor(levelOf(id), seconds);
@@ -350,12 +350,12 @@ async function mended({ id }: Lesson, seconds: number): Promise<void> {
   set({ evidence: chooseEvent(await tellWithheld()) });
 }
 
-/** What the goals lack is drawn on the stage; where the step asks where things will be, not before there is an answer. */
+/** Publishes what the goals still lack. Nodes are left out until the prediction is answered, to avoid spoiling it. */
 function tellMissing(): void {
   const { snapshot } = useWorld.getState();
   const { lesson, watched, isDone, busy, answer, stepIndex } = get();
   const step = stepOf({ lesson, stepIndex });
-  // What an incident lacks is to be found out.
+  // In an incident, finding out what is missing is the exercise.
   const isToFind = lesson !== null && isIncident(lesson);
   if (!step?.goals || !snapshot || isDone || busy === 'beginning' || isToFind) return setMissing([]);
   const open = step.goals.flatMap(({ check }, index) => (watched.goals[index] ? [] : [check]));

@@ -1,4 +1,4 @@
-/** Lessons that somebody has made or opened here: kept in the browser, each as its file would be. */
+/** Stores the lessons that the user made or opened in the browser, in the lesson file format. */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { Lesson, Step } from '../../../scenarios/lessons/lesson.ts';
@@ -7,13 +7,13 @@ import { readSetting } from '../../state/panels.ts';
 
 interface OwnLessons {
   lessons: readonly Lesson[];
-  /** The browser has no room for them, or may keep nothing: only a file outlives the page. */
+  /** The browser's storage is full or blocked, so only a file outlives the page. */
   isLost: boolean;
 }
 
 const setting = 'swarmscope.own-lessons';
 
-/** What was kept; what cannot be read stays out. */
+/** Reads the stored lessons and skips invalid ones. */
 export function readKept(text: string | null): Lesson[] {
   if (text === null) return [];
   try {
@@ -27,7 +27,7 @@ export function readKept(text: string | null): Lesson[] {
       }
     });
   } catch (error) {
-    // Somebody else wrote there, or it was cut off.
+    // The stored value is corrupt.
     if (error instanceof SyntaxError) return [];
     throw error;
   }
@@ -43,7 +43,7 @@ export function newId(): string {
   return `own-${Math.random().toString(36).slice(2, 12)}`;
 }
 
-/** Keeps a lesson, in place of the one with its id. */
+/** Stores a lesson, replacing the one with the same id. */
 export function keepOwn(lesson: Lesson): void {
   const { lessons } = useOwnLessons.getState();
   const isThere = lessons.some(({ id }) => id === lesson.id);
@@ -60,13 +60,13 @@ function keep(lessons: readonly Lesson[]): void {
     const kept = Object.fromEntries(lessons.map((lesson) => [lesson.id, writeLesson(lesson)]));
     localStorage.setItem(setting, JSON.stringify(kept));
   } catch {
-    // No room, or no leave: the editor says so.
+    // The storage is full or blocked. The editor reports it.
     isLost = true;
   }
   useOwnLessons.setState({ lessons, isLost });
 }
 
-/** As learners get it: without empty lines and steps, and with a title everywhere. */
+/** Returns the lesson without empty lines and steps, and with default titles. */
 export function tidied(lesson: Lesson): Lesson {
   const steps = lesson.steps
     .map((step) => ({ ...step, text: step.text.filter((paragraph) => paragraph.trim() !== '') }))
@@ -76,7 +76,7 @@ export function tidied(lesson: Lesson): Lesson {
   return { ...lesson, title: lesson.title.trim() || t`Untitled lesson`, steps };
 }
 
-/** A hint that says nothing is none, and neither is a question without a choice. */
+/** Drops empty hints, and questions with fewer than two answers. */
 function withoutEmptyExtras({ hints = [], predict, ...step }: Step): Step {
   const said = hints.filter(({ say }) => say.trim() !== '');
   const answers = predict?.answers.filter((answer) => answer.trim() !== '') ?? [];
@@ -89,7 +89,7 @@ function withoutEmptyExtras({ hints = [], predict, ...step }: Step): Step {
   };
 }
 
-/** Why it cannot be taken yet; null: it can. */
+/** Returns why the lesson cannot be taken yet, or null if it can. */
 export function whatLacks(lesson: Lesson): string | null {
   if (tidied(lesson).steps.length === 0) return t`The lesson is still empty.`;
   const button = unreadableButton(lesson.steps.flatMap(({ text }) => text));

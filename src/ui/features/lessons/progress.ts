@@ -6,14 +6,14 @@ export interface Progress {
   done: readonly string[];
   /** The step at which a lesson was left. */
   steps: Readonly<Record<string, number>>;
-  /** Points for the incidents that have been mended, all together. */
+  /** The total points for fixed incidents. */
   points: number;
 }
 
 const setting = 'swarmscope.lessons';
 const nothing: Progress = { done: [], steps: {}, points: 0 };
 
-/** What was kept; nothing when it cannot be read. */
+/** Reads the stored progress, or returns empty progress if it is invalid. */
 export function readProgress(text: string | null = readSetting(setting)): Progress {
   if (text === null) return nothing;
   try {
@@ -28,7 +28,7 @@ export function readProgress(text: string | null = readSetting(setting)): Progre
       points: typeof points === 'number' && Number.isSafeInteger(points) ? Math.max(0, points) : 0,
     };
   } catch {
-    // Somebody else wrote there, or it was cut off: the course begins anew.
+    // The stored value is corrupt, so the course starts over.
     return nothing;
   }
 }
