@@ -9,7 +9,7 @@ test('killing the leader runs down the timers and shows the election as a sequen
   await swarm.open('./?lens=raft');
   const status = page.locator('[data-raft-status]');
   await expect(status).toContainText('node1 leads term 2');
-  await page.getByRole('button', { name: 'Kill node1' }).click();
+  await page.getByRole('button', { name: 'Kill node1', exact: true }).click();
   await expect(page.getByRole('button', { name: 'node1, Powered off' })).toBeVisible();
   await expect(status).toHaveText('No leader2 of 3 running, quorum is 2');
 
@@ -35,7 +35,7 @@ test('killing the leader runs down the timers and shows the election as a sequen
   const row = page.getByRole('region', { name: 'Replicated log' }).getByRole('row', { name: /^node1/ });
   await expect(row).toContainText('No reply for');
   await expect(row).not.toContainText('Term 3');
-  await page.getByRole('button', { name: 'Start node1' }).click();
+  await page.getByRole('button', { name: 'Start node1', exact: true }).click();
   await swarm.advance(15);
   await expect(page.getByRole('button', { name: 'node1, Follower, term 3' })).toBeVisible();
   await expect(row).toContainText('Term 3');
@@ -44,11 +44,11 @@ test('killing the leader runs down the timers and shows the election as a sequen
 test('a manager can be selected, has a context menu, and its links can be cut', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('./?lens=raft');
-  await page.locator('[data-link="node2 node3"]').click();
+  await page.locator('[data-link="node1 node3"]').click();
   await expect(page.getByRole('slider', { name: 'Delay' })).toBeVisible();
   await page.keyboard.press('Escape');
-  await page.evaluate(() => window.swarmscope.fault('link-cut', 'node2', 'node3'));
-  await expect(page.locator('[data-link="node2 node3"]')).toHaveAttribute('data-state', 'cut');
+  await page.evaluate(() => window.swarmscope.fault('link-cut', 'node1', 'node3'));
+  await expect(page.locator('[data-link="node1 node3"]')).toHaveAttribute('data-state', 'cut');
   await swarm.clickOn('machine:node2', 'right');
   await page.getByRole('menuitem', { name: /^Disconnect/ }).click();
   await expect(swarm.object('machine:node2')).toContainText('Disconnected');
@@ -60,7 +60,7 @@ for (const managers of [1, 3, 5, 7]) {
   test(`nothing overlaps or is cut off with ${managers} managers`, async ({ swarm }) => {
     const { page } = swarm;
     await swarm.open(`./?lens=raft&start=${managers}+0`);
-    await page.getByRole('button', { name: 'Kill node1' }).click();
+    await page.getByRole('button', { name: 'Kill node1', exact: true }).click();
     await swarm.advance(20);
     for (const size of laptopSizes) {
       await page.setViewportSize(size);

@@ -43,34 +43,37 @@ export const SequenceChart = memo(function SequenceChart(props: { names: string;
   }, [rows]);
 
   return (
-    <section
-      ref={scroller}
-      aria-label={t`Message sequence chart`}
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the chart.
-      tabIndex={0}
-      onScroll={({ currentTarget: { scrollHeight, scrollTop, clientHeight } }) => {
-        followsEnd.current = scrollHeight - scrollTop - clientHeight < 24;
-      }}
-      className="relative min-h-0 flex-1 overflow-auto [scrollbar-gutter:stable]"
-    >
-      <div className="flex min-h-full flex-col pr-2" style={{ minWidth: 64 + managers.length * 44 }}>
-        <div className="sticky top-0 z-10 flex border-b border-line bg-stage py-0.5">
-          <span className="w-14 flex-none text-right text-caption/5 text-t3">{t`Time`}</span>
+    <div className="min-h-0 flex-1 overflow-x-auto">
+      <div className="flex h-full flex-col" style={{ minWidth: 72 + managers.length * 44 }}>
+        {/* The header has the same scrollbar gutter as the rows, so that the names stand over their lifelines. */}
+        <div className="flex flex-none overflow-hidden border-b border-line py-0.5 pr-2 [scrollbar-gutter:stable]">
+          <span className="w-14 flex-none pr-1 text-right text-caption/5 text-t3">{t`Time`}</span>
           {managers.map((name) => (
             <b key={name} className="min-w-0 flex-1 truncate text-center text-small/5">
               {name}
             </b>
           ))}
         </div>
-        <ol>
-          {rows.map((row) => (
-            <StableRow key={row.key} row={row} managers={managers} />
-          ))}
-        </ol>
-        <div className="relative ml-14 min-h-2 flex-1">
-          <Lifelines managers={managers} lifelines={rows.at(-1)?.lifelines ?? new Map()} />
-        </div>
+        <section
+          ref={scroller}
+          aria-label={t`Message sequence chart`}
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the chart.
+          tabIndex={0}
+          onScroll={({ currentTarget: { scrollHeight, scrollTop, clientHeight } }) => {
+            followsEnd.current = scrollHeight - scrollTop - clientHeight < 24;
+          }}
+          className="relative flex min-h-0 flex-1 flex-col overflow-y-auto pr-2 [scrollbar-gutter:stable]"
+        >
+          <ol>
+            {rows.map((row) => (
+              <StableRow key={row.key} row={row} managers={managers} />
+            ))}
+          </ol>
+          <div className="relative ml-14 min-h-2 flex-1">
+            <Lifelines managers={managers} lifelines={rows.at(-1)?.lifelines ?? new Map()} />
+          </div>
+        </section>
       </div>
-    </section>
+    </div>
   );
 });
