@@ -61,7 +61,7 @@ test('run, request, fault, snapshot, time, load and painted do what they say', a
     await page.evaluate(() => window.swarmscope.time.play());
     await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
     await page.evaluate(() => window.swarmscope.time.pause());
-    await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   });
 
   await test.step('fault and snapshot: a fault shows in the next snapshot', async () => {
