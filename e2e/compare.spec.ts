@@ -25,7 +25,7 @@ async function both(swarm: SwarmPage): Promise<[left: Snapshot, right: Snapshot]
 async function find({ page }: SwarmPage, words: string): Promise<void> {
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog', { name: 'Search' }).getByRole('combobox').fill(words);
-  await page.keyboard.press('Enter');
+  await page.getByRole('option', { name: words }).filter({ hasText: 'Compare' }).click();
 }
 
 /** The line of the list that is about something. */
@@ -126,6 +126,7 @@ test('differences are marked in every view, on both sides', async ({ swarm }) =>
   expect(left.quorum!.leader).not.toBe('node1');
   // The old and the new leader are marked, and the entries that only the left side has.
   await swarm.view('Raft').click();
+  await page.getByRole('tab', { name: 'Replicated log' }).click();
   await expect.poll(() => marks(page)).toBe(3);
   await expect.poll(() => marks(frame)).toBe(2);
   await swarm.view('Scheduler').click();
@@ -143,7 +144,7 @@ test('another branch beside this one, from the tree of branches', async ({ swarm
   await swarm.run('node1', 'docker service scale -d web=3');
   await swarm.openTimeline();
   await page.getByRole('button', { name: 'Branch 2 of 2' }).click();
-  await page.getByRole('button', { name: 'Branch 1 beside this one' }).click();
+  await page.getByRole('button', { name: 'Compare with branch 1' }).click();
   await expect(panel(swarm)).toContainText('Branch 2 vs. branch 1');
   await swarm.advance(30);
   await expect(line(swarm, 'node5')).toHaveText(['worker', 'worker, powered off, down']);

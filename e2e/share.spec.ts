@@ -94,10 +94,10 @@ test('every view exports as PNG and SVG', async ({ swarm }) => {
 
 test('the canvas of a large cluster exports as vector graphics', async ({ swarm }) => {
   const { page } = swarm;
-  await swarm.open('./?start=40x80');
+  await swarm.open('./?start=150x150');
   await page.getByRole('button', { name: 'Share this moment' }).click();
   const { text } = await saved(page, 'SVG image');
-  expect(text).not.toContain('foreignObject');
+  expect(text.includes('foreignObject')).toBe(false);
   expect(text.match(/<(path|text|rect)/g)!.length).toBeGreaterThan(40);
 });
 
