@@ -94,7 +94,7 @@ export interface LogPosition {
   index: number;
 }
 
-/** Why a manager refused its vote. `member` is a host name in events and snapshots, and a Raft id inside Raft. */
+/** Why a manager refused its vote. `member` is a host name. */
 export type VoteRefusal =
   | { code: 'already-voted' | 'has-leader'; member: string; term: number }
   | { code: 'log-behind'; candidate: LogPosition; voter: LogPosition }

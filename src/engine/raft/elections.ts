@@ -4,7 +4,6 @@
  * Invariants: one vote per term, durable before it is sent; no vote for a log that is behind; only answers of the current term count.
  */
 
-import type { VoteRefusal } from '../../protocol/reasons.ts';
 import { hasUnappliedConfChange, isUpToDate, lastIndex, lastTerm } from './log.ts';
 import { tallyVotes } from './quorum.ts';
 import { broadcastAppend } from './replication.ts';
@@ -18,7 +17,7 @@ import {
   send,
 } from './roles.ts';
 import type { PreVoteReply, PreVoteRequest, RaftId, RequestResult, VoteReply, VoteRequest } from './types.ts';
-import { refusalFields } from './vote-refusal.ts';
+import { refusalFields, type VoteRefusal } from './vote-refusal.ts';
 
 /** Starts an election, unless this member may not lead now. `transfer`: the leader asked for it. */
 export function startElection(raft: RaftContext, transfer: boolean): RequestResult {

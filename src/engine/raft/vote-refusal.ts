@@ -1,7 +1,12 @@
-/** The text of a refused vote, as events and snapshots have it beside the code. */
-import type { VoteRefusal } from '../../protocol/reasons.ts';
+/** Why a vote was refused, as a code and as text. */
 
-export function voteRefusalText(refusal: VoteRefusal): string {
+/** Raft imports nothing from outside its folder, so it declares this itself. `manager/raft-node.ts` passes it on as the protocol's type. */
+export type VoteRefusal =
+  | { code: 'already-voted' | 'has-leader'; member: string; term: number }
+  | { code: 'log-behind'; candidate: { term: number; index: number }; voter: { term: number; index: number } }
+  | { code: 'stale-term' | 'term-reached'; term: number; current: number };
+
+function voteRefusalText(refusal: VoteRefusal): string {
   switch (refusal.code) {
     case 'already-voted':
       return `already voted for ${refusal.member} in term ${refusal.term}`;

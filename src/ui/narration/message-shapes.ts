@@ -1,12 +1,9 @@
 /**
- * Which shape a message has: shape tells the kind, never hue alone. Raft's own messages are ballots (votes), dots (heartbeats), envelopes
- * (entries), half-discs (replies), crates (snapshots) and triangles (forwarded writes); what agents and managers say to each
- * other has its own shapes. Everything here is data; `draw-message.ts` draws it.
+ * Gives each kind of message a shape, so that hue alone never tells them apart. Raft's own messages are ballots (votes), dots (heartbeats), envelopes
+ * (entries), half-discs (replies), crates (snapshots) and triangles (forwarded writes); messages between agents and managers
+ * have shapes of their own. Everything here is data; `draw-message.ts` draws it.
  */
-import { t } from '@lingui/core/macro';
 import type { MessageView } from '../../protocol/snapshot.ts';
-import { messageName } from './message-names.ts';
-import { linkFailureText } from './reasons.ts';
 
 export type MessageForm =
   | 'ballot'
@@ -28,14 +25,12 @@ export interface MessageShape {
   filled: boolean;
   /** Short text in the shape: number of entries. */
   text: string;
-  /** Answer of a reply; null when it answers nothing. */
+  /** The result of a reply; null for a request. */
   answer: 'yes' | 'no' | null;
-  /** Belongs to Raft: its hue is the term's where terms have hues. */
+  /** True for Raft messages, which take the hue of their term. */
   raft: boolean;
-  /** Says nothing new (heartbeats and their replies): drawn pale. */
+  /** Heartbeats and their replies are drawn pale. */
   quiet: boolean;
-  /** What it is, in words. */
-  words: string;
 }
 
 type Row = [form: MessageForm, size: number, filled: boolean];
@@ -70,7 +65,7 @@ const table: Record<string, Row> = {
 const shapes = new Map<string, MessageShape>();
 
 /**
- * Shape of a message; messages that look alike have the same object. A kind not in the table gets the shape of its family, so that
+ * Returns a message's shape; messages that look alike share one object. A kind not in the table gets the shape of its family, so that
  * nothing is invisible.
  */
 export function shapeOf(message: Pick<MessageView, 'kind' | 'note' | 'ok'>): MessageShape {
@@ -96,23 +91,10 @@ function makeShape(kind: string, ok: boolean | undefined, count: string): Messag
     answer: form === 'half-disc' && ok !== undefined ? (ok ? 'yes' : 'no') : null,
     raft: kind.startsWith('raft.'),
     quiet: kind.includes('heartbeat'),
-    words: messageName(kind),
   };
 }
 
-/** First number of the note: entries carried. */
+/** Returns the number of entries, which is the first number in the note. */
 function entryCount(note: string | undefined): string {
   return /\d+/.exec(note ?? '')?.[0] ?? '';
-}
-
-/** A message as a sentence, for hover and the outline. */
-export function messageSentence(message: MessageView): string {
-  const shape = shapeOf(message);
-  const parts = [`${message.from} → ${message.to}: ${shape.words}`];
-  if (message.term !== undefined) parts.push(t`term ${message.term}`);
-  if (shape.answer !== null) parts.push(shape.answer);
-  if (message.note) parts.push(message.note);
-  const failure = message.dropped?.reasonCode;
-  if (message.dropped) parts.push(t`lost`);
-  return failure ? `${parts.join(', ')}. ${linkFailureText(failure)}` : parts.join(', ');
 }

@@ -40,8 +40,8 @@ export interface DecisionText {
 const MANY_FAILURES = 5;
 
 /** Returns the figures of a row that the scheduler compares. */
-export function comparedOf([, failures = '0', ...tasks]: readonly (string | number)[]): string[] {
-  return [Number(failures) < MANY_FAILURES ? 0 : failures, ...tasks].map(String);
+function comparedOf([, failures, ...tasks]: RankedNode): number[] {
+  return [failures < MANY_FAILURES ? 0 : failures, ...tasks];
 }
 
 /** Returns null for other kinds of event, and for a decision whose details were not traced. */

@@ -6,7 +6,7 @@
 
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { DropDetail } from '../../../protocol/hop-rules.ts';
-import type { FlowFailureReason, Room } from '../../../protocol/network-view.ts';
+import type { DropReason, FlowFailureReason, Room } from '../../../protocol/network-view.ts';
 
 export type Transport = 'tcp' | 'udp' | 'icmp';
 
@@ -69,7 +69,7 @@ export type FlowResult =
       readonly dropped: {
         readonly machine: string;
         readonly room: Room;
-        readonly reason: string;
+        readonly reason: DropReason;
         readonly detail: string;
         readonly detailCode?: DropDetail;
       } | null;

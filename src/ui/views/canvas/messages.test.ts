@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { messageSentence, shapeOf } from '../../narration/message-shapes.ts';
+import { shapeOf } from '../../narration/message-shapes.ts';
 import { timerArcs } from './election-timer.ts';
 import { Flights, flightState, LOST_MICROS, STREAK_MS } from './flights.ts';
 import { measured, pointAt, routeBetween, type Stop } from './routes.ts';
@@ -28,11 +28,6 @@ describe('shapes of messages', () => {
     expect(shapeOf({ kind: 'raft.vote-reply', ok: true }).answer).toBe('yes');
     expect(shapeOf({ kind: 'raft.vote-reply', ok: false }).answer).toBe('no');
     expect(shapeOf({ kind: 'raft.vote-request', ok: true }).answer).toBeNull();
-  });
-
-  it('are told in words', () => {
-    const message = messageOf('raft.vote-reply', 'node4', 'node3', 0, 10, { term: 7, ok: false, note: 'log behind' });
-    expect(messageSentence(message)).toBe('node4 → node3: RequestVote reply, term 7, no, log behind');
   });
 });
 
