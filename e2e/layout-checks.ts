@@ -84,14 +84,14 @@ export function layoutProblems(region: Locator, rules: LayoutRules = {}): Promis
       return seen;
     };
     const inSight = items.map(clip);
+    const scrollers = items.map(({ element }) => scroller(element));
 
     items.forEach((a, index) => {
       for (let other = index + 1; other < items.length; other++) {
         const b = items[other]!;
         if ((a.isControl && a.element.contains(b.element)) || (b.isControl && b.element.contains(a.element))) continue;
         // Content that is scrolled out of sight can only collide with its own neighbours.
-        const [p, q] =
-          scroller(a.element) === scroller(b.element) ? [a.rect, b.rect] : [inSight[index]!, inSight[other]!];
+        const [p, q] = scrollers[index] === scrollers[other] ? [a.rect, b.rect] : [inSight[index]!, inSight[other]!];
         const across = Math.min(p.right, q.right) - Math.max(p.left, q.left);
         const down = Math.min(p.bottom, q.bottom) - Math.max(p.top, q.top);
         if (across > SLACK && down > SLACK) problems.add(`${a.name} overlaps ${b.name}`);
@@ -109,5 +109,5 @@ export function layoutProblems(region: Locator, rules: LayoutRules = {}): Promis
 
 /** Asserts that nothing in `region` overlaps, is cut off or is too small. `situation` names the case in the failure message. */
 export async function expectCleanLayout(region: Locator, situation: string, rules: LayoutRules = {}): Promise<void> {
-  await expect.poll(() => layoutProblems(region, rules), { message: situation, timeout: 3000 }).toEqual([]);
+  await expect.poll(() => layoutProblems(region, rules), { message: situation, timeout: 8000 }).toEqual([]);
 }

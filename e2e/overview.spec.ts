@@ -1,4 +1,5 @@
 /** The Overview: everything is in sight at every size, and what it draws is what the engine did. */
+import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
 import { expectCleanLayout, laptopSizes, phoneSize } from './layout-checks.ts';
 import { type SwarmPage, test } from './swarm-page.ts';
@@ -71,6 +72,20 @@ test('long stack names and a dead node still fit the smallest laptop', async ({ 
     'ingress',
   ]);
   await expectCleanLayout(picture(swarm), 'a stack with a dead node');
+});
+
+test('ten nodes with forty tasks fit the smallest laptop while their leader is replaced', async ({ swarm }) => {
+  await swarm.page.setViewportSize(laptopSizes[0]);
+  await swarm.open('./?start=10x40');
+  await button(swarm, 'Kill node1').click();
+  await expect(button(swarm, 'Start node1')).toBeVisible();
+  for (const seconds of [6, 20, 30]) {
+    await swarm.advance(seconds);
+    await expectCleanLayout(picture(swarm), `after ${seconds} s more`);
+  }
+  await expect(picture(swarm).getByRole('button', { name: /^Kill web/ })).toHaveCount(40);
+  const { violations } = await new AxeBuilder({ page: swarm.page }).include('[data-density]').analyze();
+  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
 });
 
 test('killing the leader shows timers, votes, the new leader and the replaced tasks', async ({ swarm }) => {
@@ -156,7 +171,7 @@ test('tasks without a node, partitions and the filter show in the picture', asyn
   await expectCleanLayout(picture(swarm), 'a partition and pending tasks');
 
   await swarm.stage.getByRole('button', { name: 'Filter' }).click();
-  await swarm.page.getByRole('searchbox').fill('node2');
+  await swarm.page.getByRole('textbox', { name: 'Filter by name, label or stack' }).fill('node2');
   await expect(swarm.stage.locator('[data-node]')).toHaveCount(1);
 });
 

@@ -2,12 +2,15 @@
 import { useEffect, useState } from 'react';
 import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { usePreview } from '../../state/preview-state.ts';
+import { throttled } from '../../state/throttle.ts';
 import { useWorld } from '../../state/world.ts';
 import { withPreview } from '../canvas/with-preview.ts';
 import { type OverviewModel, overviewModel } from './model.ts';
 
 /** No window has room for cards beyond this size, so no model is built. */
-const LARGEST = { nodes: 48, tasks: 2000 } as const;
+const LARGEST = { nodes: 48, tasks: 900 } as const;
+/** With more tasks than this, the model is built a few times a second instead of for every snapshot. */
+const BUSY = { tasks: 120, intervalMs: 250 } as const;
 
 /** `too large`: only the map can show the cluster. Null: there is no snapshot yet. */
 export type ModelState = OverviewModel | 'too large' | null;
@@ -24,8 +27,14 @@ export function useOverviewModel(): ModelState {
       shown = text;
     };
     update();
+    const updateSoon = throttled(update, BUSY.intervalMs);
     const stops = [
-      useWorld.subscribe((state, before) => state.snapshot !== before.snapshot && update()),
+      updateSoon.cancel,
+      useWorld.subscribe(({ snapshot, worldNumber }, before) => {
+        if (snapshot === before.snapshot) return;
+        if (worldNumber === before.worldNumber && (snapshot?.tasks.length ?? 0) > BUSY.tasks) updateSoon(undefined);
+        else update();
+      }),
       usePreview.subscribe(update),
       useFilter.subscribe(update),
     ];
