@@ -200,7 +200,6 @@ test.describe('on a phone', () => {
     await expect(page.getByTitle('The other side: 4 managers')).toBeHidden();
     await right.tap();
     await expect(page.getByTitle('The other side: 4 managers')).toBeVisible();
-    await page.getByRole('button', { name: 'Comparison' }).tap();
     await expect(panel(swarm)).toContainText('4 of 4 managers, 3 needed');
   });
 });
