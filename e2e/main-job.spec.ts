@@ -65,7 +65,7 @@ test('a typed service survives the loss of the leader, and the node comes back b
   const lost = (await swarm.wantedTasks()).filter(({ machine }) => machine === 'node1');
   expect(lost.length).toBeGreaterThan(2);
 
-  await page.getByRole('button', { name: 'Kill node1' }).click();
+  await page.getByRole('button', { name: 'Kill node1', exact: true }).click();
   await expect(narrator).toContainText('node1 is powered off.');
   // Followers wait for at least 10 ticks of a second, and tasks stay until their node is marked Down.
   await swarm.advance(8);
@@ -76,7 +76,7 @@ test('a typed service survives the loss of the leader, and the node comes back b
   await swarm.advance(45);
   expect((await swarm.snapshot()).services.map(({ running }) => running)).toEqual([6, 5]);
 
-  await page.getByRole('button', { name: 'Start node1' }).click();
+  await page.getByRole('button', { name: 'Start node1', exact: true }).click();
   await expect(narrator).toContainText('node1 is back.');
   await swarm.advance(30);
   await expect(narrator).toContainText('node1 has rejoined as a follower. Nothing is rebalanced');

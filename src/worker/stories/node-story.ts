@@ -42,6 +42,7 @@ export interface NodeStory extends StoryBase {
   /** When all returned nodes were part of the swarm again. */
   rejoinedAt: Micros | null;
   steppedDown: Mark | null;
+  markedUnknown: Mark | null;
   /** The latest election that has not been won. */
   campaign: (Mark & { term: number; rounds: number; lastVoteAt: Micros }) | null;
   won: (Mark & { leader: string; term: number; votes: number; rounds: number }) | null;
@@ -92,7 +93,7 @@ export function noteNodeEvent(story: NodeStory, event: TraceEvent, isCutOff: (no
         state === 'down'
           ? story.lost.map((node) => (node.name === hostname ? { ...node, down: mark } : node))
           : story.lost;
-      return { ...story, progress: mark, lost };
+      return { ...story, progress: mark, lost, markedUnknown: state === 'unknown' ? mark : story.markedUnknown };
     }
     case 'task.state':
     case 'scheduler.unfit':
@@ -272,11 +273,11 @@ function readTimers(story: NodeStory, reach: Reachability): Draft | null {
   };
 }
 
-function readUnknownNodes({ won }: NodeStory, { now }: Snapshot): Draft | null {
+function readUnknownNodes({ won, markedUnknown }: NodeStory, { now }: Snapshot): Draft | null {
   if (!won || now >= won.at + REGISTRATION) return null;
   return {
     step: 'election',
-    cause: won.id,
+    cause: (markedUnknown ?? won).id,
     phase: { is: 'unknown-nodes', leader: won.leader },
     pacing: {
       key: `unknown ${won.id}`,

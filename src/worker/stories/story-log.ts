@@ -233,6 +233,7 @@ export class StoryLog {
         returned: lost.length > 0 ? [] : back,
         rejoinedAt: null,
         steppedDown: null,
+        markedUnknown: null,
         won: null,
       };
     };

@@ -134,11 +134,7 @@ function describeUpdate({ service, image, result, done, total, error }: Outcome<
     case 'rolled-back':
       return [t`${service} was rolled back to ${image} in ${time}.`, cause];
     case 'paused':
-      return [
-        t`The update of ${service} is paused at ${done} of ${total}.`,
-        cause,
-        t`Update it again or roll it back.`,
-      ];
+      return [t`The update of ${service} is paused at ${done} of ${total}.`, cause];
     case 'blocked':
       return [t`The update of ${service} is stuck at ${done} of ${total}.`, t`Scheduler: ${error}.`];
   }
@@ -169,5 +165,8 @@ function describeRequests(requests: StoryRecap['requests']): string {
   if (!requests) return '';
   const { failed, total } = requests;
   if (failed === 0) return t`No client request failed.`;
-  return plural(total, { one: 'The only client request failed.', other: `${failed} of # client requests failed.` });
+  return plural(total, {
+    one: 'The only client request failed.',
+    other: `Meanwhile, ${failed} of # client requests failed.`,
+  });
 }

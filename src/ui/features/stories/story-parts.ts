@@ -31,5 +31,7 @@ export function describeStory(
   const { phase } = story;
   const text = phase.is === 'recap' ? describeRecap(phase) : describePhase(phase, skips);
   const plain = cause && ruledPhases.includes(phase.is) ? ruleOf(cause)?.plain : '';
-  return { ...atLevel(text, cause, level, plain), why: `event:${story.cause}` };
+  // While the leader waits there is no event to explain yet, but the node's own page says what it waits for.
+  const why = phase.is === 'heartbeats' ? (`machine:${phase.node}` as const) : (`event:${story.cause}` as const);
+  return { ...atLevel(text, cause, level, plain), why };
 }
