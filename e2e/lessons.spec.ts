@@ -181,8 +181,8 @@ test('an incident hides its cause until it is fixed', async ({ swarm }) => {
   const lesson = lessonOf(page);
   await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Find and fix the problem');
   await expect(lesson.getByText('Setting up the cluster for this lesson')).toBeHidden();
-  // Nobody says what has been done: not the headline, not the events, no ghost.
-  const deed = /You (cut|stop|pull)/;
+  // Neither the caption nor the picture reveals the fault.
+  const deed = /You (powered off|stopped|disconnected)/;
   await expect(page.getByRole('region', { name: 'Still missing' })).toBeHidden();
   await expect(page.locator('body')).not.toContainText(deed);
 
