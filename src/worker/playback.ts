@@ -206,7 +206,8 @@ export class Playback {
       return driver.world.event(before + 1) ?? null;
     }
     for (;;) {
-      const next = Math.min(driver.world.nextEventAt ?? limit, limit);
+      // The driver does nothing when asked for the present moment, even if a queue event is due then.
+      const next = Math.max(driver.world.now + 1, Math.min(driver.world.nextEventAt ?? limit, limit));
       await driver.advance(next);
       const [event] = this.#collectEvents();
       if (event || driver.world.now >= limit) return event ?? null;

@@ -194,6 +194,16 @@ describe('time', () => {
     expect(event!.at).toBe(page.world!.now);
   });
 
+  test('steps past a queue event that is due at this very moment', async () => {
+    const page = new Page();
+    const published = { ...start, services: [{ ...start.services[0], publish: [{ published: 80, target: 80 }] }] };
+    await page.call({ call: 'load', start: published, paused: true, clients: true });
+    const from = page.world!.now;
+    expect(page.world!.nextEventAt).toBe(from);
+    await page.call({ call: 'step' });
+    expect(page.world!.now).toBeGreaterThan(from);
+  });
+
   test('goes on a little if there is no event of note in sight', async () => {
     const page = await Page.open();
     page.time({ playing: false });
