@@ -106,7 +106,7 @@ test('killing the leader shows timers, votes, the new leader and the replaced ta
 
   await swarm.advance(1);
   await expect(swarm.card(await swarm.leader())).toContainText('Leader');
-  await expect(picture(swarm)).not.toContainText('Unknown');
+  await expect(picture(swarm)).not.toContainText(/Unknown(?!: reconnecting)/);
   await swarm.advance(45);
   await expect(swarm.card('node1')).toContainText('Marked Down');
   for (const name of lost) {

@@ -37,7 +37,7 @@ describe('the model of the Overview', () => {
   it('explains a healthy node that a new leader lists as Unknown', () => {
     expect(words(withNode(steady, 'node4', { state: 'unknown', silence }), 'node4')).toEqual([
       'Worker',
-      'Reconnecting',
+      'Unknown: reconnecting',
     ]);
   });
 

@@ -100,7 +100,7 @@ function livenessNotes(machine: MachineView, node: NodeView, { links = [] }: Sna
   // A new leader sets every node to Unknown until it registers again, which a healthy node does within seconds.
   if ((node.state === 'unknown' || node.state === 'disconnected') && isAlive(machine) && !isCutOff) {
     const hint = t`Every node must register with a new leader. Until then, docker node ls lists it as Unknown.`;
-    return [{ text: t`Reconnecting`, tone: 'plain', hint }];
+    return [{ text: t`Unknown: reconnecting`, tone: 'plain', hint }];
   }
   if (node.silence) {
     const hint = t`The leader gets no heartbeat from it, and marks it Down when this time is up.`;
