@@ -284,11 +284,11 @@ test('the table of networks shows load, failures and the gossip gap, and honours
   const { page } = swarm;
   await swarm.open();
   await swarm.advance(2);
+  const { load } = await openBrowser(swarm);
   const network = await Network.open(swarm);
   await network.showNetworks();
   await expect(network.networks).toContainText('ingress10.0.0.0/24, VNI 4096');
   await expect(network.networks).toContainText('All 5 nodes consider each other alive.');
-  const { load } = await openBrowser(swarm);
   await load.getByRole('spinbutton', { name: 'Requests per second' }).fill('60');
   await load.getByRole('button', { name: 'Start load' }).click();
   await expect(load.getByRole('button', { name: 'Stop' })).toBeVisible();
