@@ -66,7 +66,7 @@ describe('a slot as a lane', () => {
   it('shows the old one stop before the new one starts', () => {
     const { lanes, marks } = lanesOf([
       ...life('t1', 1, 10),
-      event(30, 'service.updated', null, { name: 'web', image: 'nginx:2' }),
+      event(30, 'service.updated', null, { name: 'web', image: { from: 'nginx:1', to: 'nginx:2' } }),
       event(31, 'task.created', 't2', { slot: 1 }),
       event(31, 'task.desired', 't1', { to: 'shutdown' }),
       state(34, 't1', 'shutdown', 'node2'),
