@@ -56,6 +56,7 @@ function createMachine(cluster: Cluster, order: Extract<Fault, { kind: 'machine-
     Object.assign(former.hardwareState, { cpus, memoryBytes, removed: false });
     former.powerOn();
   } else cluster.addMachine(name, address, cpus, memoryBytes);
+  if (order.reachable !== false) cluster.fabric.forgetMachines();
   if (engine) cluster.hardware.machine(name).engine = engine;
   kernel.cause = 0;
   return { ok: true };

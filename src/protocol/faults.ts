@@ -81,6 +81,11 @@ export type Fault =
       cpus?: number;
       memoryBytes?: number;
       engine?: EngineSettings;
+      /**
+       * Defaults to true. The first release did not make a new machine known to the network once a packet had been sent. Its recordings
+       * lack this field and are replayed with false, so that they reach the state that was saved.
+       */
+      reachable?: boolean;
     }
   /** And one is taken away for good, with its disk. What a swarm knows of it stays there. */
   | { kind: 'machine-remove'; machine: string }
@@ -94,3 +99,8 @@ export type FaultKind = Fault['kind'];
 
 /** Answer to a fault: it took, or why it could not (unknown machine, already off ...). */
 export type FaultResult = { ok: true } | { ok: false; error: { kind: 'not-found' | 'invalid'; message: string } };
+
+/** Fills in `reachable` where a `machine-create` lacks it. Other faults are returned as they are. */
+export function withReachable(fault: Fault, reachable: boolean): Fault {
+  return fault.kind === 'machine-create' ? { reachable, ...fault } : fault;
+}

@@ -36,6 +36,12 @@ describe('docker-machine create', () => {
     ).toContain('PING node1');
   });
 
+  test('makes a machine that can be reached, even if packets were sent before it existed', async () => {
+    const world = new ShellWorld({ machines: 2, managers: 1 });
+    await world.all('node1', 'ping -c 1 node2', 'docker-machine create w9');
+    expect(await world.run('node1', 'ping -c 1 w9')).toContain('1 packets transmitted, 1 ');
+  });
+
   test('and remove takes one away, whose name is free for a blank one at its address', async () => {
     const world = new ShellWorld({ machines: 3, managers: 1 });
     await world.all('node1', 'docker service create -d --name web --replicas 3 nginx');

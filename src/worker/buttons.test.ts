@@ -161,11 +161,13 @@ describe('ambient clients', () => {
 
   test('follow new nodes and ports, change their rate, and replay from a saved session', async () => {
     const page = await Page.open('first-swarm', true);
+    await page.after(2);
     await page.addNode('worker');
     await page.command('docker service create -d --name api -p 8080:80 nginx:1.26');
     await page.call({ call: 'load-start', order: ambientOrder(20) });
     const { network } = await page.after(30);
     expect(network?.loads).toMatchObject([{ perSecond: 20 }]);
+    expect((await page.clientsAfter(10)).failed).toBe(network?.loads[0]?.failed);
     expect(network?.loads[0]?.targets).toHaveLength(12);
     const { file, hash } = await page.call<'share'>({ call: 'share', lens: 'cluster' });
     expect(await new Page().call<'open'>({ call: 'open', moment: { file } })).toMatchObject({ failure: null, hash });

@@ -3,7 +3,9 @@
  * same moments give the same events, so this is all that a bug report or a link has to carry.
  * A moment is a virtual time and the number of events run before, because several events may share one time.
  */
+
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
+import { withReachable } from '../protocol/faults.ts';
 import type { LoadOrder } from '../protocol/network-call.ts';
 import type { Start } from '../protocol/start.ts';
 import type { AdvanceOptions, World } from './world.ts';
@@ -97,7 +99,7 @@ export function applyInput(world: World, input: SessionInput): void {
     case 'load-stop':
       return world.stopLoad(input.id);
     case 'fault':
-      world.fault(input.fault);
+      world.fault(withReachable(input.fault, false));
       return;
     case 'abandon':
       return world.abandonClients();

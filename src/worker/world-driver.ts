@@ -7,7 +7,7 @@ import { t } from '@lingui/core/macro';
 import type { ApiChunk, ApiClient, ApiReply, ApiRequest, ApiResponse, CancelSignal } from '../protocol/api.ts';
 import { ConnectionError, StreamError, type VirtualClock } from '../protocol/api.ts';
 import type { Micros } from '../protocol/events.ts';
-import type { Fault, FaultResult } from '../protocol/faults.ts';
+import { type Fault, type FaultResult, withReachable } from '../protocol/faults.ts';
 import type {
   CallOrigin,
   CallResult,
@@ -130,7 +130,7 @@ export class WorldDriver {
   fault(fault: Fault): FaultResult {
     this.#options.beforeInput?.();
     const result = this.world.fault(fault);
-    if (result.ok) this.#options.onInput?.({ kind: 'fault', fault });
+    if (result.ok) this.#options.onInput?.({ kind: 'fault', fault: withReachable(fault, true) });
     this.#delivered = true;
     return result;
   }

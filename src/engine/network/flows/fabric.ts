@@ -831,6 +831,11 @@ export class Fabric implements FabricApi, Ground {
     return this.host.node(machine);
   }
 
+  /** Must be called when a machine is added, because `machineNamed` caches the list. */
+  forgetMachines(): void {
+    this.directory.clear();
+  }
+
   machineNamed(nameOrAddress: string): { name: string; address: string } | null {
     if (this.directory.size === 0)
       for (const { name, address } of this.host.machines()) {
