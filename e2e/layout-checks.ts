@@ -85,11 +85,14 @@ export function layoutProblems(region: Locator, rules: LayoutRules = {}): Promis
     };
     const inSight = items.map(clip);
     const scrollers = items.map(({ element }) => scroller(element));
+    const sticks = items.map(({ element }) => mayScroll && element.closest('.sticky') !== null);
 
     items.forEach((a, index) => {
       for (let other = index + 1; other < items.length; other++) {
         const b = items[other]!;
         if ((a.isControl && a.element.contains(b.element)) || (b.isControl && b.element.contains(a.element))) continue;
+        // Content passes under a sticky bar when it scrolls.
+        if (sticks[index] !== sticks[other]) continue;
         // Content that is scrolled out of sight can only collide with its own neighbours.
         const [p, q] = scrollers[index] === scrollers[other] ? [a.rect, b.rect] : [inSight[index]!, inSight[other]!];
         const across = Math.min(p.right, q.right) - Math.max(p.left, q.left);

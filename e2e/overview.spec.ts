@@ -69,7 +69,7 @@ test('long stack names and a dead node still fit the smallest laptop', async ({ 
   await expect(picture(swarm).locator('[data-ref^="network:"]')).toHaveText([
     'vote_frontend',
     'vote_backend',
-    'ingress',
+    /^ingress/,
   ]);
   await expectCleanLayout(picture(swarm), 'a stack with a dead node');
 });
@@ -101,7 +101,7 @@ test('killing the leader shows timers, votes, the new leader and the replaced ta
   await expect(swarm.stage.locator('[data-raft-link][data-broken]')).toHaveCount(2);
 
   await advanceToVoteRequest(swarm);
-  await expect(swarm.stage.locator('[data-tone="candidate"]')).toContainText('1 of 2 votes');
+  await expect(swarm.stage.locator('[data-tone="candidate"]')).toContainText('1 vote, needs 2');
   await expect(flights(swarm, 'vote').filter({ hasText: 'RequestVote, term 3' }).first()).toBeVisible();
 
   await swarm.advance(1);

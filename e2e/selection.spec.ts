@@ -36,7 +36,7 @@ test('the selection shows in the picture, the timeline and the inspector', async
   await swarm.clickOn(`service:${task.serviceId}`);
   await expect(inspector.getByText('6 of 6 running')).toBeVisible();
   await expect(marked).toHaveCount(6);
-  await swarm.stage.getByText('ingress', { exact: true }).click();
+  await swarm.stage.locator('[data-ref^="network:"]').click();
   await expect(selected).toHaveText('ingress');
 
   await page.keyboard.press('Escape');

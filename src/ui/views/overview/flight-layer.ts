@@ -96,7 +96,10 @@ export class FlightLayer {
       this.#drawings.delete(flight);
     }
     const labels: Box[] = [];
-    for (const flight of list) {
+    // A message that will arrive gets its label before one to an unreachable manager does.
+    const isFutile = ({ source }: Flight): number =>
+      Number('to' in source && !this.#layout.cards.get(source.to)?.node.isReachable);
+    for (const flight of list.toSorted((a, b) => isFutile(a) - isFutile(b))) {
       if (flight.after && flight.progress === 0 && list.includes(flight.after)) continue;
       const drawing = this.#drawings.get(flight) ?? this.#create(flight);
       if (drawing.route !== flight.route) this.#drawRoute(flight, drawing);
@@ -164,8 +167,11 @@ export class FlightLayer {
     if (showsOutcome) text = failed ? `✕ ${outcome}`.trim() : outcome;
     // An even width keeps a centred text on whole pixels.
     let width = text.length > 1 ? 2 * Math.ceil(this.#measure(text, this.#layout.density.label, 700) / 2 + 9) : 0;
+    const { hasNameColumn, left, rows } = this.#layout;
+    // On the network lines, a label keeps clear of their names.
+    const leftEdge = (y: number): number => (hasNameColumn && y < (rows[0]?.bottom ?? 0) ? left - 10 : 0);
     const inside = ({ x, y }: Point): Point => ({
-      x: Math.max(width / 2, Math.min(this.#layout.width - width / 2, x)),
+      x: Math.max(leftEdge(y) + width / 2, Math.min(this.#layout.width - width / 2, x)),
       y,
     });
     if (width > 0) {

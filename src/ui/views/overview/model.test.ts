@@ -50,7 +50,7 @@ describe('the model of the Overview', () => {
   it("counts a candidate's votes against the quorum, and spells out an overdue timer", () => {
     const raft = { ...steady.machines[0]!.raft!, role: 'candidate' as const, votesGranted: ['node1'] };
     const later = { ...withMachine(steady, 'node1', { raft }), now: steady.now + 5e6 };
-    expect(words(later, 'node1')).toEqual(['Candidate', '1 of 2 votes']);
+    expect(words(later, 'node1')).toEqual(['Candidate', '1 vote, needs 2']);
     expect(words(later, 'node3')).toEqual(['Manager', 'election']);
   });
 
@@ -79,6 +79,15 @@ describe('the model of the Overview', () => {
     expect(nodeOf(watched, 'node4').tiles).toMatchObject([
       { look: 'running', networks: ['ingress'], canBeKilled: false },
     ]);
+  });
+
+  it('counts the winner of an election as leader before it has committed its first entry', () => {
+    const elected = {
+      ...withMachine(steady, 'node2', { isLeader: false }),
+      quorum: { ...steady.quorum!, leader: null },
+    };
+    expect(words(elected, 'node2')).toEqual(['Leader']);
+    expect(modelOf(elected).raft?.titles[0]).toBe('Raft: 3 of 3 managers, quorum 2, term 3');
   });
 
   it('marks the Raft link of a manager without power as broken', () => {

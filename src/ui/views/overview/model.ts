@@ -215,6 +215,9 @@ function raftOf(snapshot: Snapshot): RaftModel | null {
     return { titles: [t`Raft: no manager is running`], hasQuorum: false, links: [], showsHeartbeats: false };
   }
   const { members, needed, term, leader } = quorum;
+  // `quorum.leader` is set a moment after the vote, when the winner has committed its first entry.
+  const hasLeader =
+    leader !== null || machines.some((one) => isAlive(one) && one.raft?.role === 'leader' && one.raft.term === term);
   const total = members.length;
   const up = members.filter(({ reachable }) => reachable).length;
   const hasQuorum = up >= needed;
@@ -222,9 +225,9 @@ function raftOf(snapshot: Snapshot): RaftModel | null {
   const counts = t`Raft: ${up} of ${total} managers, quorum ${needed}`;
   let titles = isWatched ? [counts] : [t`Raft: ${up} of ${total} managers, quorum ${needed}, term ${term}`, counts];
   if (!hasQuorum) titles = [t`Raft: quorum lost, ${up} of ${total} managers, ${needed} needed`];
-  else if (leader === null) titles = [t`Raft: no leader, ${up} of ${total} managers, quorum ${needed}`];
+  else if (!hasLeader) titles = [t`Raft: no leader, ${up} of ${total} managers, quorum ${needed}`];
   const links = raftLinks(snapshot);
-  return { titles, hasQuorum, links, showsHeartbeats: leader !== null && links.some(({ broken }) => !broken) };
+  return { titles, hasQuorum, links, showsHeartbeats: hasLeader && links.some(({ broken }) => !broken) };
 }
 
 /** Links every leader and candidate with all members, and every follower with the leader that it still believes in. */

@@ -76,6 +76,11 @@ export function NetworkNames({ layout, network, measure }: NetworkProps & { meas
           <Tooltip key={row.top} content={hint}>
             <span data-ref={`network:${id}`} className="overview-network" style={{ ...place, color }}>
               {name}
+              {position === 'ingress' && layout.hasNameColumn && (
+                <span className="absolute top-full right-1 text-caption font-normal">
+                  {t({ message: 'network', context: 'under the name ingress' })}
+                </span>
+              )}
             </span>
           </Tooltip>
         );

@@ -66,7 +66,13 @@ function raftNotes(raft: RaftView, now: Micros): Note[] {
     const votes = raft.votesGranted.length;
     const needed = Math.floor(raft.members.length / 2) + 1;
     const hint = t`A candidate needs the votes of a majority of all managers, including its own.`;
-    return [{ text: t`${votes} of ${needed} votes`, tone: 'accent', hint }];
+    return [
+      {
+        text: plural(votes, { one: `# vote, needs ${needed}`, other: `# votes, needs ${needed}` }),
+        tone: 'accent',
+        hint,
+      },
+    ];
   }
   if (raft.role === 'leader' || now - raft.electionTimerStarted < raft.electionTimeoutBase * OVERDUE_SHARE) return [];
   const hint = t`It gets no heartbeat from a leader. When its election timer runs out, it becomes a candidate.`;
@@ -145,5 +151,5 @@ function storageNotes({ volumes = [], secrets = [], configs = [] }: MachineView)
 
 export function countdownText(countdown: Countdown, left: Micros): string {
   const seconds = Math.ceil(Math.max(0, left) / 1e6);
-  return countdown === 'down' ? t`Down in ${seconds} s` : t`Election in ${seconds} s`;
+  return countdown === 'down' ? t`Marked Down in ${seconds} s` : t`Election in ${seconds} s`;
 }

@@ -18,7 +18,7 @@ const WIDE_FROM = 1700;
 /** Kept free when the picture scrolls, so that a scrollbar covers nothing. */
 const SCROLLBAR = 10;
 /** Kept free under a stacked picture, so that the Clients box is in sight if possible. */
-const CLIENTS_HEIGHT = 76;
+const CLIENTS_HEIGHT = 50;
 
 export function Overview(): JSX.Element {
   const root = useRef<HTMLDivElement>(null);
@@ -59,7 +59,7 @@ export function Overview(): JSX.Element {
     <div
       ref={root}
       data-overview
-      className={`relative h-full overflow-x-hidden bg-stage ${isStacked ? 'overflow-y-auto' : 'flex overflow-y-hidden'}`}
+      className={`relative h-full overflow-x-hidden bg-stage ${isStacked ? 'scroll-pb-14 overflow-y-auto' : 'flex overflow-y-hidden'}`}
     >
       {!isStacked && (
         <div className="flex flex-none flex-col justify-between gap-2 py-1.5 pl-5" style={{ width: sidebar }}>
@@ -69,10 +69,14 @@ export function Overview(): JSX.Element {
       )}
       <div className={isStacked ? undefined : 'min-w-0 flex-1 overflow-x-hidden overflow-y-auto'}>{picture}</div>
       {isStacked && (
-        <div className="flex flex-col gap-3 px-1 pb-3">
-          <ClientsBox />
-          <ServicesPanel />
-        </div>
+        <>
+          <div className="sticky bottom-0 bg-stage px-1 pb-0.5 *:flex *:items-center *:justify-between *:py-0 *:pr-3">
+            <ClientsBox />
+          </div>
+          <div className="flex flex-col px-1 py-3">
+            <ServicesPanel />
+          </div>
+        </>
       )}
     </div>
   );

@@ -39,6 +39,7 @@ export function Picture({ layout, measure }: { layout: Layout; measure: Measure 
     <div
       ref={root}
       data-density={density.name}
+      data-wrapped={layout.rows.length > 1 || undefined}
       className="overview"
       style={{ width, height, ...sizesOf(density) }}
       {...pictureHandlers}

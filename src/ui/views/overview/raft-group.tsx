@@ -37,7 +37,7 @@ export function RaftBands({ layout }: { layout: Layout }): JSX.Element | null {
                 style={{ left: band.x, top: band.y, width: band.w, height: band.h - 2 }}
               >
                 <Tooltip
-                  content={t`The managers replicate the cluster's state with Raft. Electing a leader and changing anything takes a majority of them: the quorum.`}
+                  content={t`The managers replicate the cluster's state with Raft. Electing a leader and changing anything takes a majority of them: the quorum. Each election begins a new term.`}
                 >
                   <span data-raft-title className={raft.hasQuorum ? 'text-t2' : 'text-danger'}>
                     {layout.raftTitle}

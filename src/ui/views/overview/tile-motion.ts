@@ -6,8 +6,9 @@ import type { Layout } from './layout.ts';
 
 const SHIFT_MS = 200;
 const APPEAR_MS = 300;
-const TRAVEL_MS = 1200;
-const STAGGER_MS = 250;
+const TRAVEL_MS = 1000;
+/** Tiles travel nearly one after the other, because their ways cross. */
+const STAGGER_MS = 750;
 
 interface Located extends PlacedTile {
   /** Null in the Pending tray. */
