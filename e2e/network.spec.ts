@@ -165,7 +165,7 @@ test('it opens with a background request, and a request that the user sends then
   await expect(network.outcome).toHaveText(sentence);
 
   await network.depth('VIP, DNS, VXLAN');
-  await expect(network.steps).toContainText(['DNS', 'VIP 10.0.0.', 'Load balancer', /VXLAN|Local bridge/, 'SNAT']);
+  await expect(network.steps).toContainText(['DNS', '172.18.0.2:80', 'Load balancer', /VXLAN|Local bridge/, 'SNAT']);
   await network.steps.nth(2).getByRole('button', { name: /^Hops/ }).click();
   await expect(network.details).toContainText('Marked for its service');
 });
@@ -305,6 +305,7 @@ test('the table of networks shows load, failures and the gossip gap, and honours
   await network.view.getByRole('button', { name: 'Filter' }).click();
   await page.keyboard.type('node3');
   await page.keyboard.press('Enter');
+  await expect(network.view.getByRole('button', { name: 'Filter: node3' })).toBeFocused();
   await expect(network.networks.getByRole('rowheader')).toHaveText([/^node3/]);
   await network.networks.getByRole('button', { name: 'node3' }).press('Enter');
   await expect(swarm.selected).toHaveText(/^node3/);

@@ -30,7 +30,7 @@ const MAX_ADDRESSES = 3;
 export function RouteSteps({ snapshot, route }: { snapshot: Snapshot; route: Route }): JSX.Element {
   const steps = [
     lookupStep(snapshot, route),
-    entryStep(snapshot, route),
+    entryStep(route),
     balancingStep(snapshot, route),
     overlayStep(route),
     taskStep(route),
@@ -151,7 +151,7 @@ function lookupStep(snapshot: Snapshot, { flow, lookup, attempt, via }: Route): 
     : { ...step, figure, text: t`Docker's DNS server (127.0.0.11) returned the containers' own addresses.` };
 }
 
-function entryStep(snapshot: Snapshot, route: Route): Step | null {
+function entryStep(route: Route): Step | null {
   const { flow, via, entry: node, attempt, drop } = route;
   const [client] = attempt;
   if (!client) return null;
@@ -186,15 +186,12 @@ function entryStep(snapshot: Snapshot, route: Route): Step | null {
       figure: <Translation from={from} to={[nat?.after.dst ?? '']} />,
       text: t`The port is bound to one container on this node. There is no load balancing.`,
     };
-  if (via === 'mesh') {
-    const mark = attempt.find((hop) => hop.mark !== undefined)?.mark;
-    const vip = snapshot.network?.balancers.find((one) => one.machine === node && one.mark === mark)?.virtualIp;
+  if (via === 'mesh')
     return {
       ...step,
-      figure: <Translation from={from} to={vip ? [service, `VIP ${vip}`] : [service]} />,
-      text: t`Every node accepts port ${port} and hands it to the service's load balancer.`,
+      figure: <Translation from={from} to={[nat?.after.dst ?? '']} />,
+      text: t`Every node accepts port ${port} and redirects it to its own load balancer. This path needs no virtual IP (VIP).`,
     };
-  }
   const result = !drop ? node : drop.segment === 'to-entry' ? t`no reply` : t`refused`;
   return {
     ...step,
@@ -224,7 +221,7 @@ function balancingStep(snapshot: Snapshot, route: Route): Step | null {
     ),
     text: gap?.stale.size
       ? t`This node still lists a task that is gone, until gossip reports the loss.`
-      : t`Each new connection goes to the next task (round robin). Each node keeps its own turn.`,
+      : t`Linux's IP Virtual Server gives each new connection to the next task (round robin).`,
   };
 }
 
@@ -252,7 +249,7 @@ function overlayStep(route: Route): Step | null {
     where: `${node} → ${peer}`,
     hops,
     figure: <PacketHeaders hop={tunnel} />,
-    text: t`The ${network} network carries the packet between nodes inside a UDP packet.`,
+    text: t`Virtual Extensible LAN carries ${network} packets between nodes, inside UDP packets.`,
   };
 }
 
@@ -269,7 +266,7 @@ function taskStep(route: Route): Step | null {
     hops,
     figure: <TaskFigure route={route} address={portOf(last.after.dst) ? last.after.dst : addressOf(last.after.dst)} />,
     text: balancer
-      ? t`It sees ${source}, the load balancer on ${balancer}, as its client (SNAT).`
+      ? t`It sees ${source}, the load balancer on ${balancer}, as its client: source network address translation (SNAT).`
       : t`It sees the request coming from ${source}.`,
   };
 }
