@@ -60,7 +60,7 @@ test('details come first, and their links lead from a task to its service, netwo
   await tab(swarm, 'Details').click();
   await inspector.getByRole('button', { name: 'node5', exact: true }).click();
   await ask(swarm, /^Why does node5 have the address 10\.0\.0\.6\?$/);
-  await expectChain(swarm, /You asked node5 to join the swarm/, /node5 has the overlay IP address 10\.0\.0\.6/);
+  await expectChain(swarm, /node5 was asked to join the swarm/, /node5 has the overlay IP address 10\.0\.0\.6/);
 });
 
 test('a task replaced one that crashed', async ({ swarm }) => {
@@ -98,7 +98,7 @@ test('a task stays New because its subnet is full, and another Pending because n
     tasks.find(({ serviceName }) => serviceName === 'big'),
   );
   await ask(swarm, /^Why is big\.1 not assigned to a node\?/);
-  await expectChain(swarm, /You asked for a new service/, /scheduling constraints not satisfied on 5 nodes/);
+  await expectChain(swarm, /A new service was requested/, /scheduling constraints not satisfied on 5 nodes/);
 });
 
 test('a request failed', async ({ swarm }) => {
@@ -158,7 +158,7 @@ test('an update is paused, and a service without tasks refuses requests', async 
   await ask(swarm, /^Why is the update of web paused\?/);
   await expectChain(
     swarm,
-    /You asked to update the service web/,
+    /The swarm was asked to update the service web/,
     /is Rejected on node\d\. Error: No such image: nosuch:1/,
     /is paused/,
   );

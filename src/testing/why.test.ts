@@ -69,7 +69,7 @@ describe('why', () => {
     const [question, ...chain] = await why(world, `service:${id}`);
     expect(question).toBe('Why are 2 tasks of db still Pending?');
     expect(chain.join(' ')).toMatch(
-      /You asked for a new service.*No node is eligible for db\.\d.*not satisfied on 5 nodes/,
+      /A new service was requested.*No node is eligible for db\.\d.*not satisfied on 5 nodes/,
     );
   });
 
@@ -145,7 +145,7 @@ describe('why', () => {
     const waiting = world.snapshot().tasks.find((task) => task.serviceName === 'big')!;
     expect(await why(world, `task:${waiting.id}`)).toEqual([
       'Why is big.1 not assigned to a node?',
-      'You asked for a new service.',
+      'A new service was requested.',
       'The service big was created. Desired replicas: 1.',
       'The task big.1 was created. The service has fewer replicas than desired.',
       'No node is eligible for big.1. Error: no suitable node (scheduling constraints not satisfied on 5 nodes)',
@@ -246,7 +246,7 @@ describe('why', () => {
     expect(world.snapshot().services[0]!.updateStatus!.state).toBe('paused');
     const told = await why(world, `service:${service.id}`);
     expect(told[0]).toBe('Why is the update of web paused?');
-    expect(told[1]).toBe('You asked to update the service web.');
+    expect(told[1]).toBe('The swarm was asked to update the service web.');
     expect(told.some((line) => /is Rejected on node\d\. Error: No such image: nosuch:1/.test(line))).toBe(true);
     expect(told.at(-1)).toMatch(/^The update of web is paused\. .* failed or exited early/);
   });
@@ -255,7 +255,7 @@ describe('why', () => {
     const world = swarm();
     expect(await why(world, 'machine:node5', /address/)).toEqual([
       'Why does node5 have the address 10.0.0.6?',
-      'You asked node5 to join the swarm.',
+      'node5 was asked to join the swarm.',
       'node5 is joining the swarm.',
       'node5 joined the swarm as a worker.',
       'node5 has the overlay IP address 10.0.0.6.',
@@ -264,7 +264,7 @@ describe('why', () => {
     const service = world.snapshot().services[0]!;
     expect(await why(world, `service:${service.id}`, /virtual IP/)).toEqual([
       'Why does web have the virtual IP 10.0.0.7?',
-      'You asked for a new service.',
+      'A new service was requested.',
       'The service web was created. Desired replicas: 6.',
       'The allocator set up the endpoint of web. Virtual IP: 10.0.0.7. Published: 80:80/tcp.',
       expect.stringContaining('A virtual IP stays the same'),
@@ -327,7 +327,7 @@ describe('why', () => {
     expect(refused).toHaveLength(1);
     expect(await why(world, `event:${refused[0]!.id}`)).toEqual([
       'Why did this happen?',
-      'You asked for a new service.',
+      'A new service was requested.',
       'node1 rejected the request. Error: name conflicts with an existing object: service web already exists',
     ]);
   });

@@ -103,6 +103,16 @@ describe('buttons', () => {
     expect(page.terminal.slice(-2)).toEqual(['docker@node1:~$ docker-machine ssh node4 hostname', 'node4']);
   });
 
+  test('say that they are waiting when the swarm does not answer', async () => {
+    const page = await Page.open('first-swarm');
+    for (const machine of ['node2', 'node3']) await page.call({ call: 'fault', fault: { kind: 'power-off', machine } });
+    const scaled = page.command('docker service scale -d web=7');
+    await page.after(2);
+    expect(page.terminal.join('\n')).toContain('Still waiting for node1 to answer');
+    await page.after(60);
+    expect((await scaled).exit).toBe(1);
+  });
+
   test('add several nodes at once', async () => {
     const page = await Page.open('first-swarm');
     await Promise.all([page.addNode('worker'), page.addNode('manager')]);

@@ -3,6 +3,7 @@
  * neither delays it nor suffers from it. The command and its output are printed in the terminal that is on screen.
  */
 
+import { t } from '@lingui/core/macro';
 import { CancelSource } from '../cli/shell/cancel.ts';
 import { Capture, TextInput } from '../cli/shell/streams.ts';
 import type { ButtonRequest, ButtonResult } from '../protocol/buttons.ts';
@@ -15,6 +16,8 @@ type Request<Kind extends ButtonRequest['kind']> = Extract<ButtonRequest, { kind
 /** A new node's daemon is polled at this interval, at most this many times. */
 const POLL_MS = 100;
 const MAX_POLLS = 600;
+/** A command that takes longer than this is announced as waiting. */
+const SLOW_COMMAND_MS = 900;
 
 export class Buttons {
   readonly #runner: CommandRunner;
@@ -50,10 +53,19 @@ export class Buttons {
     const capture = new Capture();
     const io = { stdin: new TextInput(''), stdout: capture, stderr: capture, signal: new CancelSource().signal };
     this.#runner.driver.touch();
-    const exit = await shell.execute(command, io);
+    const exit = await this.#announceWait(terminal, host, shell.execute(command, io));
     const output = capture.text.trimEnd();
     if (output !== '') this.#terminals.open(terminal)?.report(output);
     return { exit, output };
+  }
+
+  /** The prompt stays usable while a button's command runs, so a command that hangs would otherwise look finished. */
+  async #announceWait(terminal: string, host: string, running: Promise<number>): Promise<number> {
+    const finished = new CancelSource();
+    void this.#runner.driver.clock.sleep(SLOW_COMMAND_MS, finished.signal).then(() => {
+      if (!finished.signal.aborted) this.#terminals.open(terminal)?.note(t`Still waiting for ${host} to answer…`);
+    });
+    return running.finally(() => finished.abort());
   }
 
   /** Creates a node, unless the request names one, and joins it. Without a swarm, one is initialised first. */

@@ -30,7 +30,10 @@ describe('sentences', () => {
         on('node1'),
       ),
     ],
-    ['You asked to update the service web.', event('input.request', { method: 'POST', path: '/services/s1/update' })],
+    [
+      'The swarm was asked to update the service web.',
+      event('input.request', { method: 'POST', path: '/services/s1/update' }),
+    ],
     [
       'You sent POST /volumes/prune to node1.',
       event('input.request', { method: 'POST', path: '/volumes/prune' }, on('node1')),

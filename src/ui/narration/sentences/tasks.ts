@@ -72,7 +72,7 @@ export const taskSentences: SentenceTable<TaskPayloads> = {
     return say(
       lead,
       plural(candidates, { one: '# node was eligible.', other: '# nodes were eligible.' }),
-      tie ? t`The best ones were tied, so it picked one at random.` : '',
+      tie ? t`Several ranked equally, so it picked one at random.` : '',
     );
   },
   'scheduler.unfit': ({ explanation }, { task }) =>

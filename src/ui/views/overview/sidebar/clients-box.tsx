@@ -28,7 +28,7 @@ function Counters(): JSX.Element {
   const answered = useWorld(total('answered'));
   const failed = useWorld(total('failed'));
   const hasPorts = useWorld(({ snapshot }) => snapshot?.services.some(({ ports }) => ports.length > 0) ?? false);
-  if (!hasPorts && answered + failed === 0) return <p className="text-small text-t2">{t`No published ports`}</p>;
+  if (!hasPorts && answered + failed === 0) return <p className="text-small text-t2">{t`No service has a port`}</p>;
   return (
     <p className="text-small whitespace-nowrap text-t2 tabular-nums">
       {t`${answered} OK`}, <span className={failed > 0 ? 'font-bold text-danger' : ''}>{t`${failed} failed`}</span>

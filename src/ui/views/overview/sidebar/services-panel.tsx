@@ -87,7 +87,7 @@ function NoServices(): JSX.Element {
     const hasSwarm = snapshot?.machines.some(({ role }) => role !== null);
     return hasSwarm
       ? t`No manager is running, so the services cannot be listed.`
-      : t`No swarm yet. Add a node to create one.`;
+      : t`Services need a swarm, and there is none yet.`;
   });
   return <p className="rounded-card border border-dashed border-line2 px-3 py-2 text-small text-t2">{reason}</p>;
 }
