@@ -10,7 +10,9 @@ test('one click on "Kill the leader" reaches a recap in 10 to 35 s, and a comman
   test.setTimeout(120_000);
   const { page, narrator } = swarm;
   await swarm.openRunning();
-  await expect(narrator).toHaveText('A swarm of 5 nodes runs the web service. What happens when its leader fails?');
+  await expect(narrator).toHaveText(
+    'A swarm of 5 nodes runs the web service. The leader keeps 6 tasks (containers) running. What happens when it fails?',
+  );
   const picture = page.getByRole('tabpanel', { name: 'The swarm' });
   const box = await picture.boundingBox();
   const captions = await narrator.evaluateHandle((status) => {
@@ -31,11 +33,11 @@ test('one click on "Kill the leader" reaches a recap in 10 to 35 s, and a comman
     expect.arrayContaining(
       [
         /^node1 is powered off\. It was the leader/,
-        /^Skipping \d+ s: the followers wait/,
+        /^Skipping a wait of \d+ s: the other managers expect/,
         /timed out and started an election/,
-        new RegExp(`^${leader} is the new leader\\. It has 2 of 3 votes`),
+        new RegExp(`^${leader} is the new leader\\. It has the 2 votes it needs`),
         /marks them all Unknown/,
-        /^Skipping \d+ s: the leader waits before it gives up on node1\. 4 tasks are running, but the managers still count 6/,
+        /^Skipping a wait of \d+ s: the leader waits before it gives up on node1\. 4 tasks are running, but the managers still count 6/,
         /^node1 is marked Down/,
         /^The scheduler places web\.\d on node\d and web\.\d on node\d/,
         /was elected leader after \d+ s\. node1 was marked Down after \d+ s.* \d+ of \d+ client requests failed\.$/,

@@ -125,7 +125,7 @@ test('scheduling is slowed and waits are skipped; either can be turned off, and 
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
   await swarm.advance(7);
   await expect(speedButton).toHaveText('Skipping a wait');
-  await expect(narrator).toContainText(/^Skipping \d+\ss: the leader waits before it gives up on node5\./);
+  await expect(narrator).toContainText(/^Skipping a wait of \d+\ss: the leader waits before it gives up on node5\./);
   await toggleAutoSpeed(swarm, 'Skip waits');
   await expect(speedButton).toHaveText('×1');
   await expect(narrator).toContainText(/^The leader waits before it gives up on node5\./);

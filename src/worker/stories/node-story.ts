@@ -57,6 +57,8 @@ const VOTE_GAP = 0.004 * SECOND;
 const TAKEOVER = 0.005 * SECOND;
 /** Agents find a new leader within about this time, and the heartbeat of one that has not is overdue. */
 const REGISTRATION = 6 * SECOND;
+/** The leader has stored a decision within this time. */
+const COMMIT = 0.01 * SECOND;
 /** A daemon takes at least this long to boot. */
 const BOOT = 0.6 * SECOND;
 
@@ -284,6 +286,7 @@ function readUnknownNodes({ won, markedUnknown }: NodeStory, { now }: Snapshot):
       readMs: 4000,
       span: REGISTRATION,
       until: won.at + REGISTRATION,
+      isWait: true,
       change: 'elections',
     },
   };
@@ -342,7 +345,7 @@ function readHeartbeats(
     pacing: {
       ...(seconds === null
         ? { key, readMs: 3800, span: 12 * SECOND, change: 'elections' }
-        : timed(key, since, until, 3800, 'elections')),
+        : timed(key, since, until + COMMIT, 3800, 'elections')),
       isWait: true,
     },
   };

@@ -22,13 +22,22 @@ describe('at rest', () => {
   const healthy = snapshotAfter(0);
 
   test.each([
-    ['cluster', 'A swarm of 5 nodes runs the web service. What happens when its leader fails?'],
+    [
+      'cluster',
+      'A swarm of 5 nodes runs the web service. The leader keeps 6 tasks (containers) running. What happens when it fails?',
+    ],
     ['raft', /^node1 is the leader in term 2\. .* 2 of the 3 managers .* tolerates one manager failure\.$/],
     ['network', /^Every node accepts port 80\./],
     ['orchestration', /^6 tasks are running, and none is pending\./],
     ['application', /^The application has one service\./],
   ])('the caption suits the view %s', (view, text) => {
     expect(read(describeCluster(healthy, view, true))).toMatch(text);
+  });
+
+  test('an empty node is explained', () => {
+    const added = { ...healthy.nodes[4], id: 'new', machine: 'node6' };
+    const { rest } = describeCluster({ ...healthy, nodes: [...healthy.nodes, added] }, 'cluster', true);
+    expect(rest).toMatch(/^node6 is empty: Swarm does not rebalance/);
   });
 
   test('a lesson gets no invitation', () => {
@@ -59,7 +68,7 @@ test('a wait is called skipped only if it is', () => {
   const phase = { is: 'heartbeats', node: 'node1', seconds: 20, running: 4, counted: 6 };
   const belief = '4 tasks are running, but the managers still count 6.';
   expect(read(describePhase(phase, true))).toBe(
-    `Skipping 20 s: the leader waits before it gives up on node1. ${belief}`,
+    `Skipping a wait of 20 s: the leader waits before it gives up on node1. ${belief}`,
   );
   expect(read(describePhase(phase, false))).toBe(`The leader waits before it gives up on node1. ${belief}`);
 });

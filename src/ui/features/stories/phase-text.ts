@@ -19,8 +19,8 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       const [wait, node] = [duration(phase.seconds), phase.first];
       return say(
         skips && phase.seconds >= SKIPPED_FROM
-          ? t`Skipping ${wait}: the followers wait for a heartbeat from the leader.`
-          : t`The followers wait for a heartbeat from the leader.`,
+          ? t`Skipping a wait of ${wait}: the other managers expect a heartbeat.`
+          : t`The other managers expect a heartbeat from the leader.`,
         t`${node}’s election timer will run out first.`,
       );
     }
@@ -40,7 +40,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       return say(
         t`No candidate has ${needed} votes in term ${term}.`,
         skips && phase.seconds >= SKIPPED_FROM
-          ? t`Skipping ${wait}: the next random timeout starts a new election.`
+          ? t`Skipping a wait of ${wait}: the next random timeout starts a new election.`
           : t`The next random timeout starts a new election.`,
       );
     }
@@ -48,7 +48,10 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       const { leader, votes, total } = phase;
       if (total === 1)
         return say(t`${leader} is the leader again.`, t`As the only manager, it needs only its own vote.`);
-      return say(t`${leader} is the new leader.`, t`It has ${votes} of ${total} votes, a majority.`);
+      return say(
+        t`${leader} is the new leader.`,
+        t`It has the ${votes} votes it needs, a majority of the ${total} managers.`,
+      );
     }
     case 'unknown-nodes': {
       const { leader } = phase;
@@ -63,7 +66,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       const isSkipped = skips && seconds !== null && seconds >= SKIPPED_FROM;
       return say(
         isSkipped
-          ? t`Skipping ${wait}: the leader waits before it gives up on ${node}.`
+          ? t`Skipping a wait of ${wait}: the leader waits before it gives up on ${node}.`
           : skips && seconds === null
             ? t`Skipping ahead: the leader waits before it gives up on ${node}.`
             : t`The leader waits before it gives up on ${node}.`,
@@ -74,10 +77,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       const [node, time, tasks] = [phase.node, duration(phase.seconds), listOf(phase.tasks)];
       return say(
         t`${node} is marked Down, ${time} after it failed.`,
-        plural(phase.tasks.length, {
-          one: `The leader creates a replacement for ${tasks}.`,
-          other: `The leader creates replacements for ${tasks}.`,
-        }),
+        t`To get back to the desired count, the leader replaces ${tasks}.`,
       );
     }
     case 'rescheduling': {
@@ -112,8 +112,8 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     }
     case 'changes-refused':
       return say(
-        t`Every change is refused.`,
-        t`Services cannot be scaled or updated, and failed tasks are not replaced.`,
+        t`No change can be committed.`,
+        t`Commands fail or hang until the quorum is back, and failed tasks are not replaced.`,
       );
     case 'still-serving':
       if (phase.containers === 0)

@@ -167,6 +167,6 @@ function describeRequests(requests: StoryRecap['requests']): string {
   if (failed === 0) return t`No client request failed.`;
   return plural(total, {
     one: 'The only client request failed.',
-    other: `Meanwhile, ${failed} of # client requests failed.`,
+    other: `During that time, ${failed} of # client requests failed.`,
   });
 }

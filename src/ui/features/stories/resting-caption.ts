@@ -14,13 +14,17 @@ export type Cluster = Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'tasks'
 export function describeCluster(cluster: Cluster, view: Lens, invites: boolean): CaptionText {
   const reach = reachabilityOf(cluster);
   return (
-    describeControlPlane(cluster, reach, invites) ??
+    withQuorumAsCause(describeControlPlane(cluster, reach, invites), reach) ??
     describeSilentNodes(cluster, reach) ??
     (view === 'raft' ? describeRaft(cluster, reach) : null) ??
     describeServiceProblem(cluster) ??
     describeView(cluster, view) ??
     describeOverview(cluster, reach, invites)
   );
+}
+
+function withQuorumAsCause(text: CaptionText | null, { total, leader }: Reachability): CaptionText | null {
+  return text && total > 0 && leader === null ? { ...text, why: 'swarm:quorum' } : text;
 }
 
 const isWatched = ({ machines }: Cluster): boolean => machines[0]?.known === 'node';
@@ -217,5 +221,22 @@ function describeOverview(cluster: Cluster, reach: Reachability, invites: boolea
           });
   if (isWatched(cluster)) return say(lead, t`It is a real swarm, shown as its managers report it.`);
   if (!invites) return say(lead);
-  return say(lead, count === 0 ? t`Add a service to see its tasks scheduled.` : t`What happens when its leader fails?`);
+  if (count === 0) return say(lead, t`Add a service to see its tasks scheduled.`);
+  const tasks = services.reduce((sum, { running }) => sum + running, 0);
+  const busy = new Set(cluster.tasks.filter(({ state }) => state === 'running').map(({ nodeId }) => nodeId));
+  const node =
+    tasks >= size
+      ? nodes.findLast(({ id, state, availability }) => state === 'ready' && availability === 'active' && !busy.has(id))
+          ?.machine
+      : undefined;
+  if (count > 1) return say(lead, t`The Application view shows how they connect.`);
+  if (node) return say(lead, t`${node} is empty: Swarm does not rebalance, so only new tasks go there.`);
+  return say(
+    lead,
+    plural(tasks, {
+      one: 'The leader keeps # task (container) running.',
+      other: 'The leader keeps # tasks (containers) running.',
+    }),
+    t`What happens when it fails?`,
+  );
 }

@@ -1,5 +1,5 @@
 /** Everything that the caption needs only once a story begins. It is loaded after the first picture. */
-import type { TraceEvent } from '../../../protocol/events.ts';
+import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { StoryView } from '../../../protocol/story.ts';
 import { atLevel } from '../../narration/levels.ts';
 import { ruleOf } from '../../narration/rules.ts';
@@ -31,7 +31,11 @@ export function describeStory(
   const { phase } = story;
   const text = phase.is === 'recap' ? describeRecap(phase) : describePhase(phase, skips);
   const plain = cause && ruledPhases.includes(phase.is) ? ruleOf(cause)?.plain : '';
-  // While the leader waits there is no event to explain yet, but the node's own page says what it waits for.
-  const why = phase.is === 'heartbeats' ? (`machine:${phase.node}` as const) : (`event:${story.cause}` as const);
-  return { ...atLevel(text, cause, level, plain), why };
+  return { ...atLevel(text, cause, level, plain), why: subjectOf(story) };
+}
+
+/** No event explains what is not happening. The pages of the node and of the quorum do. */
+function subjectOf({ phase, steps, cause }: StoryView): ObjectRef {
+  if (phase.is === 'heartbeats') return `machine:${phase.node}`;
+  return steps.includes('quorum-lost') ? 'swarm:quorum' : `event:${cause}`;
 }
