@@ -303,7 +303,7 @@ test('the table of networks shows load, failures and the gossip gap, and honours
   await expect(network.networks.getByRole('row', { name: 'node1' })).toContainText(/\d+ requests failed/);
 
   await network.view.getByRole('button', { name: 'Filter' }).click();
-  await page.keyboard.type('node3');
+  await page.getByRole('textbox', { name: 'Filter by name' }).fill('node3');
   await page.keyboard.press('Enter');
   await expect(network.view.getByRole('button', { name: 'Filter: node3' })).toBeFocused();
   await expect(network.networks.getByRole('rowheader')).toHaveText([/^node3/]);
