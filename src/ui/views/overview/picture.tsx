@@ -4,6 +4,7 @@ import { Trans } from '@lingui/react/macro';
 import { type CSSProperties, type JSX, useLayoutEffect, useRef } from 'react';
 import { useCanFault } from '../../actions/quick-actions.ts';
 import { useMedia } from '../../state/hooks.ts';
+import { usePanels } from '../../state/panels.ts';
 import { tileInset } from './card-layout.ts';
 import type { Density } from './density.ts';
 import { FlightLayer } from './flight-layer.ts';
@@ -20,6 +21,8 @@ import './overview.css';
 export function Picture({ layout, measure }: { layout: Layout; measure: Measure }): JSX.Element {
   const { model, density, width, height, tray } = layout;
   const canKill = useCanFault();
+  // A lesson gives its own instructions.
+  const hasLesson = usePanels((state) => state.lesson !== null);
   const reducedMotion = useMedia('(prefers-reduced-motion: reduce)');
   const root = useRef<HTMLDivElement>(null);
   const markers = useRef<HTMLDivElement>(null);
@@ -45,7 +48,7 @@ export function Picture({ layout, measure }: { layout: Layout; measure: Measure 
       {...pictureHandlers}
     >
       <RaftBands layout={layout} />
-      {!model.raft && <NoSwarmHint layout={layout} />}
+      {!model.raft && !hasLesson && <NoSwarmHint layout={layout} />}
       {cards.map((card) => (
         <NodeCard key={card.node.name} card={card} density={density} canKill={canKill} />
       ))}
