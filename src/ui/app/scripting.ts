@@ -1,6 +1,6 @@
 /**
  * `window.swarmscope`: the world by script, for tests, measurements and the curious. Times are virtual seconds. Documented in
- * the README.
+ * docs/scripting.md.
  */
 
 import type { ApiMethod, ApiResponse } from '../../protocol/api.ts';
