@@ -158,6 +158,12 @@ test.describe('on a phone', () => {
     }
   });
 
+  test('a script can pause a lesson that is still starting', async ({ swarm }) => {
+    await swarm.open('./?lesson=leader-dies');
+    await expect(swarm.page.getByRole('region', { name: 'Lesson', exact: true })).toBeVisible();
+    await expectCleanShell(swarm, 'with a lesson', 43);
+  });
+
   test('the main job can be done by thumb', async ({ swarm }) => {
     const { page } = swarm;
     await swarm.open();

@@ -45,7 +45,7 @@ function GuideColumn() {
   return (
     <aside
       aria-label={t`Guide`}
-      className="flex w-[clamp(280px,27.25vw,440px)] flex-none flex-col border-r border-line bg-chrome"
+      className="flex w-[clamp(280px,26vw,440px)] flex-none flex-col border-r border-line bg-chrome"
     >
       <Suspense fallback={null}>{isComparing && <ComparePanel />}</Suspense>
       <Suspense fallback={null}>{hasLesson && <LessonPanel />}</Suspense>
@@ -56,7 +56,10 @@ function GuideColumn() {
 function InspectorColumn() {
   const isInspecting = useWorld((state) => state.isInspecting);
   const eventsOpen = usePanels((state) => state.eventsOpen);
-  const width = usePanels((state) => state.inspectorWidth) ?? (innerWidth >= 1800 ? 440 : 360);
+  const hasLesson = usePanels((state) => state.lesson !== null);
+  // Between a lesson and the inspector, the picture keeps at least 640 px on a laptop.
+  const usualWidth = innerWidth >= 1800 ? 440 : hasLesson && innerWidth < 1400 ? 300 : 360;
+  const width = usePanels((state) => state.inspectorWidth) ?? usualWidth;
   if (!isInspecting && !eventsOpen) return null;
   return (
     <aside

@@ -14,7 +14,7 @@ import { clampSpeed, lookAt, showBranch, stopAt } from '../actions/time-control.
 import { firstPicture, storeUntil } from '../state/first-picture.ts';
 import { virtualNow } from '../state/virtual-now.ts';
 import { askTime, call, causeFault, loadStart } from '../state/worker-client.ts';
-import { useWorld } from '../state/world.ts';
+import { useWorld, wantedTime } from '../state/world.ts';
 import { painted } from '../views/canvas/painted.ts';
 
 export interface Swarmscope {
@@ -128,12 +128,16 @@ export function splitPath(path: string): { path: string; query?: Record<string, 
 /** Resolves when the worker has confirmed it. */
 async function timeUntil(change: { playing?: boolean; speed?: number }): Promise<void> {
   askTime(change);
+  const matches = ({ playing, speed }: { playing: boolean; speed: number }): boolean =>
+    (change.playing ?? playing) === playing && (change.speed ?? speed) === speed;
+  // A lesson that starts meanwhile overrides the request. It is repeated after the lesson's own has been sent.
+  const repeat = (): void => {
+    if (!matches(wantedTime(useWorld.getState()))) askTime(change);
+  };
   await storeUntil(() => {
-    const { time } = useWorld.getState();
-    return (
-      (change.playing === undefined || time.playing === change.playing) &&
-      (change.speed === undefined || time.speed === change.speed)
-    );
+    if (matches(useWorld.getState().time)) return true;
+    queueMicrotask(repeat);
+    return false;
   });
 }
 
