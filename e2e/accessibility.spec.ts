@@ -34,13 +34,10 @@ for (const colorScheme of ['light', 'dark'] as const) {
     });
 
     test('finds nothing serious in the panels, menus and dialogs', async ({ swarm }) => {
-      test.slow();
       const { page } = swarm;
       await swarm.open();
       await swarm.openTimeline();
       await swarm.openEvents();
-      // The rows are alike, and axe is slow on many.
-      await swarm.inspector.getByRole('combobox').selectOption('you');
       expect(await seriousFindings(swarm), 'timeline and events').toEqual([]);
 
       const task = (await swarm.wantedTasks())[0]!;
@@ -79,7 +76,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await swarm.advance(1);
       await swarm.terminal('node1').expectText('node5');
       expect(await seriousFindings(swarm), 'terminal').toEqual([]);
-      await swarm.tapOn('machine:node2');
+      await swarm.selectButton('node2, ').tap();
       await expect(swarm.selected).toHaveText(/^node2/);
       await page.getByRole('button', { name: 'Expand the panel' }).tap();
       expect(await seriousFindings(swarm), 'inspector').toEqual([]);

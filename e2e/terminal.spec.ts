@@ -238,7 +238,7 @@ test('when its node dies, the terminal moves to a live manager and takes the unf
   await swarm.hostButton.click();
   await expect(page.getByRole('menuitemradio', { name: 'node1' })).toBeDisabled();
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'docker-machine start node1' }).click();
+  await page.getByRole('button', { name: 'Start node1' }).click();
   await swarm.advanceUntil('node1 is on', ({ machines }) => machines[0].power, 10);
   await expect(swarm.hostButton).toHaveText('node2');
   await swarm.openTerminal('node1');

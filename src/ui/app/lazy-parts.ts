@@ -47,13 +47,16 @@ export const Presenter = part(loaders.presenter);
 export const Tour = part(loaders.tour);
 export const CastPlayer = part(() => import('../features/sharing/cast-player.tsx'));
 
-/** Loads the remaining code, the terminal first, and starts the background services. */
+/** Loads the remaining code, the most urgent first, and starts the background services. */
 export async function loadRemainingParts({ autosave }: { autosave: boolean }): Promise<void> {
-  await retrying(terminalModules);
+  // Menus and the inspector are one click away from the first screen.
+  await Promise.all(
+    [terminalModules, loadOverlays, loaders.sidePanel, loaders.menu].map((load) => retrying<unknown>(load)),
+  );
   await retrying(() => import('../state/pulse.ts')).then(({ startPulse }) => startPulse());
   await retrying(() => import('../features/sharing/cast.ts')).then(({ startCasts }) => startCasts());
   if (autosave) await retrying(() => import('./autosave.ts')).then(({ startKeeping }) => startKeeping());
-  const rest = [loadOverlays, besideTerminals, loadTimeline, ...Object.values(loaders)];
+  const rest = [besideTerminals, loadTimeline, ...Object.values(loaders)];
   await Promise.all(rest.map((load) => retrying<unknown>(load)));
   if (servedSession() === null)
     await retrying(() => import('../features/sharing/offline/offline.ts')).then(({ startOffline }) => startOffline());

@@ -19,7 +19,7 @@ describe('suggested commands', () => {
     ['create the first service', { ...steady, services: [] }, 'node1', null, 'docker service create'],
     ['scale a service', steady, 'node1', null, 'docker service scale web=10'],
     ['follow the selected node', steady, 'node1', 'machine:node4', 'docker node ps node4'],
-    ['start a dead node', oneDead, 'node2', null, 'docker-machine start node1'],
+    ['show the tasks after a failure', oneDead, 'node2', null, 'docker service ps web'],
     [
       'unlock a locked manager',
       withMachine(steady, 'node1', { swarm: 'locked' }),

@@ -18,12 +18,10 @@ export function suggestions(snapshot: Snapshot, hostName: string | null, selecti
       snapshot.quorum ? 'docker-machine ls' : `docker swarm init --advertise-addr ${host.address}`,
       'docker info',
     ];
-  const dead = snapshot.machines.find((machine) => !machine.power);
-  const restore = dead ? [`docker-machine start ${dead.name}`] : [];
   const request = requestTo(service);
-  if (host.role !== 'manager') return ['docker ps', ...request, ...restore, 'docker info'];
-  if (!snapshot.quorum?.leader) return ['docker node ls', ...request, ...restore, 'docker ps'];
-  if (dead) return ['docker node ls', inspect, ...restore];
+  if (host.role !== 'manager') return ['docker ps', ...request, 'docker info'];
+  if (!snapshot.quorum?.leader) return ['docker node ls', ...request, 'docker ps'];
+  if (snapshot.machines.some(({ power }) => !power)) return ['docker node ls', inspect, ...request];
   if (!service) return ['docker node ls', 'docker service create --name web --replicas 4 -p 80:80 nginx:1.26'];
   if (service.updateStatus?.state === 'paused') return [inspect, `docker service rollback ${service.name}`];
   if (service.running < service.desired) return ['docker service ls', `docker service ps --no-trunc ${service.name}`];

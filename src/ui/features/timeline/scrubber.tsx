@@ -35,7 +35,8 @@ export function TimeBar({ phone = false }: { phone?: boolean }) {
   );
 }
 
-function paceNote({ isRecorded, time: { slowed, skipping } }: WorldState): string | null {
+function paceNote({ isRecorded, time: { slowed, skipping } }: WorldState, isBrief: boolean): string | null {
+  if (isBrief) return isRecorded ? t`Loading` : slowed ? t`Slowed` : skipping ? t`Skipping` : null;
   if (isRecorded) return t`Loading the simulator`;
   if (slowed) return t`Slow motion: ${slowed}`;
   return skipping ? t`Skipping a wait` : null;
@@ -47,11 +48,14 @@ export function Scrubber({ phone = false, children }: { phone?: boolean; childre
   const [isDragging, setDragging] = useState(false);
   // The track must keep its width under the pointer.
   const showsPast = useHeld(useWorld(isPast), isDragging);
-  const note = useHeld(useWorld(paceNote), isDragging);
+  const note = useHeld(
+    useWorld((state) => paceNote(state, phone)),
+    isDragging,
+  );
   return (
     <div className={`flex items-center ${phone ? 'h-12 px-1' : 'h-9 gap-1 pr-2 pl-4'}`}>
       {!watched && <PlayButton />}
-      <Clock mostDecimals={phone ? 2 : 6} className={phone ? 'ml-1.5 text-small!' : 'ml-1'} />
+      <Clock mostDecimals={phone ? 2 : 3} className={phone ? 'ml-1.5 text-small!' : 'ml-1'} />
       {watched ? <LiveNote showsPast={showsPast} /> : !(phone && showsPast) && <SpeedMenu note={note} />}
       <Breakpoints phone={phone} />
       <Track onDragging={setDragging} />

@@ -66,7 +66,7 @@ interface ClockProps {
 }
 
 /** The virtual clock. It is updated on every beat, outside React, and shows fractions only while paused or in slow motion. */
-export function Clock({ className = '', leastDigits = 7, mostDecimals = 6 }: ClockProps) {
+export function Clock({ className = '', leastDigits = 7, mostDecimals = 3 }: ClockProps) {
   const ref = useRef<HTMLTimeElement>(null);
   useEffect(() => {
     let shown = '';
