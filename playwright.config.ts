@@ -5,13 +5,18 @@ const port = Number(process.env.SWARMSCOPE_PORT ?? 4173);
 
 export default defineConfig({
   testDir: 'e2e',
-  tsconfig: './e2e/tsconfig.runtime.json',
+  tsconfig: './e2e/tsconfig.json',
   outputDir: 'test-results',
   fullyParallel: true,
   workers: 2,
   // Generous: shared machines may stand still for seconds. What is asserted is never how fast it was.
   timeout: 120_000,
-  expect: { timeout: 20_000 },
+  snapshotPathTemplate: '{testDir}/screenshots/{arg}{ext}',
+  expect: {
+    timeout: 20_000,
+    // The images were taken on Linux; other systems smooth text differently.
+    toHaveScreenshot: { maxDiffPixelRatio: process.platform === 'linux' ? 0.005 : 0.04 },
+  },
   retries: 0,
   forbidOnly: true,
   reporter: [['list'], ['json']],

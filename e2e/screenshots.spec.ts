@@ -1,0 +1,65 @@
+/** The main states of the page, compared with the images in `screenshots/`. */
+import { expect } from '@playwright/test';
+import { test } from './swarm-page.ts';
+
+/** The page runs for a moment before it is paused, so every state is defined by an absolute time. */
+async function advanceTo(swarm, seconds) {
+  await swarm.advance(seconds - (await swarm.snapshot()).now / 1e6);
+}
+
+async function expectScreenshot({ page }, name) {
+  // Markers in flight depend on wall time.
+  await page.addStyleTag({ content: '[data-transient], .xterm-cursor { display: none !important; }' });
+  await page.mouse.move(0, 0);
+  await expect(page).toHaveScreenshot(`${name}.png`);
+}
+
+async function open(swarm, query) {
+  await swarm.open(`./?paused&${query}`);
+  await expect(swarm.page.getByRole('group', { name: 'Suggested commands' })).toBeAttached();
+}
+
+test.describe('on a laptop', () => {
+  test.use({ viewport: { width: 1366, height: 650 }, colorScheme: 'light' });
+
+  test('the first screen, an election and its recap', async ({ swarm }) => {
+    await open(swarm, '');
+    await advanceTo(swarm, 40);
+    await expectScreenshot(swarm, 'first-screen');
+    await swarm.page.getByRole('button', { name: 'Kill the leader' }).click();
+    await expect(swarm.hostButton).toHaveText('node2');
+    await advanceTo(swarm, 48);
+    await expectScreenshot(swarm, 'timers-running');
+    await advanceTo(swarm, 110);
+    await expect(swarm.page.getByRole('button', { name: 'Replay' })).toBeVisible();
+    await expectScreenshot(swarm, 'recap');
+  });
+
+  test('the voting app in every view', async ({ swarm }) => {
+    await open(swarm, 'start=voting-app');
+    await advanceTo(swarm, 60);
+    await swarm.run('node1', 'curl -s -d vote=a localhost');
+    await advanceTo(swarm, 64);
+    for (const view of ['Overview', 'Application', 'Raft', 'Network', 'Scheduler']) {
+      await swarm.view(view).click();
+      await swarm.painted();
+      await expectScreenshot(swarm, `voting-app-${view.toLowerCase()}`);
+    }
+  });
+});
+
+for (const [name, query, width, height] of [
+  ['forty-tasks', 'start=10x40', 1280, 600],
+  ['seven-managers', 'start=7+0', 1920, 950],
+  ['phone', '', 390, 844],
+]) {
+  test.describe(() => {
+    test.use({ viewport: { width, height }, colorScheme: 'dark' });
+
+    test(`${name} at ${width}x${height}`, async ({ swarm }) => {
+      await swarm.open(`./?paused&${query}`);
+      await advanceTo(swarm, 40);
+      await expectScreenshot(swarm, name);
+    });
+  });
+}
