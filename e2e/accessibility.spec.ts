@@ -43,7 +43,8 @@ for (const colorScheme of ['light', 'dark'] as const) {
       const task = (await swarm.wantedTasks())[0]!;
       await swarm.clickOn(`task:${task.id}`);
       await swarm.inspector.getByRole('tab', { name: 'JSON' }).click();
-      await expect(swarm.inspector.getByRole('region', { name: /^JSON of/ })).toContainText(task.id);
+      await swarm.advance(1);
+      await expect(swarm.inspector.getByRole('region', { name: /^JSON response/ })).toContainText(task.id);
       expect(await seriousFindings(swarm, 'aside'), 'inspector').toEqual([]);
 
       for (const trigger of [swarm.speedButton, swarm.hostButton]) {

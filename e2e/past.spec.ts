@@ -67,6 +67,7 @@ test('an event leads to its moment, and a task to when it was created', async ({
   await swarm.painted();
   const task = (await swarm.snapshot()).tasks.find(({ createdAt }) => createdAt > off)!;
   await swarm.clickOn(`task:${task.id}`);
+  await swarm.inspector.getByText('More details').click();
   await button(swarm, 'Go to its creation').click();
   await expect.poll(async () => (await swarm.snapshot()).now).toBe(task.createdAt);
 });
@@ -117,8 +118,9 @@ test('acting in the past begins a branch, and the other one is kept', async ({ s
 
 test('the timeline can be zoomed and moved, and put back', async ({ swarm }) => {
   const { page } = swarm;
+  // The visible range otherwise eases towards the story's speed.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await loseLeader(swarm);
-  await page.evaluate(() => document.fonts.ready);
   const box = (await timeline(swarm).boundingBox())!;
   const before = await swarm.timelinePixels();
   await page.mouse.move(box.x + box.width * 0.7, box.y + 60);

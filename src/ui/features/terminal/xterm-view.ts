@@ -124,7 +124,14 @@ async function fontIsThere(): Promise<void> {
 function watchHover(terminal: Terminal, element: HTMLElement): { name(ref: ObjectRef | null): void; stop(): void } {
   let row = -1;
   let named: ObjectRef | null = null;
-  const tell = () => useWorld.getState().setHover(named ?? (row < 0 ? null : refInRow(terminal, row)));
+  let told: ObjectRef | null = null;
+  const tell = () => {
+    const ref = named ?? (row < 0 ? null : refInRow(terminal, row));
+    // Mouse events follow pointer events, so the picture may already have set a hover of its own.
+    const { hover, setHover } = useWorld.getState();
+    if (ref !== null || hover === told) setHover(ref);
+    told = ref;
+  };
   const onMove = (event: MouseEvent) => {
     const screen = element.querySelector('.xterm-screen')?.getBoundingClientRect();
     if (!screen) return;
