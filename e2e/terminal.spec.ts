@@ -264,8 +264,11 @@ test('the first prompt mentions help, whose examples work', async ({ swarm }) =>
     .filter((line) => line && !line.includes('FILE'));
   expect(examples).toHaveLength(6);
   // In reverse, so that the request is sent before the node is killed.
-  for (const example of examples.toReversed())
-    expect((await swarm.run('node1', example.replace(/ (scale|update) /, ' $1 -d '))).exit, example).toBe(0);
+  for (const example of examples.toReversed()) {
+    const { exit, screen } = await swarm.run('node1', example.replace(/ (scale|update) /, ' $1 -d '));
+    expect(exit, `${example}: ${screen}`).toBe(0);
+    await swarm.advance(5);
+  }
 });
 
 test('names are links to the stage and back; an address of a page opens the browser window', async ({ swarm }) => {
