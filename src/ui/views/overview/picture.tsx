@@ -59,7 +59,7 @@ export function Picture({ layout, measure }: { layout: Layout; measure: Measure 
           <NetworkLine key={network.id} layout={layout} network={network} />
         ))}
         <Partitions layout={layout} />
-        <g ref={trails} />
+        <g ref={trails} data-transient />
       </svg>
       {model.networks.map((network) => (
         <NetworkNames key={network.id} layout={layout} network={network} measure={measure} />

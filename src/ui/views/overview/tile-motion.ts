@@ -62,7 +62,8 @@ export function useTileMotion(root: RefObject<HTMLElement | null>, layout: Layou
       const translate = way.map(([share, down]) => `${dx * share}px ${dy * share + down}px`);
       const travel = { duration: TRAVEL_MS, delay: Math.min(travellers++, 3) * STAGGER_MS, fill: 'backwards' } as const;
       element?.animate({ translate, offset: [0, 0.2, 0.8, 1] }, { ...timing, ...travel });
-      element?.animate({ zIndex: [4, 4] }, travel);
+      // It fades in on the way; otherwise it looks as if the old node were starting it.
+      element?.animate({ zIndex: [4, 4], opacity: [0, 1] }, travel);
     }
   }, [root, layout, reducedMotion]);
 }

@@ -34,7 +34,7 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact }: Props
   const running = useWorld(({ snapshot }) => (snapshot ? reallyRunning(snapshot, service) : 0));
   const isSelected = useWorld(({ selection, picked }) => selection === ref || picked.includes(ref));
   const isScalable = useCanChange() && (mode === 'replicated' || mode === 'replicated-job');
-  const { count, note, summary, isFailing } = serviceStatus(service, running);
+  const { count, note, longNote, summary, isFailing } = serviceStatus(service, running);
   const { select, setHover, openMenu } = useWorld.getState();
   const size = isCompact ? 'small' : 'medium';
   const noteColour = isFailing ? 'text-danger' : 'text-t2';
@@ -87,7 +87,9 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact }: Props
           >
             {isCompact ? `${count}/${desired}` : `${count} / ${desired}`}
           </span>{' '}
-          {!isCompact && note && <span className={`truncate text-caption leading-[14px] ${noteColour}`}>{note}</span>}
+          {!isCompact && note && (
+            <span className={`truncate text-caption leading-[14px] ${noteColour}`}>{longNote ?? note}</span>
+          )}
         </span>
         {isScalable && (
           <Button icon={Plus} size={size} aria-label={t`Scale up ${name}`} onClick={() => scaleService(id, 1)} />

@@ -7,6 +7,8 @@ export interface ServiceStatus {
   count: number;
   /** A few words beside the count; empty if there is nothing to add. */
   note: string;
+  /** A clearer note for where there is more space. */
+  longNote?: string;
   /** The same as a sentence. */
   summary: string;
   /** Tasks have died or cannot be placed. */
@@ -23,7 +25,13 @@ export function serviceStatus(service: ServiceView, running: number): ServiceSta
   }
   if (running !== counted) {
     const summary = t`${name}: ${running} of ${desired} running, the managers still count ${counted}`;
-    return { count: running, note: t`${counted} reported`, summary, isFailing: running < counted };
+    return {
+      count: running,
+      note: t`${counted} reported`,
+      longNote: t`managers see ${counted}`,
+      summary,
+      isFailing: running < counted,
+    };
   }
   const summary = t`${name}: ${running} of ${desired} running`;
   return { count: running, note: progressNote(service), summary, isFailing: isStuck };
