@@ -54,7 +54,7 @@ export function drawLanes(context: CanvasRenderingContext2D, events: readonly Tr
   const colours = palettes[view.theme];
   const right = endX(view);
   context.fillStyle = colours.chrome;
-  context.fillRect(0, 0, view.width, view.height);
+  context.fillRect(0, 0, Math.ceil(view.width), Math.ceil(view.height));
   context.fillStyle = colours.stage;
   context.fillRect(laneNameWidth, 0, right - laneNameWidth, view.height);
   drawAxis(context, view);
