@@ -60,7 +60,7 @@ test('a dead node shows in the replica count and in failed requests until the sw
 test('blank hosts become a swarm with a service and clients, by mouse alone', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('?start=blank');
-  await expect(services(page)).toContainText('No swarm yet');
+  await expect(services(page)).toContainText('Services need a swarm');
   await addNode(page, 'Worker');
   await addNode(page, 'Manager');
   await expect(swarm.card('node7')).toContainText('Manager');

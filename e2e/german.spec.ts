@@ -24,27 +24,33 @@ function englishLines(page: Page): Promise<string[]> {
   }, english.source);
 }
 
-test('a leader dies in German, in every lens, and the page leads back to English', async ({ swarm }) => {
+test('a leader dies in German, in every view, and the page leads back to English', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('./de/');
   expect(await page.evaluate(() => document.documentElement.lang)).toBe('de');
-  await expect(swarm.narrator).toContainText('node1');
+  await expect(swarm.narrator).toContainText('5 Knoten');
   expect(await englishLines(page)).toEqual([]);
 
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
   await swarm.advance(60);
-  for (const key of ['1', '2', '3', '4']) {
+  for (const key of ['1', '2', '3', '4', '5']) {
     await page.keyboard.press('Escape');
     await page.keyboard.press(key);
     await swarm.painted();
-    expect(await englishLines(page), `lens ${key}`).toEqual([]);
+    expect(await englishLines(page), `view ${key}`).toEqual([]);
   }
   // A request that ends well and one that does not: the rule of every hop.
-  await page.keyboard.press('3');
+  await page.keyboard.press('4');
+  await page.locator('#stage').getByRole('tab').last().click();
   for (const port of [80, 99]) {
     await page.evaluate((to) => window.swarmscope.run('node2', `curl -s -m 3 localhost:${to}`), port);
     await swarm.advance(2);
-    await expect(page.getByRole('row', { name: new RegExp(`127.0.0.1:${port}`) }).first()).toBeVisible();
+    await expect(
+      page
+        .getByRole('region', { name: `localhost:${port}` })
+        .getByRole('row')
+        .first(),
+    ).toBeVisible();
     // What iptables lists is the same everywhere.
     const lines = (await englishLines(page)).filter((line) => !/^DOCKER(-INGRESS)?: /.test(line));
     expect(lines, `port ${port}`).toEqual([]);
@@ -52,6 +58,8 @@ test('a leader dies in German, in every lens, and the page leads back to English
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog')).toBeVisible();
   expect(await englishLines(page)).toEqual([]);
-  await page.getByRole('link', { name: 'English' }).click();
+  await page.keyboard.press('Escape');
+  await page.getByRole('banner').getByRole('button', { name: 'Mehr' }).click();
+  await page.getByRole('menuitem', { name: 'English' }).click();
   await expect(page.getByRole('tab', { name: 'Network' })).toBeVisible();
 });

@@ -73,7 +73,7 @@ test('as one file it works from a disk', async ({ swarm }) => {
   await page.getByRole('button', { name: 'Learn' }).click();
   await page
     .getByRole('dialog')
-    .getByRole('button', { name: /One machine is not enough/ })
+    .getByRole('button', { name: /One host is not enough/ })
     .click();
   await expect(page.getByText('Step 1 of')).toBeVisible();
 });

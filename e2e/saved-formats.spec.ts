@@ -70,7 +70,9 @@ for (const sample of savedSamples) {
     const { lens, marks = [] } = JSON.parse((await page.evaluate(() => window.swarmscope.share())).file);
     expect(lens).toBe(facts.lens);
     expect(marks.map(({ at, name }) => `${at / 1e6} ${name}`)).toEqual(facts.bookmarks);
-    expect((await page.evaluate(() => window.swarmscope.branches())).length).toBeGreaterThanOrEqual(facts.branches);
+    expect((await page.evaluate(() => window.swarmscope.branches())).length).toBeGreaterThanOrEqual(
+      facts.branches ?? 1,
+    );
     const observed = await observedFacts(sample, await swarm.snapshot(), (host, command) => swarm.run(host, command));
     expect(observed).toEqual(expectedFacts(sample));
   });

@@ -41,6 +41,9 @@ const NO_SERVICE_WORKER = 'Service Worker registration blocked by Playwright';
 
 export const viewNames = ['Overview', 'Application', 'Raft', 'Network', 'Scheduler'] as const;
 
+/** xterm warns when a busy machine makes one of its idle tasks late. Speed is not asserted in tests. */
+const XTERM_WAS_SLOW = 'task queue exceeded allotted deadline';
+
 export class SwarmPage extends PicturePage {
   readonly inspector: Locator;
   /** The inspector's heading: the name of the selected thing. */
@@ -59,7 +62,7 @@ export class SwarmPage extends PicturePage {
     page.on('pageerror', (error) => this.complaints.push(`uncaught: ${error.stack ?? error.message}`));
     page.on('console', (message) => {
       if (!['error', 'warning'].includes(message.type())) return;
-      if ([NETWORK_CHANGED, NO_SERVICE_WORKER].some((text) => message.text().includes(text))) return;
+      if ([NETWORK_CHANGED, NO_SERVICE_WORKER, XTERM_WAS_SLOW].some((text) => message.text().includes(text))) return;
       this.complaints.push(`${message.type()}: ${message.text()}`);
     });
     page.on('requestfailed', (request) => {

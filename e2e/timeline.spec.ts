@@ -13,7 +13,7 @@ test('each kind of event has its lane, heartbeats and requests too', async ({ sw
     'faults',
     'raft',
     'nodes',
-    'scheduling',
+    'scheduler',
     'tasks',
     'network',
     'traffic',

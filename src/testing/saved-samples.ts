@@ -28,7 +28,7 @@ export interface SavedSample {
   facts: ClusterFacts & {
     lens: string;
     bookmarks: string[];
-    branches: number;
+    branches?: number;
     lessonTitle?: string;
     stepTitle?: string;
     progress?: unknown;

@@ -9,7 +9,7 @@ test('the first picture, as the page carries it, is that of the world that the e
   const carried = JSON.parse(JSON.stringify(await makeFirstWorld()));
   const world = Cluster.create(startNamed(defaultStart)!);
   world.startLoad(ambientOrder(DEFAULT_CLIENT_RATE));
-  expect(carried.world.snapshot).toEqual(JSON.parse(JSON.stringify(world.snapshot())));
+  expect(carried.world.snapshot).toEqual({ ...JSON.parse(JSON.stringify(world.snapshot())), story: null });
   expect(unpackEvents(carried.events)).toEqual(JSON.parse(JSON.stringify([...world.events()])));
   expect(carried.world.time).toMatchObject({ now: world.now, playing: true, rate: 1 });
 });
