@@ -3,7 +3,7 @@
  * and what others reach. Numbers go up and down with the machine: compare only what was measured side by side.
  */
 import { cpus } from 'node:os';
-import { browser } from './bench/browser.ts';
+import { browser, firstScreen } from './bench/browser.ts';
 import { checkpoints } from './bench/checkpoints.ts';
 import { commandsSection } from './bench/commands.ts';
 import { drawing } from './bench/drawing/drawing.ts';
@@ -32,6 +32,7 @@ const sections: readonly Section[] = [
   moments,
   requests,
   commandsSection,
+  firstScreen,
   browser,
   ...drawing,
   watching,

@@ -51,35 +51,48 @@ const VIEWPORT = { width: 1366, height: 650 };
 const FAR = { delayMs: 1400, jitterMs: 280 };
 const PARALLELISM = 100;
 
+export const firstScreen: Section = {
+  name: 'first-screen',
+  title: 'The first screen in Chromium (1366x650, no GPU)',
+  run: () =>
+    withBuiltPage(async (chrome, address, outDir) => [
+      ...(await openings(chrome, address, outDir)),
+      ...(await aimed(frames(chrome, address, 'first screen with client traffic'))),
+    ]),
+};
+
 export const browser: Section = {
   name: 'browser',
-  title: 'The built page in Chromium (1366x650, no GPU)',
-  async run() {
-    const root = resolve(dirname(process.argv[1]!), '../..');
-    const outDir = join(root, 'node_modules', '.cache', 'swarmscope', 'bench-page');
-    await build({ root, logLevel: 'error', build: { outDir, emptyOutDir: true } });
-    const server = await preview({ root, logLevel: 'error', build: { outDir }, preview: { port: 4190 } });
-    const address = server.resolvedUrls!.local[0]!;
-    const { findChromium } = (await import(join(root, 'src/tooling/chromium.mjs'))) as {
-      findChromium(): Promise<string>;
-    };
-    const args = ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--no-first-run'];
-    const chrome = await chromium.launch({ executablePath: await findChromium(), args });
-    try {
-      return [
-        ...(await openings(chrome, address, outDir)),
-        ...(await aimed(frames(chrome, address, 'first screen with client traffic'))),
-        ...(await aimed(frames(chrome, `${address}?start=5%2B5`, '5 managers, 5 workers, speed 1'))),
-        ...(await frames(chrome, `${address}?start=5%2B5`, '5 managers, 5 workers, speed 1/100', 0.01)),
-        ...(await crowd(chrome, `${address}?start=50x1000`)),
-        ...(await traffic(chrome, `${address}?start=50x100`)),
-      ];
-    } finally {
-      await chrome.close();
-      await server.close();
-    }
-  },
+  title: 'Larger clusters in Chromium (1366x650, no GPU)',
+  run: () =>
+    withBuiltPage(async (chrome, address) => [
+      ...(await aimed(frames(chrome, `${address}?start=5%2B5`, '5 managers, 5 workers, speed 1'))),
+      ...(await frames(chrome, `${address}?start=5%2B5`, '5 managers, 5 workers, speed 1/100', 0.01)),
+      ...(await crowd(chrome, `${address}?start=50x1000`)),
+      ...(await traffic(chrome, `${address}?start=50x100`)),
+    ]),
 };
+
+async function withBuiltPage(
+  measure: (chrome: Browser, address: string, outDir: string) => Promise<Measurement[]>,
+): Promise<Measurement[]> {
+  const root = resolve(dirname(process.argv[1]!), '../..');
+  const outDir = join(root, 'node_modules', '.cache', 'swarmscope', 'bench-page');
+  await build({ root, logLevel: 'error', build: { outDir, emptyOutDir: true } });
+  const server = await preview({ root, logLevel: 'error', build: { outDir }, preview: { port: 4190 } });
+  const address = server.resolvedUrls!.local[0]!;
+  const { findChromium } = (await import(join(root, 'src/tooling/chromium.mjs'))) as {
+    findChromium(): Promise<string>;
+  };
+  const args = ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--no-first-run'];
+  const chrome = await chromium.launch({ executablePath: await findChromium(), args });
+  try {
+    return await measure(chrome, address, outDir);
+  } finally {
+    await chrome.close();
+    await server.close();
+  }
+}
 
 // ---- opening
 
