@@ -29,8 +29,8 @@ function newestIn(folder: string): number {
 
 function buildPage(root: string): void {
   console.log('Building the page ...');
-  const vite = join(root, 'node_modules/vite/bin/vite.js');
-  const { status } = spawnSync(process.execPath, [vite, 'build', '--logLevel', 'warn'], {
+  const build = join(root, 'src/tooling/build.mjs');
+  const { status } = spawnSync(process.execPath, [build, '--logLevel', 'warn'], {
     cwd: root,
     stdio: 'inherit',
   });

@@ -27,7 +27,8 @@ export interface EngineServerOptions {
 export function createEngineServer(options: EngineServerOptions): Server {
   const server = createServer({ requestTimeout: 0, keepAliveTimeout: 3_600_000 }, (request, response) => {
     serve(options, request, response).catch((error: unknown) => {
-      console.error(error);
+      // A client that leaves in the middle of its request is not an error of the server.
+      if (error !== request.errored) console.error(error);
       response.destroy();
     });
   });
@@ -193,7 +194,7 @@ function headText(status: string, headers: Record<string, string>): string {
 function endWith(socket: Duplex, { status, headers, body }: ApiResponse): void {
   const bytes = bodyBytes(body, status, headers);
   socket.write(headText(`${status} -`, { ...headers, 'Content-Length': String(bytes.length), Connection: 'close' }));
-  socket.end(bytes);
+  socket.end(bytes, () => socket.destroy());
 }
 
 /** What comes on a socket: so many bytes first, then text as it comes. */

@@ -4,6 +4,7 @@
  */
 import { timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
+import { parseTarget, percentDecoded } from './request-target.ts';
 
 export interface Gate {
   /** Why the request is turned away; null: it may come in. `url` is the request's path and query. */
@@ -49,8 +50,8 @@ export function isLoopbackName(name: string): boolean {
 function givenTokens(headers: IncomingHttpHeaders, url: string): string[] {
   const header = headers[TOKEN_HEADER.toLowerCase()];
   const cookie = new RegExp(`(?:^|; *)${TOKEN_COOKIE}=([^;]*)`).exec(headers.cookie ?? '')?.[1];
-  const query = new URL(url, 'http://server').searchParams.get('token');
-  return [header, cookie && decodeURIComponent(cookie), query].filter((one) => typeof one === 'string');
+  const query = parseTarget(url)?.searchParams.get('token');
+  return [header, cookie && percentDecoded(cookie), query].filter((one) => typeof one === 'string');
 }
 
 function isSame(given: string, wanted: string): boolean {

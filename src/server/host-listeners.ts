@@ -11,13 +11,15 @@ import { createEngineServer } from './engine-server.ts';
 import type { Gate } from './gate.ts';
 import type { ApiVersions } from './read-request.ts';
 
+const MAX_PORT = 65_535;
+
 export interface HostListenersOptions {
   session: Session;
   gate: Gate;
   versions: ApiVersions;
   address: string;
   basePort: number;
-  /** A port cannot be had. */
+  /** The port of a host that runs from the start is not available. */
   onFailure(error: Error): void;
 }
 
@@ -26,6 +28,7 @@ export class HostListeners {
   #hosts: readonly string[] = [];
   readonly #open = new Map<string, Server>();
   readonly #closePage: () => void;
+  #isStarting = true;
 
   constructor(options: HostListenersOptions) {
     this.#options = options;
@@ -34,6 +37,7 @@ export class HostListeners {
       if (message.type === 'delta') page.receive({ type: 'drawn', sequence: message.sequence });
     });
     this.#closePage = page.close;
+    this.#isStarting = false;
   }
 
   close(): void {
@@ -70,10 +74,16 @@ export class HostListeners {
     };
     const server = createEngineServer({ client, versions, gate });
     this.#open.set(host, server);
+    // Later hosts start at a page's request, and no request may end the server.
+    const fail = this.#isStarting
+      ? onFailure
+      : (error: Error): void => console.error(`serve: ${host} has no Engine API: ${error.message}`);
     server.on('error', (error) => {
-      if (this.#open.get(host) === server) onFailure(error);
+      if (this.#open.get(host) === server) fail(error);
     });
-    server.listen(basePort + 1 + this.#hosts.indexOf(host), address);
+    const port = basePort + 1 + this.#hosts.indexOf(host);
+    if (port > MAX_PORT) fail(new RangeError(`there is no port ${port}`));
+    else server.listen(port, address);
   }
 
   #shut(host: string): void {

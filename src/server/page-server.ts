@@ -10,9 +10,11 @@ import type { Duplex } from 'node:stream';
 import { createAdaptorServer, type HttpBindings } from '@hono/node-server';
 import { Hono } from 'hono';
 import { type WebSocket, WebSocketServer } from 'ws';
-import type { PageMessage, WorkerMessage } from '../protocol/worker-messages.ts';
+import type { WorkerMessage } from '../protocol/worker-messages.ts';
 import type { PageLink } from '../worker/session.ts';
 import { type Gate, TOKEN_COOKIE } from './gate.ts';
+import { isWellFormed, readMessage } from './read-message.ts';
+import { parseTarget, percentDecoded } from './request-target.ts';
 
 /** Where the page's WebSocket is, below the page. */
 export const SESSION_PATH = '/session';
@@ -30,6 +32,9 @@ const TYPES: Readonly<Record<string, string>> = {
   '.webmanifest': 'application/manifest+json',
   '.woff2': 'font/woff2',
 };
+
+/** The English page is at `/`, and every other language in a folder named by its code. */
+const PAGE_PATHS = ['/', '/:language{[a-z][a-z]}/'];
 
 /** What pages are connected to: a simulated cluster, or a watched one. */
 export interface PageSource {
@@ -49,12 +54,17 @@ export function createPageServer({ session, gate, dist }: PageServerOptions): Se
   app.use(async (context, next) => {
     const { incoming } = context.env;
     const refusal = gate.refusal(incoming.headers, incoming.url ?? '/');
-    if (refusal?.status === 401 && context.req.path === '/') return context.html(LOGIN, 401);
+    if (refusal?.status === 401 && /^\/([a-z]{2}\/)?$/.test(context.req.path)) return context.html(LOGIN, 401);
     if (refusal) return context.text(`${refusal.message}\n`, refusal.status as 401 | 403);
     await next();
   });
-  app.get('/', async (context) => {
-    const html = await fileIn(dist, 'index.html');
+  app.get('/:language{[a-z][a-z]}', (context) => {
+    const { pathname, search } = new URL(context.req.url);
+    return context.redirect(`${pathname}/${search}`);
+  });
+  app.on('GET', PAGE_PATHS, async (context) => {
+    const language = context.req.param('language');
+    const html = await fileIn(dist, join(language ?? '', 'index.html'));
     if (!html) return context.text('the page has not been built\n', 404);
     const token = context.req.query('token');
     if (token !== undefined)
@@ -62,10 +72,10 @@ export function createPageServer({ session, gate, dist }: PageServerOptions): Se
     context.header('Cache-Control', 'no-store');
     // The page may also run a world of its own.
     const text = html.toString('utf8');
-    return context.html(context.req.query('simulate') === undefined ? served(text) : text);
+    return context.html(context.req.query('simulate') === undefined ? served(text, language ? '..' : '.') : text);
   });
   app.get('*', async (context) => {
-    const path = decoded(context.req.path);
+    const path = percentDecoded(context.req.path);
     const bytes = path === null ? null : await fileIn(dist, path.slice(1));
     if (path === null || !bytes) return context.notFound();
     return context.body(new Uint8Array(bytes), 200, {
@@ -76,15 +86,21 @@ export function createPageServer({ session, gate, dist }: PageServerOptions): Se
   const server = createAdaptorServer({ fetch: app.fetch }) as Server;
   const sockets = new WebSocketServer({ noServer: true, maxPayload: 16 * 1024 * 1024 });
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
-    const url = new URL(request.url ?? '/', 'http://server');
-    const refusal = gate.refusal(request.headers, request.url ?? '/');
-    if (refusal || url.pathname !== SESSION_PATH) {
-      socket.end(`HTTP/1.1 ${refusal?.status ?? 404} -\r\nConnection: close\r\n\r\n`);
-      return;
-    }
-    sockets.handleUpgrade(request, socket, head, (page) => connectPage(session, page));
+    // After an upgrade request Node.js no longer handles the errors of a socket, such as a reset.
+    socket.on('error', () => socket.destroy());
+    const status = gate.refusal(request.headers, request.url ?? '/')?.status ?? upgradeRefusal(request.url);
+    if (status === null)
+      sockets.handleUpgrade(request, socket, head, (page) => guarded(page, () => connectPage(session, page)));
+    else socket.end(`HTTP/1.1 ${status} -\r\nConnection: close\r\n\r\n`, () => socket.destroy());
   });
   return server;
+}
+
+/** The status that refuses an upgrade to this target; null: it is the page's WebSocket. */
+function upgradeRefusal(target: string | undefined): number | null {
+  const url = parseTarget(target);
+  if (!url) return 400;
+  return url.pathname === SESSION_PATH ? null : 404;
 }
 
 /** Asks for the token; it goes where the printed link carries it. */
@@ -97,25 +113,15 @@ const LOGIN = `<!doctype html>
     body { font: 17px/1.5 system-ui, sans-serif; display: grid; place-items: center; min-height: 90vh; color-scheme: light dark; }
     input, button { font: inherit; padding: 8px 12px; }
   </style>
-  <form method="get" action="/">
+  <form method="get">
     <p><label>The token that the server printed<br /><input name="token" type="password" required autofocus /></label> <button>Open</button></p>
   </form>
 </html>
 `;
 
-/** Marks the page as served: it connects here instead of starting a worker. */
-function served(html: string): string {
-  return html.replace('<head>', `<head>\n    <meta name="swarmscope-session" content=".${SESSION_PATH}" />`);
-}
-
-/** Null: that is no path. */
-function decoded(path: string): string | null {
-  try {
-    return decodeURIComponent(path);
-  } catch (error) {
-    if (error instanceof URIError) return null;
-    throw error;
-  }
+/** Marks the page as served: it connects here instead of starting a worker. `root` leads from the page to the server's root. */
+function served(html: string, root: string): string {
+  return html.replace('<head>', `<head>\n    <meta name="swarmscope-session" content="${root}${SESSION_PATH}" />`);
 }
 
 /** A file below the folder; null: there is none. */
@@ -125,33 +131,36 @@ async function fileIn(folder: string, path: string): Promise<Buffer | null> {
   try {
     return await readFile(join(folder, inside));
   } catch (error) {
-    if (['ENOENT', 'EISDIR', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code ?? '')) return null;
+    if (['ENOENT', 'EISDIR', 'ENOTDIR', 'ENAMETOOLONG'].includes((error as NodeJS.ErrnoException).code ?? ''))
+      return null;
     throw error;
   }
 }
 
 function connectPage(session: PageSource, socket: WebSocket): void {
-  const page = session.attach((message) => {
+  const post = (message: WorkerMessage): void => {
     if (socket.bufferedAmount > MAX_BEHIND_BYTES) socket.terminate();
     else if (socket.readyState === socket.OPEN) socket.send(JSON.stringify(message));
-  });
-  socket.on('message', (data) => {
-    const message = parseMessage(String(data));
-    if (message) page.receive(message);
-    else socket.close(1003, 'not a message of the page');
-  });
-  socket.on('close', page.close);
+  };
   socket.on('error', () => socket.terminate());
+  const page = session.attach(post);
+  const receive = (text: string): void => {
+    const message = readMessage(text);
+    if (!message) socket.close(1003, 'not a message of the page');
+    else if (message.type === 'call' && !isWellFormed(message.call))
+      post({ type: 'failed', id: message.id, message: 'the call is unknown or has wrong arguments' });
+    else page.receive(message);
+  };
+  socket.on('message', (data) => guarded(socket, () => receive(String(data))));
+  socket.on('close', () => guarded(socket, page.close));
 }
 
-/** What is no JSON object with a type was not sent by the page. */
-function parseMessage(text: string): PageMessage | null {
+/** Runs work for one page. An error ends that page's connection instead of the server. */
+function guarded(socket: WebSocket, work: () => void): void {
   try {
-    const value: unknown = JSON.parse(text);
-    const isMessage = typeof value === 'object' && value !== null && 'type' in value && typeof value.type === 'string';
-    return isMessage ? (value as PageMessage) : null;
+    work();
   } catch (error) {
-    if (error instanceof SyntaxError) return null;
-    throw error;
+    console.error(error);
+    socket.terminate();
   }
 }

@@ -5,6 +5,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { syntaxError } from '../go-types/json-syntax.ts';
 import type { ApiMethod, ApiRequest } from '../protocol/api.ts';
+import { parseTarget } from './request-target.ts';
 import { decodeTar } from './tar.ts';
 
 /** Oldest and newest version that the simulated engine speaks (`src/engine/dockerd/version.ts`). */
@@ -30,7 +31,8 @@ export interface RawRequest {
 export function readRequest({ method, url, headers }: RawRequest, body: Buffer, versions: ApiVersions): Reading {
   const known = METHODS.find((one) => one === method);
   if (!known) return { ok: false, status: 405, message: `method ${method} is not allowed` };
-  const address = new URL(url ?? '/', 'http://daemon');
+  const address = parseTarget(url);
+  if (!address) return { ok: false, status: 400, message: 'malformed request path' };
   const [path, version] = withoutVersion(address.pathname);
   const complaint = version === null ? null : versionComplaint(version, versions);
   if (complaint !== null) return { ok: false, status: 400, message: complaint };

@@ -47,7 +47,8 @@ export async function serveCluster(options: ServeOptions, dist: string): Promise
   };
 }
 
-function createSession(): Session {
+/** A session that runs by the wall clock, still without a cluster. */
+export function createSession(): Session {
   return new Session({
     wallNow: () => performance.now(),
     later: (callback, ms) => void setTimeout(callback, ms),

@@ -34,6 +34,7 @@ describe('archives', () => {
   test.each([
     ['no archive', Buffer.from('x'.repeat(600))],
     ['an archive that breaks off', encodeTar(archive).subarray(0, 1030)],
+    ['a negative size', encodeTar(archive).fill('-0000001000\0', 124, 136)],
   ])('%s is refused', (_, bytes) => expect(decodeTar(bytes)).toBeNull());
 
   test('never lead out of their folder', () => {

@@ -52,7 +52,7 @@ export function decodeTar(bytes: Buffer): Archive | null {
     const block = bytes.subarray(at, at + BLOCK);
     if (block.every((byte) => byte === 0)) return { entries };
     const size = Number.parseInt(text(block, 124, 12), 8) || 0;
-    if (at + BLOCK + size > bytes.length || text(block, 257, 5) !== 'ustar') return null;
+    if (size < 0 || at + BLOCK + size > bytes.length || text(block, 257, 5) !== 'ustar') return null;
     const content = bytes.subarray(at + BLOCK, at + BLOCK + size);
     at += BLOCK * (1 + Math.ceil(size / BLOCK));
     const type = String.fromCharCode(block[156] || 48);
