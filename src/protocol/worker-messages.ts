@@ -8,6 +8,7 @@ import type { Fit } from './fit.ts';
 import type { KeptSummary, KeptView, Mark } from './kept.ts';
 import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
 import type { Preview } from './preview.ts';
+import type { ReplayReport } from './replay.ts';
 import type { Snapshot, SnapshotDelta } from './snapshot.ts';
 import type { Start } from './start.ts';
 
@@ -162,6 +163,8 @@ export type PageCallResult =
       hash: string;
       marks?: readonly Mark[];
       kept?: KeptOutcome;
+      /** How the replay compares with what was saved. Absent if nothing was opened. */
+      replay?: ReplayReport;
     }
   /** `kept` false: this browser has no store for it; `id`: its name there, if it has one already; `besideNewer`: the usual one belongs to a newer version of the page. */
   | { call: 'keep'; kept: boolean; id: string | null; besideNewer: boolean }

@@ -5,25 +5,47 @@
  * What comes from outside is read with mistrust: sizes are bounded, and whatever is not as expected is refused in words.
  */
 import { t } from '@lingui/core/macro';
+import type { MemoryFilesData } from '../cli/shell/memory-files.ts';
 import type { Micros } from '../protocol/events.ts';
 import type { Mark } from '../protocol/kept.ts';
+import type { Outcome } from '../protocol/replay.ts';
 import type { Start } from '../protocol/start.ts';
 import type { Position, RecordedInput } from './recording.ts';
 
-/** A session up to one moment. */
-export interface SharedMoment {
-  swarmscope: 1;
-  start: Start;
+/** Inputs and the moment that they led to. */
+export interface SavedRun {
   inputs: RecordedInput[];
-  /** Where the playhead stands. */
   at: Micros;
   executed: number;
-  /** Of everything that has happened until then: a replay that comes to another one is of another version. */
+  /** The event hash. A replay that reaches it is exact. */
   hash: string;
+  /** Since format 2. */
+  outcome?: Outcome;
+  /** Bookmarks. */
+  marks?: readonly Mark[];
+}
+
+/** A branch up to its newest moment. Its inputs are the first `shared` inputs of the session, followed by its own. */
+export interface SavedBranch extends SavedRun {
+  id: number;
+  /** The branch and position at which it forked. Null for the first one. */
+  from: (Position & { branch: number }) | null;
+  shared: number;
+}
+
+/** A session up to the moment that was shown. */
+export interface SharedMoment extends SavedRun {
+  /** The format. */
+  swarmscope: 1 | 2;
+  start: Start;
   /** How the page looked at it. */
   lens?: string;
-  /** Moments with names, up to this one. */
-  marks?: readonly Mark[];
+  /** Format 2: the shells' files by host. They never depend on the replay. */
+  files?: Record<string, MemoryFilesData>;
+  /** Format 2: all branches in order of their ids, if there are several. */
+  branches?: SavedBranch[];
+  /** With `branches`: the id of the one that was shown. */
+  branch?: number;
 }
 
 /** A text that holds no session, in words for whoever opened it. */
@@ -93,7 +115,7 @@ function parsed(text: string): unknown {
 
 function momentOf(value: unknown): SharedMoment {
   if (!isRecord(value) || !('swarmscope' in value)) throw new BadSession(t`This is not a Swarmscope session file.`);
-  if (value.swarmscope !== 1)
+  if (value.swarmscope !== 1 && value.swarmscope !== 2)
     throw new BadSession(
       t`This session was made by another version of Swarmscope, in a format that this version does not know.`,
     );

@@ -155,7 +155,7 @@ describe('what is no session', () => {
   test.each<[string, unknown, string]>([
     ['no JSON', 'hello', 'cannot be read'],
     ['something else', { a: 1 }, 'not a Swarmscope session'],
-    ['a later form', { ...whole, swarmscope: 2 }, 'another version'],
+    ['a later form', { ...whole, swarmscope: 3 }, 'another version'],
     ['a part of one', { swarmscope: 1, start }, 'parts of it are missing'],
     ['no hosts', { ...whole, start: { ...start, hosts: [] } }, 'parts of it are missing'],
     [

@@ -1,0 +1,56 @@
+/** What saved work records about its outcome, and what a replay reports when it ends somewhere else. */
+import type { Micros } from './events.ts';
+
+/** Raise this with every change that alters the event hash of existing inputs. Format 1 was written by version 1. */
+export const ENGINE_VERSION = 1;
+
+/**
+ * The random decisions of a run, by topic and subject, each in the order in which they fell. A number is a position in the random
+ * stream that the topic names; a string is a host name.
+ */
+export type Decisions = Record<string, Record<string, (number | string)[]>>;
+
+/** What a user sees of a cluster. Values are in Docker's own words, such as `ready active manager`. */
+export interface Summary {
+  leader: string | null;
+  /** By host name. */
+  nodes: Record<string, string>;
+  services: Record<string, string>;
+  /** The newest task of each slot, by a name such as `web.2`. */
+  tasks: Record<string, string>;
+  /** Covers all rows, including those beyond the size limit of the tables, with ids and task history. */
+  digest: string;
+}
+
+/** Where a run ended and how it got there. */
+export interface Outcome {
+  /** `ENGINE_VERSION` at the time of saving. */
+  engine: number;
+  summary: Summary;
+  decisions: Decisions;
+  /** Ids of the recorded write requests that the daemon rejected. */
+  rejected: number[];
+}
+
+/** One way in which an opened item differs from what was saved. `saved` or `now` is null where the object does not exist. */
+export type ReplayDifference = { branch?: number } & (
+  | { code: 'leader'; saved: string | null; now: string | null }
+  | { code: 'node' | 'service' | 'task'; name: string; saved: string | null; now: string | null }
+  /** The cluster takes longer to form, so everything happens later. */
+  | { code: 'time'; saved: Micros; now: Micros }
+  /** Ids, task history or rows beyond the summary's size limit differ. */
+  | { code: 'details' }
+  /** A request or fault that once worked has failed. `input` is `POST /services/create` or `power-off node1`; `message` is the daemon's. */
+  | { code: 'input-failed'; at: Micros; input: string; message: string }
+);
+
+export interface ReplayReport {
+  /**
+   * - `exact`: event for event what was saved.
+   * - `same`: the engine has changed, and the visible state is the saved one.
+   * - `unverified`: the engine has changed and every input was applied, but format 1 has no outcome to compare with.
+   * - `different`: see `differences`, which is empty in all other cases.
+   */
+  match: 'exact' | 'same' | 'unverified' | 'different';
+  differences: ReplayDifference[];
+}
