@@ -5,7 +5,7 @@
  * `checkpoint` is a copy of all state, `restore` builds a world around one; code is put together anew, no event is
  * lost, because pending events are data.
  */
-import type { ApiRequest } from '../protocol/api.ts';
+import type { ApiRequest, Peeked } from '../protocol/api.ts';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
 import type { Fault, FaultResult } from '../protocol/faults.ts';
 import type { CallOrigin, HostNetworkFacts, LoadOrder, NetworkCall, WorldReply } from '../protocol/network-call.ts';
@@ -33,6 +33,7 @@ import { Fabric } from './network/flows/fabric.ts';
 import { type FabricState, initialFabric } from './network/flows/flow-state.ts';
 import { GOSSIP_EVENTS, type GossipTimer } from './network/gossip/network-db.ts';
 import { registerContainerReplies } from './network/process-sockets.ts';
+import { peek } from './peek.ts';
 import { httpGet } from './runtime/programs/sockets.ts';
 import { initialRegistry } from './runtime/registry.ts';
 import { messageView, SnapshotBuilder } from './snapshot-builder.ts';
@@ -263,6 +264,11 @@ export class Cluster {
     machine.request(id, request);
     this.kernel.cause = 0;
     return id;
+  }
+
+  /** Answers a read without changing anything; null if it has to be sent with `request`. */
+  peek(host: string, request: ApiRequest): Peeked | null {
+    return peek(this, host, request);
   }
 
   /** The client of a streamed request writes to it; null: it will write nothing more. */

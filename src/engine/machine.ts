@@ -59,7 +59,7 @@ export interface MachineOutlet {
 /** From power to a daemon that answers. */
 const BOOT_TIME = { least: milliseconds(450), most: milliseconds(700) };
 /** What an answer of the daemon takes, its client's part included. */
-const ANSWER_TIME: Micros = milliseconds(1);
+export const ANSWER_TIME: Micros = milliseconds(1);
 
 const ENGINE_VERSION = '28.2.2';
 const PLUGINS: NodeDescription['plugins'] = [
@@ -104,7 +104,7 @@ export class Machine {
   private readonly publisher: LogPublisher;
   readonly network: NodeNetwork;
   readonly attachments: Attachments;
-  private dockerd: Dockerd;
+  dockerd: Dockerd;
   private readonly kernel: Kernel;
   private readonly hardware: Hardware;
   private readonly outlet: MachineOutlet;

@@ -29,6 +29,14 @@ export interface ApiResponse {
   streaming?: boolean;
 }
 
+/** The answer to a read that did not run through the cluster. */
+export interface Peeked {
+  /** Null: no daemon answers on that host. */
+  response: ApiResponse | null;
+  /** How long the client waits for it, in microseconds. */
+  takes: number;
+}
+
 /** A piece of a streamed answer: log output with its stream, or one JSON message. */
 export type ApiChunk = { stream: 'stdout' | 'stderr'; text: string } | { json: unknown };
 

@@ -17,6 +17,7 @@ import type {
   NetworkReply,
   WorldReply,
 } from '../protocol/network-call.ts';
+import { Polling } from './polling.ts';
 import type { AdvanceOptions, World } from './world.ts';
 
 /** What programs put into the world. `id` is the request's. */
@@ -73,6 +74,7 @@ export class WorldDriver {
   /** Something was delivered that programs have not acted on yet. */
   #delivered = false;
   #advancing = false;
+  readonly #polling = new Polling();
   /** Work of the wall that the world waits for. */
   readonly #held = new Set<Promise<unknown>>();
 
@@ -121,6 +123,7 @@ export class WorldDriver {
   client(host: string): ApiClient {
     return {
       request: (request) =>
+        this.#poll(host, request) ??
         new Promise((resolve, reject) => this.#send(host, request, { resolve, reject, stream: null })),
       stream: (request, onChunk) => this.#stream(host, request, onChunk),
     };
@@ -206,6 +209,20 @@ export class WorldDriver {
   }
 
   // --- answers ------------------------------------------------------------------------------------------------------------
+
+  /** Answers polling without making it an input; null if the request has to be sent. */
+  #poll(host: string, request: ApiRequest): Promise<ApiResponse> | null {
+    // Only a recording needs to be spared.
+    if (!this.#options.onInput) return null;
+    this.#options.beforeInput?.();
+    const peeked = this.#polling.answer(this.world, host, request);
+    if (!peeked) return null;
+    this.#delivered = true;
+    return this.#sleep(peeked.takes / 1000).then(() => {
+      if (!peeked.response) throw new ConnectionError(t`the daemon does not answer`);
+      return peeked.response;
+    });
+  }
 
   #send(host: string, request: ApiRequest, waiting: Waiting): number {
     this.#options.beforeInput?.();

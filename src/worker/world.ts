@@ -1,7 +1,7 @@
 /**
  * What the worker needs of the engine, as an interface: the world that `engine/cluster.ts` is, and that a test can play.
  */
-import type { ApiRequest } from '../protocol/api.ts';
+import type { ApiRequest, Peeked } from '../protocol/api.ts';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
 import type { Fault, FaultResult } from '../protocol/faults.ts';
 import type { CallOrigin, HostNetworkFacts, LoadOrder, NetworkCall, WorldReply } from '../protocol/network-call.ts';
@@ -17,6 +17,8 @@ export interface World {
   /** Grows whenever a watched packet moves. */
   readonly watchedMoves: number;
   request(host: string, request: ApiRequest): number;
+  /** Answers a read without changing anything; null if it has to be sent with `request`. Only a simulated cluster can. */
+  peek?(host: string, request: ApiRequest): Peeked | null;
   cancelRequest(id: number): void;
   /** All clients go away at once. */
   abandonClients(): void;

@@ -52,6 +52,9 @@ const TIMEOUT_MS = 60_000;
 const MAX_REDIRECTS = 10;
 /** After a held connection is lost, the page tries again after this much real time. */
 const RECONNECT_MS = 1000;
+/** Every attempt is a recorded input, so a page whose server stays away slows down after this many. */
+const QUICK_RECONNECTS = 120;
+const SLOW_RECONNECT_MS = 30_000;
 
 let pages = 0;
 let open: OpenRequest | null = null;
@@ -192,11 +195,15 @@ function holdLive(place: Place, change: (live: Partial<Live>) => void): () => vo
   let ended = false;
   let request: OpenRequest | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const take = (body: string) => change({ fields: fieldsOf(body), state: 'connected' });
+  let failures = 0;
+  const take = (body: string) => {
+    failures = 0;
+    change({ fields: fieldsOf(body), state: 'connected' });
+  };
   const lost = () => {
     if (ended) return;
     change({ state: 'lost' });
-    timer = setTimeout(connect, RECONNECT_MS);
+    timer = setTimeout(connect, ++failures > QUICK_RECONNECTS ? SLOW_RECONNECT_MS : RECONNECT_MS);
   };
   const connect = () => {
     request = openRequest(callTo(place, null), { pushed: take, closed: lost });

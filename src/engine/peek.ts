@@ -1,0 +1,90 @@
+/**
+ * Answers a read-only request from the current state and changes nothing: no event, timer, message or random draw. Such a read is no input of
+ * the simulation, so a recording does not need it.
+ */
+import type { ApiRequest, ApiResponse, Peeked } from '../protocol/api.ts';
+import type { Micros } from '../protocol/events.ts';
+import { Dockerd } from './dockerd/dockerd.ts';
+import type { DockerdHost } from './dockerd/host.ts';
+import type { Hardware } from './hardware/hardware.ts';
+import type { Kernel } from './kernel/kernel.ts';
+import { ANSWER_TIME, type Machine } from './machine.ts';
+import { type ControlApi, isRead } from './manager/controlapi/control-api.ts';
+import type { ControlRequest, ControlResult } from './manager/controlapi/control-request.ts';
+import { NO_LEADER } from './manager/manager.ts';
+import { MANAGER_PORT } from './manager/messages.ts';
+
+interface PeekedCluster {
+  readonly kernel: Kernel;
+  readonly hardware: Hardware;
+  readonly machines: readonly Machine[];
+}
+
+/**
+ * Returns null if only running the request can tell its answer: it writes, streams, or has to wait for a leader or a link.
+ * Simplified: the answer takes the links' delay, without jitter, loss or messages on the wire.
+ */
+export function peek(cluster: PeekedCluster, host: string, request: ApiRequest): Peeked | null {
+  if (request.method !== 'GET' && request.method !== 'HEAD') return null;
+  const machine = cluster.machines.find(({ name }) => name === host);
+  if (!machine?.answers) return { response: null, takes: 0 };
+  if (cluster.kernel.isFrozen(host)) return null;
+
+  const responses: ApiResponse[] = [];
+  const questions: { token: string; request: ControlRequest }[] = [];
+  let hasToRun = false;
+  const giveUp = (): number => {
+    hasToRun = true;
+    return 0;
+  };
+  const outputs: Partial<DockerdHost> = {
+    reply: (_id, response) => (response.streaming ? giveUp() : responses.push(response)),
+    control: (token, asked) => questions.push({ token, request: asked }),
+    chunk: giveUp,
+    end: giveUp,
+    schedule: giveUp,
+    logs: { subscribe: giveUp, unsubscribe: giveUp },
+  };
+  // A scratch daemon sees the real one's host and disk, but keeps its open calls to itself.
+  const { dockerd } = machine;
+  const scratch = new Dockerd(Object.assign(Object.create(dockerd.host), outputs), {
+    ...dockerd.state,
+    calls: new Map(),
+    waiting: new Map(),
+    eventStreams: new Map(),
+    logStreams: new Map(),
+    attachments: new Map(),
+    waits: new Map(),
+  });
+
+  let takes: Micros = 0;
+  scratch.handle(0, request);
+  for (let question = questions.shift(); question; question = questions.shift()) {
+    const answer = askLeader(cluster, machine, question.request);
+    if (!answer) return null;
+    takes += answer.takes + ANSWER_TIME;
+    scratch.controlDone(question.token, answer.result);
+  }
+  const [response] = responses;
+  return response && !hasToRun ? { response, takes } : null;
+}
+
+/** Follows `Manager.place`: the leader that this manager knows of answers from its own store. */
+function askLeader(
+  { kernel, hardware, machines }: PeekedCluster,
+  asker: Machine,
+  request: ControlRequest,
+): { result: ControlResult; takes: Micros } | null {
+  const { manager } = asker.swarm;
+  if (!manager || !isRead(request)) return null;
+  const name = manager.isLeading ? asker.name : manager.raftNode.leaderMachine();
+  if (name === null) return manager.raftNode.lostQuorum ? { result: { ok: false, error: NO_LEADER }, takes: 0 } : null;
+  const leader = machines.find((machine) => machine.name === name)?.swarm.manager;
+  const api = leader?.isLeading ? leader.subsystem<ControlApi>('controlapi') : undefined;
+  if (!api || kernel.isFrozen(name)) return null;
+  if (name === asker.name) return { result: api.read(request), takes: 0 };
+  const [there, back] = [hardware.link(asker.name, name), hardware.link(name, asker.name)];
+  const isBlocked = hardware.blocked(asker.name, name, MANAGER_PORT, 'tcp') !== null || back.cut;
+  if (isBlocked || [there, back].some(({ clogged, loss }) => clogged || loss >= 1)) return null;
+  return { result: api.read(request), takes: there.delay + back.delay };
+}
