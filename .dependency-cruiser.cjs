@@ -83,6 +83,18 @@ module.exports = {
       to: { path: '^src/(?!scenarios/|protocol/)' },
     },
     {
+      name: 'scripting-imports-protocol-only',
+      severity: 'error',
+      from: { path: '^src/scripting/' },
+      to: { path: '^src/(?!scripting/|protocol/)' },
+    },
+    {
+      name: 'library-knows-neither-page-nor-servers',
+      severity: 'error',
+      from: { path: '^src/node/' },
+      to: { path: '^src/(ui|server|watch)/' },
+    },
+    {
       name: 'worker-does-not-know-the-page',
       severity: 'error',
       from: { path: '^src/worker/' },

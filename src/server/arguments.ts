@@ -19,7 +19,7 @@ export interface ServeOptions {
 
 export type ReadOptions = { ok: true; options: ServeOptions } | { ok: false; message: string };
 
-export const USAGE = `usage: npm run serve -- [--nodes N | --start NAME] [--base-port 23750] [--seed S] [--speed X] [--host H --token T]
+export const USAGE = `usage: swarmscope serve [--nodes N | --start NAME] [--base-port 23750] [--seed S] [--speed X] [--host H --token T]
 
   --nodes N       N hosts in no swarm (1 to ${maxMachines})
   --start NAME    the scenario: first-swarm, voting-app, blank, 3+2, 10x200 ... (default ${defaultStart})
@@ -27,7 +27,10 @@ export const USAGE = `usage: npm run serve -- [--nodes N | --start NAME] [--base
   --seed S        the random seed (default: the scenario's own)
   --speed X       virtual seconds per second (default 1)
   --host H        listen on this address instead of loopback; a token is then required
-  --token T       the token; generated and printed when missing`;
+  --token T       the token; generated and printed when missing
+  --help, --version
+
+In a checkout: npm run serve -- [OPTION...]`;
 
 const KNOWN = ['nodes', 'start', 'base-port', 'seed', 'speed', 'host', 'token'];
 

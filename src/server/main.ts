@@ -4,8 +4,10 @@
  */
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import { readArguments, type ServeOptions } from './arguments.ts';
+import { setImmediate } from 'node:timers/promises';
+import { readArguments, type ServeOptions, USAGE } from './arguments.ts';
 import { builtPage } from './built-page.ts';
+import { runCommand } from './command.ts';
 import { TOKEN_HEADER } from './gate.ts';
 import { serveCluster } from './serve-cluster.ts';
 
@@ -19,6 +21,8 @@ async function main(): Promise<void> {
   // `run.mjs` is told the file as it stands in the project.
   const dist = builtPage(join(process.argv[1] ?? '', '../../..'));
   const running = await serveCluster(read.options, dist);
+  // A host's port that is taken is reported a moment later; no address is printed before that.
+  await Promise.race([running.failed, setImmediate()]);
   print(read.options);
   const stop = (): void => {
     running.close();
@@ -42,4 +46,4 @@ function print({ start, basePort, host, token, speed }: ServeOptions): void {
   console.log('  Stop it with Ctrl-C.\n');
 }
 
-await main();
+await runCommand({ name: 'serve', usage: USAGE, portOption: '--base-port' }, main);

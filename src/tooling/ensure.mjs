@@ -7,11 +7,23 @@ import { fileURLToPath } from 'node:url';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));
 
+/** Holds the hash of the lock file that the packages were installed from. */
+const stamp = join(root, 'node_modules', '.swarmscope-lock');
+
+function lockHash() {
+  return createHash('sha256')
+    .update(readFileSync(join(root, 'package-lock.json')))
+    .digest('hex');
+}
+
+/** Accepts the packages that npm itself has just installed into a fresh clone, so that they are not installed twice. */
+export function adoptPackages() {
+  if (!existsSync(stamp) && existsSync(join(root, 'node_modules', 'vite'))) writeFileSync(stamp, lockHash());
+}
+
 /** Runs `npm ci` if the packages are missing or the lock file has changed since they were installed. */
 export function ensurePackages() {
-  const lock = join(root, 'package-lock.json');
-  const stamp = join(root, 'node_modules', '.swarmscope-lock');
-  const wanted = createHash('sha256').update(readFileSync(lock)).digest('hex');
+  const wanted = lockHash();
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return;
   console.log('Installing packages ...');
   const npm = process.platform === 'win32' ? 'npm.cmd' : 'npm';

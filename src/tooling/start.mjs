@@ -1,5 +1,21 @@
 // `npm start`: installs what is missing, serves the page, prints its address.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { ensurePackages, root } from './ensure.mjs';
+
+const USAGE = `usage: npm start
+
+Serves the page from its source. The environment variables PORT (default 5173) and HOST (default localhost) say where.`;
+
+const args = process.argv.slice(2);
+if (args.includes('--help') || args.includes('-h')) {
+  console.log(USAGE);
+  process.exit(0);
+}
+if (args.includes('--version')) {
+  console.log(JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version);
+  process.exit(0);
+}
 
 ensurePackages();
 const { createServer } = await import('vite');

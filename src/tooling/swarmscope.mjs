@@ -1,17 +1,9 @@
 #!/usr/bin/env node
-// What `npx swarmscope` runs: the package has the built page and each command in one file (`pack.mjs`), and needs nothing else.
+// What `npx swarmscope` runs. The package has the built page and each command in one file (`bundle-for-node.mjs`).
 import { fileURLToPath } from 'node:url';
 
-const commands = { watch: 'src/watch/main.ts', serve: 'src/server/main.ts' };
-const [name] = process.argv.splice(2, 1);
-const source = Object.hasOwn(commands, name ?? '') ? commands[name] : null;
-if (source === null) {
-  console.error(
-    'usage: npx swarmscope watch ...   the page on a real swarm\n       npx swarmscope serve ...   a simulated swarm for real docker clients',
-  );
-  process.exitCode = 2;
-} else {
-  // As in the project: commands find the page by where their source stands.
-  process.argv[1] = fileURLToPath(new URL(`../${source}`, import.meta.url));
-  await import(`./${name}.mjs`);
-}
+const sources = { page: 'src/server/page-main.ts', serve: 'src/server/main.ts', watch: 'src/watch/main.ts' };
+const name = ['serve', 'watch'].includes(process.argv[2]) ? process.argv.splice(2, 1)[0] : 'page';
+// As in a checkout, commands find the page from the path of their source.
+process.argv[1] = fileURLToPath(new URL(`../${sources[name]}`, import.meta.url));
+await import(`./${name}.mjs`);

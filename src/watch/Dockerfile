@@ -3,7 +3,7 @@
 FROM node:20-bookworm-slim AS build
 WORKDIR /swarmscope
 COPY package.json package-lock.json ./
-RUN npm ci --no-audit --no-fund
+RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY . .
 RUN node src/tooling/pack.mjs
 

@@ -16,14 +16,17 @@ export interface WatchArguments {
 
 export type ReadArguments = { ok: true; options: WatchArguments } | { ok: false; message: string };
 
-export const USAGE = `usage: npm run watch -- [--docker ADDRESS] [--tls FOLDER] [--port 8080] [--allow-write] [--host H --token T]
+export const USAGE = `usage: swarmscope watch [--docker ADDRESS] [--tls FOLDER] [--port 8080] [--allow-write] [--host H --token T]
 
   --docker A      a manager's daemon: unix:///var/run/docker.sock (default), tcp://HOST:2376
   --tls FOLDER    with ca.pem, cert.pem and key.pem for a daemon over TLS
   --port P        the page is at this port (default 8080)
   --allow-write   commands in the page may change the swarm; each asks first
   --host H        listen on this address instead of loopback; a token is then asked
-  --token T       the token; made up and printed when missing`;
+  --token T       the token; made up and printed when missing
+  --help, --version
+
+In a checkout: npm run watch -- [OPTION...]`;
 
 const VALUED = ['docker', 'tls', 'port', 'host', 'token'];
 

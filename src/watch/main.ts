@@ -4,7 +4,8 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { builtPage } from '../server/built-page.ts';
-import { readArguments, type WatchArguments } from './arguments.ts';
+import { runCommand } from '../server/command.ts';
+import { readArguments, USAGE, type WatchArguments } from './arguments.ts';
 import { watchSwarm } from './watch-swarm.ts';
 
 async function main(): Promise<void> {
@@ -42,4 +43,4 @@ function print({ address, host, port, token, allowWrite }: WatchArguments): void
   console.log(`  the page: http://${name}:${port}/${token === null ? '' : `?token=${encodeURIComponent(token)}`}`);
 }
 
-await main();
+await runCommand({ name: 'watch', usage: USAGE, portOption: '--port' }, main);

@@ -116,6 +116,11 @@ export class Session {
     });
   }
 
+  /** The virtual time of the moment that is shown. */
+  get now(): Micros {
+    return this.#loaded.travel.shown.now;
+  }
+
   /** A page comes; it is shown the world, if there is one. */
   attach(post: (message: WorkerMessage) => void): PageLink {
     const page = new PageView(post);

@@ -1,0 +1,103 @@
+/** The scripting interface that `window.swarmscope` and the library for Node.js share. Times are virtual seconds. */
+import type { ApiMethod, ApiResponse } from '../protocol/api.ts';
+import type { Micros } from '../protocol/events.ts';
+import type { Fault, FaultKind, FaultResult } from '../protocol/faults.ts';
+import type { Snapshot } from '../protocol/snapshot.ts';
+import type { AdvanceResult, LookTarget, PageCall, PageCallResult, RunResult } from '../protocol/worker-messages.ts';
+import { faultFrom } from './fault-from.ts';
+
+export interface Scripting {
+  /** Runs a command line on a host and waits, in virtual time, until it is done. */
+  run(host: string, command: string): Promise<RunResult>;
+  /** One Engine API request to a host's daemon; `path` may carry a query. */
+  request(host: string, method: ApiMethod, path: string, body?: unknown): Promise<ApiResponse>;
+  /** `fault('power-off', 'node1')`, `fault('link-cut', 'node1', 'node2')`, `fault('port-close', 'node1', 80, 'tcp')`, ... */
+  fault(kind: FaultKind, host: string, ...rest: unknown[]): Promise<FaultResult>;
+  /** The whole state at the current moment. */
+  snapshot(): Promise<Snapshot>;
+  time: {
+    /** Virtual seconds on the cluster's clock. */
+    now(): number;
+    pause(): Promise<void>;
+    play(): Promise<void>;
+    /** Virtual seconds per wall second, 0.001 to 1000. */
+    speed(rate: number): Promise<void>;
+    /** Lets so many virtual seconds pass as fast as they can be computed. */
+    advance(seconds: number): Promise<AdvanceResult>;
+    /** Shows another moment: virtual seconds, `'back'` by an event, `'command'` by a command or fault, or `'now'`. Returns its seconds. */
+    look(moment: number | 'back' | 'command' | 'now'): Promise<number>;
+    /** Time stops at these from now on: `'leader changes'`, `'node node3 down'`, `'task web.* failed'`, ... */
+    stopAt(...conditions: string[]): Promise<void>;
+  };
+  /**
+   * Begins to send requests from outside the cluster, in turn to each target (`'node1:80'`); returns the generator's number. Counts are
+   * in `snapshot().network.loads`.
+   */
+  traffic(perSecond: number, ...targets: string[]): Promise<number>;
+  stopTraffic(id: number): Promise<void>;
+}
+
+/** How scripts reach a session. The page also updates its own state in some of these. */
+export interface ScriptingPort {
+  call<Kind extends PageCall['call']>(
+    request: Extract<PageCall, { call: Kind }>,
+  ): Promise<Extract<PageCallResult, { call: Kind }>>;
+  causeFault(fault: Fault): Promise<FaultResult>;
+  virtualNow(): Micros;
+  /** Resolves when the change is in force. */
+  setTime(change: { playing?: boolean; speed?: number }): Promise<void>;
+  lookAt(target: LookTarget): Promise<Micros>;
+  stopAt(conditions: string[]): Promise<void>;
+}
+
+export function createScripting({ call, causeFault, virtualNow, setTime, lookAt, stopAt }: ScriptingPort): Scripting {
+  return {
+    async run(host, command) {
+      return (await call<'run'>({ call: 'run', host, command })).result;
+    },
+    async request(host, method, path, body) {
+      const { response } = await call<'request'>({
+        call: 'request',
+        host,
+        request: { method, ...splitPath(path), body },
+      });
+      return response;
+    },
+    fault: async (kind, host, ...rest) => causeFault(faultFrom(kind, host, rest)),
+    async snapshot() {
+      return (await call<'snapshot'>({ call: 'snapshot' })).snapshot;
+    },
+    time: {
+      now: () => virtualNow() / 1e6,
+      pause: () => setTime({ playing: false }),
+      play: () => setTime({ playing: true }),
+      speed: (rate) => setTime({ speed: rate }),
+      async advance(seconds) {
+        return (await call<'advance'>({ call: 'advance', seconds })).result;
+      },
+      stopAt: (...conditions) => stopAt(conditions),
+      look: async (moment) =>
+        (await lookAt(typeof moment === 'number' ? { at: Math.round(moment * 1e6) } : moment)) / 1e6,
+    },
+    async traffic(perSecond, ...targets) {
+      const order = { targets: targets.map(targetFrom), path: '/', perSecond, timeoutMs: 10_000 };
+      return (await call<'load-start'>({ call: 'load-start', order })).id;
+    },
+    async stopTraffic(id) {
+      await call<'load-stop'>({ call: 'load-stop', id });
+    },
+  };
+}
+
+/** `node1:8080`, or `node1` for port 80. */
+function targetFrom(text: string): { host: string; port: number } {
+  const [host = '', port = '80'] = text.split(':');
+  return { host, port: Number(port) };
+}
+
+/** Path and query apart: `/tasks?filters=...`. */
+export function splitPath(path: string): { path: string; query?: Record<string, string> } {
+  const mark = path.indexOf('?');
+  if (mark < 0) return { path };
+  return { path: path.slice(0, mark), query: Object.fromEntries(new URLSearchParams(path.slice(mark + 1))) };
+}

@@ -1,0 +1,49 @@
+// Bundles the commands and the library with all that they need, so that installing the package installs no other.
+import { execFileSync } from 'node:child_process';
+import { chmodSync, copyFileSync, readdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { rolldown } from 'rolldown';
+import { englishMacros } from './english-macros.mjs';
+import { root } from './ensure.mjs';
+
+const ENTRIES = {
+  page: 'src/server/page-main.ts',
+  serve: 'src/server/main.ts',
+  watch: 'src/watch/main.ts',
+  library: 'src/node/index.ts',
+};
+
+/** The folders of `src` that the library's public types refer to. */
+const TYPED_FOLDERS = ['node', 'protocol', 'scripting'];
+
+/** @param {string} folder is replaced */
+export async function bundleForNode(folder) {
+  rmSync(folder, { recursive: true, force: true });
+  for (const [name, input] of Object.entries(ENTRIES)) {
+    const bundle = await rolldown({
+      input: join(root, input),
+      platform: 'node',
+      plugins: [englishMacros],
+      // Sockets do without these, which would have to be compiled.
+      external: [/^node:/, 'bufferutil', 'utf-8-validate'],
+      logLevel: 'warn',
+    });
+    await bundle.write({ file: join(folder, `${name}.mjs`), format: 'esm', codeSplitting: false, minify: true });
+    await bundle.close();
+  }
+  copyFileSync(join(root, 'src/tooling/swarmscope.mjs'), join(folder, 'swarmscope.mjs'));
+  chmodSync(join(folder, 'swarmscope.mjs'), 0o755);
+  writeDeclarations(join(folder, 'types'));
+}
+
+/** @param {string} folder */
+function writeDeclarations(folder) {
+  const tsc = join(root, 'node_modules/@typescript/native/bin/tsc');
+  const emit = ['--noEmit', 'false', '--declaration', '--emitDeclarationOnly', '--noCheck'];
+  execFileSync(process.execPath, [tsc, '-p', 'src/node', ...emit, '--rootDir', 'src', '--outDir', folder], {
+    cwd: root,
+    stdio: 'inherit',
+  });
+  for (const name of readdirSync(folder))
+    if (!TYPED_FOLDERS.includes(name)) rmSync(join(folder, name), { recursive: true });
+}

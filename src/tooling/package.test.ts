@@ -1,0 +1,105 @@
+/** The package as another project sees it, with one line of HTML in place of the built page. */
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { bundleForNode } from './bundle-for-node.mjs';
+import { root } from './ensure.mjs';
+
+const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+const project = mkdtempSync(join(tmpdir(), 'swarmscope-package-'));
+const installed = join(project, 'node_modules', 'swarmscope');
+const command = join(installed, manifest.bin.swarmscope);
+const blocker = createServer((socket) => socket.destroy());
+const busyPort = () => String((blocker.address() as AddressInfo).port);
+
+const node = (args: string[], env = {}) =>
+  spawnSync(process.execPath, args, {
+    cwd: project,
+    encoding: 'utf8',
+    timeout: 100_000,
+    env: { ...process.env, ...env },
+  });
+
+beforeAll(async () => {
+  await bundleForNode(join(installed, 'dist-command'));
+  copyFileSync(join(root, 'package.json'), join(installed, 'package.json'));
+  mkdirSync(join(installed, 'dist', 'de'), { recursive: true });
+  writeFileSync(join(installed, 'dist', 'index.html'), 'English');
+  writeFileSync(join(installed, 'dist', 'de', 'index.html'), 'Deutsch');
+  await once(blocker.listen(0, '127.0.0.1'), 'listening');
+});
+
+afterAll(() => {
+  blocker.close();
+  rmSync(project, { recursive: true });
+});
+
+test('without a command it serves the page and prints its address', async () => {
+  const child = spawn(process.execPath, [command, '--port', '0']);
+  onTestFinished(() => void child.kill());
+  const address = /http:\S+/.exec(String(await once(child.stdout, 'data')))?.[0];
+  const get = async (path: string) => (await fetch(`${address}${path}`)).text();
+  expect([await get(''), await get('de/'), await get('de')]).toEqual(['English', 'Deutsch', 'Deutsch']);
+  expect(await get('..%2fpackage.json')).toBe('404 Not Found');
+});
+
+test.each(['', 'serve', 'watch'])('swarmscope %s answers --help and --version', (name) => {
+  // Even if these options broke, `watch` must not reach the machine's own daemon.
+  const args = { serve: ['serve'], watch: ['watch', '--docker', `tcp://127.0.0.1:${busyPort()}`] }[name] ?? [];
+  const usage = expect.stringContaining(`usage: swarmscope ${name}`);
+  expect(node([command, ...args, '--help'])).toMatchObject({ status: 0, stdout: usage });
+  expect(node([command, ...args, '--version'])).toMatchObject({ status: 0, stdout: `${manifest.version}\n` });
+});
+
+test('an unknown command is refused', () => {
+  expect(node([command, 'sevre'])).toMatchObject({ status: 2, stderr: expect.stringContaining('argument: sevre') });
+});
+
+test.each([
+  ['swarmscope', [], '--port'],
+  ['serve', ['serve', '--nodes', '1'], '--base-port'],
+])('%s says in one line that its port is busy', (name, args, option) => {
+  expect(node([command, ...args, option, busyPort()])).toMatchObject({
+    status: 1,
+    stdout: '',
+    stderr: `${name}: port ${busyPort()} is already in use; choose another with ${option}\n`,
+  });
+});
+
+test('the example of the documentation runs and ends by itself', () => {
+  const page = readFileSync(join(root, 'docs', 'scripting.md'), 'utf8');
+  writeFileSync(join(project, 'example.mjs'), /```js\s+(import assert.*?)```/s.exec(page)![1]!);
+  expect(node(['example.mjs'])).toMatchObject({ status: 0, stdout: expect.stringContaining('requests failed') });
+});
+
+test('the library has types', () => {
+  const lines = [
+    "import { createSwarm } from 'swarmscope';",
+    "const swarm = await createSwarm({ start: '3+2', seed: 1 });",
+    'export const running: number | undefined = (await swarm.snapshot()).services[0]?.running;',
+    '// @ts-expect-error',
+    "await swarm.fault('meteor', 'node1');",
+  ];
+  writeFileSync(join(project, 'typed.mts'), lines.join('\n'));
+  const tsc = join(root, 'node_modules/@typescript/native/bin/tsc');
+  const options = ['--ignoreConfig', '--noEmit', '--strict', '--module', 'nodenext', '--lib', 'es2023'];
+  expect(node([tsc, ...options, 'typed.mts'])).toMatchObject({ status: 0, stdout: '' });
+});
+
+test('`prepare` builds only when the package is installed for another project', () => {
+  const tooling = join(project, 'clone', 'src', 'tooling');
+  mkdirSync(tooling, { recursive: true });
+  for (const name of ['prepare.mjs', 'ensure.mjs']) copyFileSync(join(import.meta.dirname, name), join(tooling, name));
+  writeFileSync(join(tooling, 'pack.mjs'), "console.log('built');");
+  const prepareFor = (prefix: string) => node([join(tooling, 'prepare.mjs')], { npm_config_local_prefix: prefix });
+  expect(prepareFor(join(project, 'clone'))).toMatchObject({ status: 0, stdout: '' });
+  expect(prepareFor(project)).toMatchObject({ status: 0, stdout: 'built\n' });
+});
+
+test('no npm script sets a variable or uses other syntax of a POSIX shell', () => {
+  expect(Object.values<string>(manifest.scripts).filter((script) => /\b[A-Z_]+=|[$';`]/.test(script))).toEqual([]);
+});
