@@ -149,7 +149,13 @@ export type UpdateStateName =
   | 'rollback_paused'
   | 'rollback_completed';
 
-export type SpecChanges = { replicas?: Change<number>; image?: Change<string>; forced?: boolean };
+export type SpecChanges = {
+  replicas?: Change<number>;
+  /** A watched swarm always reports the current image as a string, and `previousImage` if it changed. */
+  image?: Change<string> | string;
+  previousImage?: string;
+  forced?: boolean;
+};
 type UpdateStep = { name: string; state: UpdateStateName; message: string };
 
 export interface ServicePayloads {

@@ -203,6 +203,19 @@ describe('following a swarm', () => {
     ]);
   });
 
+  it('reports the current image as a string with every update', async () => {
+    picture.takeEvents();
+    daemon.services.set(WEB, service(2));
+    daemon.tell(serviceEvent);
+    await wall.pass(100);
+    const [updated] = picture.takeEvents();
+    expect(updated.data).toEqual({
+      name: 'web',
+      image: expect.stringContaining('nginx'),
+      replicas: { from: 1, to: 2 },
+    });
+  });
+
   it('names causes: the service for a new task, the task before for its successor', async () => {
     daemon.tasks.set('t1', task('t1', 1, 'failed', 'shutdown'));
     daemon.tell({

@@ -535,7 +535,8 @@ function specChanges(old: ServiceView, next: ServiceView): SpecChanges {
   const isScaled = next.mode === 'replicated' && old.desired !== next.desired;
   return {
     ...(isScaled && { replicas: { from: old.desired, to: next.desired } }),
-    ...(old.image !== next.image && { image: { from: old.image, to: next.image } }),
+    image: next.image,
+    ...(old.image !== next.image && { previousImage: old.image }),
   };
 }
 

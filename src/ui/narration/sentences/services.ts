@@ -3,9 +3,12 @@ import { t } from '@lingui/core/macro';
 import type { ServicePayloads, SpecChanges } from '../../../protocol/event-payloads.ts';
 import { shortImageName, withoutPrefixLength } from '../docker-terms.ts';
 import type { SentenceTable } from '../facts.ts';
+import { imageChange } from '../image-change.ts';
 import { listed, say } from '../sentence.ts';
 
-function specChanges({ replicas, image, forced }: SpecChanges): string[] {
+function specChanges(payload: SpecChanges): string[] {
+  const { replicas, forced } = payload;
+  const image = imageChange(payload);
   const changes: string[] = [];
   if (replicas) {
     const { from, to } = replicas;

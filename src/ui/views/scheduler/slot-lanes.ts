@@ -2,10 +2,12 @@
  * Arranges a service's tasks in lanes: one per slot, or one per node for a global service. Each task is a bar of the states that
  * it went through, built from the trace, or from the snapshot where the trace no longer reaches back.
  */
+
 import { t } from '@lingui/core/macro';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { ServiceView, Snapshot, TaskStateName, TaskView } from '../../../protocol/snapshot.ts';
 import { shortImageName } from '../../narration/docker-terms.ts';
+import { imageChange } from '../../narration/image-change.ts';
 import { taskReasonText } from '../../narration/reasons.ts';
 
 /** How a state is drawn: not on a node yet, being started by an agent, running, or running with desired state Shutdown. */
@@ -89,7 +91,7 @@ export function slotLanes(
     if (!event.objects.some((object) => object === ref)) continue;
     const mark = markOf(event);
     if (mark) marks.push(mark);
-    if (event.kind === 'service.updated' && (event.data.image || event.data.forced)) changedAt = event.at;
+    if (event.kind === 'service.updated' && (imageChange(event.data) || event.data.forced)) changedAt = event.at;
     applyEvent(histories, event);
   }
   const global = service.mode.startsWith('global');
@@ -204,10 +206,10 @@ function markText(event: TraceEvent): string | null {
     case 'service.created':
       return t`Created`;
     case 'service.updated': {
-      const { image, forced } = event.data;
+      const image = imageChange(event.data);
       // The CLI pins an unchanged image to its digest, which is not a new image.
       if (image && shortImageName(image.from) !== shortImageName(image.to)) return t`New image`;
-      if (forced) return t`Forced update`;
+      if (event.data.forced) return t`Forced update`;
       const replicas = event.data.replicas?.to;
       return replicas === undefined ? t`Updated` : t`Scaled to ${replicas}`;
     }
