@@ -72,12 +72,16 @@ test('a node that misses heartbeats counts down to Down', async ({ swarm }) => {
 
 test('a task without a suitable node is explained, and the filter narrows services and nodes', async ({ swarm }) => {
   const { page } = swarm;
+  const letOverlaysArrive = await swarm.holdBack(/\/overlays-[^/]*\.js$/);
   await swarm.open('./?lens=orchestration');
   await swarm.run('node1', 'docker service create -d --name gpu --constraint node.labels.gpu==yes redis:7');
   await swarm.advance(2);
   await page.getByRole('button', { name: 'Filter', exact: true }).click();
+  // Keys that are typed before the filter's form has loaded must not be lost.
   await page.keyboard.type('gpu node2');
   await page.keyboard.press('Enter');
+  letOverlaysArrive();
+  await expect(page.getByRole('button', { name: 'Filter: gpu node2' })).toBeFocused();
   const decision = page.getByRole('region', { name: 'Scheduling decision' });
   await expect(decision).toContainText('Why gpu.1 has no node');
   await expect(decision).toContainText('Eligible nodes: 0 of 5');

@@ -3,18 +3,23 @@ import { useEffect } from 'react';
 
 const pending: string[] = [];
 
+/** Takes a key away from the page and keeps it for the overlay. Escape drops the keys that are waiting. */
+function queue(event: KeyboardEvent): void {
+  if (event.key === 'Escape') pending.length = 0;
+  if (event.ctrlKey || event.metaKey || event.altKey || event.key === 'Tab' || event.key === 'Escape') return;
+  event.preventDefault();
+  event.stopPropagation();
+  pending.push(event.key);
+}
+
 /** The Suspense fallback of an overlay. */
 export function CollectKeys({ onClose }: { onClose: () => void }): null {
   useEffect(() => {
     const collect = (event: KeyboardEvent) => {
-      if (event.ctrlKey || event.metaKey || event.altKey || event.key === 'Tab') return;
-      event.preventDefault();
+      queue(event);
+      if (event.key !== 'Escape') return;
       event.stopPropagation();
-      if (event.key !== 'Escape') pending.push(event.key);
-      else {
-        pending.length = 0;
-        onClose();
-      }
+      onClose();
     };
     addEventListener('keydown', collect, true);
     return () => removeEventListener('keydown', collect, true);
@@ -25,16 +30,28 @@ export function CollectKeys({ onClose }: { onClose: () => void }): null {
 /** Replays one key per frame, because the focus follows each key only after a render. */
 export function useReplayedKeys(): void {
   useEffect(() => {
+    // A key that is pressed during the replay waits for its turn.
+    const keepOrder = (event: KeyboardEvent) => {
+      if (event.isTrusted && pending.length > 0) queue(event);
+    };
+    addEventListener('keydown', keepOrder, true);
+    let hasStarted = false;
     let frame = requestAnimationFrame(function replay() {
+      hasStarted = true;
       const key = pending.shift();
       const target = document.activeElement;
       if (key === undefined || !target) return;
       if (target instanceof HTMLInputElement && key.length === 1) document.execCommand('insertText', false, key);
+      else if (target instanceof HTMLInputElement && key === 'Enter' && target.form) target.form.requestSubmit();
       else
         for (const type of ['keydown', 'keyup'])
           target.dispatchEvent(new KeyboardEvent(type, { key, bubbles: true, cancelable: true }));
       frame = requestAnimationFrame(replay);
     });
-    return () => cancelAnimationFrame(frame);
+    return () => {
+      removeEventListener('keydown', keepOrder, true);
+      cancelAnimationFrame(frame);
+      if (hasStarted) pending.length = 0;
+    };
   }, []);
 }

@@ -1,6 +1,6 @@
 /** The open menu, popover and tooltip. React Aria positions them and handles focus, keys and dismissal. */
 import { Check } from 'lucide-react';
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useEffect, useMemo } from 'react';
 import {
   Dialog,
   Header,
@@ -23,6 +23,18 @@ const surface =
 function useAnchor(anchor: Element) {
   return useMemo(
     () => ({ triggerRef: { current: anchor }, UNSTABLE_portalContainer: anchor.closest('dialog') ?? document.body }),
+    [anchor],
+  );
+}
+
+/** Returns the focus to the anchor if closing left it nowhere, which happens when a replayed key closes the overlay. */
+function useFocusFallback(anchor: Element): void {
+  useEffect(
+    () => () => {
+      requestAnimationFrame(() => {
+        if (document.activeElement === document.body && anchor instanceof HTMLElement) anchor.focus();
+      });
+    },
     [anchor],
   );
 }
@@ -100,6 +112,7 @@ function Row({ id, item, isSelectable }: { id: string; item: Item; isSelectable:
 
 export function PopoverOverlay({ anchor, title, placement = 'bottom start', onClose, children }: AnchoredPopoverProps) {
   useReplayedKeys();
+  useFocusFallback(anchor);
   return (
     <Popover
       {...useAnchor(anchor)}

@@ -3,12 +3,10 @@ import { t } from '@lingui/core/macro';
 import { ListFilter, X } from 'lucide-react';
 import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
-import { part } from '../../components/part.tsx';
 import { Popover } from '../../components/popover.tsx';
 import { useFilter } from '../../state/filter.ts';
 import { useMedia } from '../../state/hooks.ts';
-
-const FilterForm = part(() => import('./filter-form.tsx'));
+import { FilterForm } from './filter-form.tsx';
 
 export function FilterControl(): JSX.Element {
   const text = useFilter((state) => state.text.trim());

@@ -19,7 +19,7 @@ function suggestedTerms({ services, nodes }: Snapshot): string[] {
   return [...terms].filter((term) => term.length <= 32 && !/[\s,]/.test(term)).slice(0, MAX_SUGGESTIONS);
 }
 
-export default function FilterForm({ onDone }: { onDone: () => void }): JSX.Element {
+export function FilterForm({ onDone }: { onDone: () => void }): JSX.Element {
   const { text, setText } = useFilter();
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => input.current?.select(), []);
