@@ -38,7 +38,9 @@ const MOST_MACHINES = 200;
 
 function createMachine(cluster: Cluster, order: Extract<Fault, { kind: 'machine-create' }>): FaultResult {
   const { machine: name, address, cpus = 2, memoryBytes = 25_275_801_600, engine } = order;
-  if (!/^[a-zA-Z0-9][a-zA-Z0-9.-]{0,62}$/.test(name)) return refused('invalid', `${name} is no name for a machine`);
+  // Machines are kept in plain objects by name, where `constructor` and the like are taken.
+  if (!/^[a-zA-Z0-9][a-zA-Z0-9.-]{0,62}$/.test(name) || name in Object.prototype)
+    return refused('invalid', `${name} is no name for a machine`);
   if (!/^(\d{1,3}\.){3}\d{1,3}$/.test(address)) return refused('invalid', `${address} is no address`);
   if (!(cpus >= 1 && cpus <= 256) || !(memoryBytes >= 64 * 2 ** 20 && memoryBytes <= 2 ** 45))
     return refused('invalid', 'a machine has 1 to 256 CPUs and 64 MiB to 32 TiB of memory');

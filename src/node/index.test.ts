@@ -61,7 +61,13 @@ test('mistakes are refused with a reason, and the swarm goes on', async () => {
   await expect(createSwarm({ start: 'atlantis' })).rejects.toThrow('There is no start named "atlantis".');
   await expect(createSwarm({ seed: 1.5 })).rejects.toThrow('whole number');
   await expect(createSwarm({ files: { a: Buffer.from('') as never } })).rejects.toThrow('"a" must be a string');
+  await expect(createSwarm({ start: { name: 'mine' } as never })).rejects.toThrow(/^start\.title: /);
   const swarm = await createSwarm();
   await expect(swarm.run('node9', 'true')).rejects.toThrow('no host is named "node9"');
+  await expect(swarm.run('node1', undefined as never)).rejects.toThrow(/^command: /);
+  await expect(swarm.fault('clock-rate', 'node1', 'fast')).rejects.toThrow(/^fault\.rate: /);
+  await expect(swarm.traffic(5, 'node1:http')).rejects.toThrow(/^order\.targets\.0\.port: /);
+  await expect(swarm.time.advance(Number.NaN)).rejects.toThrow(/^seconds: /);
+  await expect(swarm.time.speed(Number.NaN)).rejects.toThrow('must be a number');
   expect((await swarm.run('node1', 'docker service ls')).screen).toContain('web');
 });

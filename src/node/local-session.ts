@@ -4,6 +4,7 @@ import { Cluster } from '../engine/cluster.ts';
 import type { Start } from '../protocol/start.ts';
 import type { PageCallResult, WorkerMessage } from '../protocol/worker-messages.ts';
 import { startNamed } from '../scenarios/starts.ts';
+import { checkCall } from '../scripting/call-schemas.ts';
 import type { ScriptingPort } from '../scripting/scripting.ts';
 import { Session } from '../worker/session.ts';
 import type { SessionPlatform } from '../worker/session-platform.ts';
@@ -38,10 +39,12 @@ export async function openLocalSession(start: Start): Promise<ScriptingPort> {
   });
 
   const call: ScriptingPort['call'] = (request) => {
+    const checked = checkCall(request);
+    if (!checked.ok) return Promise.reject(new TypeError(checked.message));
     const id = ++lastId;
     return new Promise<PageCallResult>((resolve, reject) => {
       pending.set(id, { resolve, reject });
-      link.receive({ type: 'call', id, call: structuredClone(request) });
+      link.receive({ type: 'call', id, call: structuredClone(checked.call) });
     }).finally(() => pending.delete(id)) as Promise<never>;
   };
 
@@ -52,7 +55,10 @@ export async function openLocalSession(start: Start): Promise<ScriptingPort> {
     call,
     causeFault: async (fault) => (await call<'fault'>({ call: 'fault', fault })).result,
     virtualNow: () => session.now,
-    setTime: async (change) => link.receive({ type: 'time', ...change }),
+    async setTime(change) {
+      if ('speed' in change && !Number.isFinite(change.speed)) throw new TypeError('The speed must be a number.');
+      link.receive({ type: 'time', ...change });
+    },
     lookAt: async (target) => (await call<'look'>({ call: 'look', target })).at,
     async stopAt(conditions) {
       await call<'stop-at'>({ call: 'stop-at', conditions });

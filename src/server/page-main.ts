@@ -42,6 +42,11 @@ async function main(): Promise<void> {
   const app = new Hono();
   // A translation's relative addresses need the trailing slash.
   app.get('/:language{[a-z][a-z]}', (context) => context.redirect(`${context.req.path}/`));
+  // Without this, a browser may keep the old page for days after the package has been updated.
+  app.use(async (context, next) => {
+    context.header('Cache-Control', 'no-cache');
+    await next();
+  });
   app.get('*', serveStatic({ root: builtPage(join(process.argv[1] ?? '', '../../..')) }));
   const server = createAdaptorServer({ fetch: app.fetch }).listen(port, HOST);
   await once(server, 'listening');

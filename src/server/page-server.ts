@@ -13,7 +13,7 @@ import { type WebSocket, WebSocketServer } from 'ws';
 import type { WorkerMessage } from '../protocol/worker-messages.ts';
 import type { PageLink } from '../worker/session.ts';
 import { type Gate, TOKEN_COOKIE } from './gate.ts';
-import { isWellFormed, readMessage } from './read-message.ts';
+import { readMessage } from './read-message.ts';
 import { parseTarget, percentDecoded } from './request-target.ts';
 
 /** Where the page's WebSocket is, below the page. */
@@ -145,11 +145,10 @@ function connectPage(session: PageSource, socket: WebSocket): void {
   socket.on('error', () => socket.terminate());
   const page = session.attach(post);
   const receive = (text: string): void => {
-    const message = readMessage(text);
-    if (!message) socket.close(1003, 'not a message of the page');
-    else if (message.type === 'call' && !isWellFormed(message.call))
-      post({ type: 'failed', id: message.id, message: 'the call is unknown or has wrong arguments' });
-    else page.receive(message);
+    const reading = readMessage(text);
+    if (reading.is === 'message') page.receive(reading.message);
+    else if (reading.is === 'wrong-call') post({ type: 'failed', id: reading.id, message: reading.reason });
+    else socket.close(1003, 'not a message of the page');
   };
   socket.on('message', (data) => guarded(socket, () => receive(String(data))));
   socket.on('close', () => guarded(socket, page.close));

@@ -1,84 +1,55 @@
-/**
- * Reads a message from the page's WebSocket. The session trusts its messages and stops the simulation for everyone on an error, so the
- * type of each required field is checked here. The contents of nested objects are not.
- */
-import type { PageCall, PageMessage } from '../protocol/worker-messages.ts';
+/** Reads a message from a page's WebSocket. The session trusts its messages, and an error in it stops the simulation for everyone. */
+import * as v from 'valibot';
+import type { PageMessage } from '../protocol/worker-messages.ts';
+import { checkCall, finite, flag, tagged, terminalSize, text, view, whole } from '../scripting/call-schemas.ts';
 
-/** The JSON types that each field may have, separated by `|`. */
-type Shape = Readonly<Record<string, string>>;
+/** Other pages wait while time is advanced, and nobody can cancel it. */
+const MAX_ADVANCE_SECONDS = 86_400;
 
-const TERMINAL_SIZE: Shape = { host: 'string', columns: 'number', rows: 'number' };
+const sized = { host: text, columns: terminalSize, rows: terminalSize };
+const toggle = v.optional(flag);
 
-const MESSAGES: Readonly<Record<PageMessage['type'], Shape>> = {
-  call: { id: 'number', call: 'object' },
-  'terminal-open': TERMINAL_SIZE,
-  'terminal-resize': TERMINAL_SIZE,
-  'terminal-input': { host: 'string', data: 'string' },
-  'terminal-type': { host: 'string', command: 'string' },
-  'terminal-note': { host: 'string', text: 'string' },
-  'terminal-drop': { host: 'string', files: 'array' },
-  'terminal-move': { host: 'string', from: 'string', note: 'string' },
-  'editor-close': { editor: 'number', exit: 'number' },
-  'channel-close': { channel: 'number' },
-  time: { playing: 'boolean|undefined', speed: 'number|undefined' },
-  view: { view: 'object' },
+const MESSAGES: Readonly<Record<PageMessage['type'], v.ObjectEntries>> = {
+  call: { id: finite, call: v.unknown() },
+  'terminal-open': sized,
+  'terminal-resize': sized,
+  'terminal-input': { host: text, data: text },
+  'terminal-type': { host: text, command: text },
+  'terminal-note': { host: text, text, isCommand: toggle },
+  'terminal-drop': { host: text, files: v.array(v.object({ name: text, text })) },
+  'terminal-move': { host: text, from: text, note: text },
+  'editor-close': { editor: whole(), exit: whole() },
+  'channel-close': { channel: whole() },
+  time: {
+    playing: toggle,
+    speed: v.optional(finite),
+    autoSlow: toggle,
+    pace: v.optional(v.record(text, flag)),
+    watchPackets: toggle,
+    stepByStep: toggle,
+  },
+  view: { view },
   'open-stop': {},
-  drawn: { sequence: 'number' },
+  drawn: { sequence: whole() },
 };
 
-const CALLS: Readonly<Record<PageCall['call'], Shape>> = {
-  load: { start: 'object|string' },
-  button: { request: 'object' },
-  run: { host: 'string', command: 'string' },
-  request: { host: 'string', request: 'object' },
-  fault: { fault: 'object' },
-  browse: { channel: 'number', connect: 'object' },
-  'load-start': { order: 'object' },
-  'load-stop': { id: 'number' },
-  editor: { editor: 'number', question: 'object' },
-  snapshot: {},
-  advance: { seconds: 'number' },
-  step: {},
-  look: { target: 'object|string' },
-  branch: { id: 'number' },
-  compare: { with: 'object' },
-  'compare-end': {},
-  'compare-both': { on: 'boolean' },
-  'stop-at': { conditions: 'array' },
-  events: {},
-  'make-fit': { task: 'string', machine: 'string' },
-  share: { lens: 'string' },
-  open: { moment: 'object' },
-  keep: { view: 'object' },
-  kept: { ask: 'object|string' },
-};
+const anyMessage = v.pipe(v.string(), v.parseJson(), tagged('type', MESSAGES));
 
-/** Null: the text is not a message of the page. */
-export function readMessage(text: string): PageMessage | null {
-  try {
-    const value: unknown = JSON.parse(text);
-    return hasShape(value, 'type', MESSAGES) ? (value as PageMessage) : null;
-  } catch (error) {
-    if (error instanceof SyntaxError) return null;
-    throw error;
-  }
-}
+export type Reading =
+  | { is: 'message'; message: PageMessage }
+  /** A script in the page can make a call with wrong arguments; it gets an answer. */
+  | { is: 'wrong-call'; id: number; reason: string }
+  | { is: 'malformed' };
 
-/** A script in the page can make a call with wrong arguments. */
-export function isWellFormed(call: PageCall): boolean {
-  return hasShape(call, 'call', CALLS);
-}
-
-/** Whether `value` has the shape that its field `tag` names. */
-function hasShape(value: unknown, tag: string, shapes: Readonly<Record<string, Shape>>): boolean {
-  if (jsonType(value) !== 'object') return false;
-  const fields = value as Record<string, unknown>;
-  const name = fields[tag];
-  if (typeof name !== 'string' || !Object.hasOwn(shapes, name)) return false;
-  return Object.entries(shapes[name]!).every(([field, types]) => types.split('|').includes(jsonType(fields[field])));
-}
-
-function jsonType(value: unknown): string {
-  if (value === null) return 'null';
-  return Array.isArray(value) ? 'array' : typeof value;
+export function readMessage(json: string): Reading {
+  const result = v.safeParse(anyMessage, json, { abortEarly: true });
+  if (!result.success) return { is: 'malformed' };
+  const message = result.output as PageMessage;
+  if (message.type !== 'call') return { is: 'message', message };
+  const { id } = message;
+  const checked = checkCall(message.call);
+  if (!checked.ok) return { is: 'wrong-call', id, reason: checked.message };
+  if (checked.call.call === 'advance' && checked.call.seconds > MAX_ADVANCE_SECONDS)
+    return { is: 'wrong-call', id, reason: `a served cluster advances at most ${MAX_ADVANCE_SECONDS} s at a time` };
+  return { is: 'message', message: { type: 'call', id, call: checked.call } };
 }

@@ -44,6 +44,7 @@ test('without a command it serves the page and prints its address', async () => 
   const address = /http:\S+/.exec(String(await once(child.stdout, 'data')))?.[0];
   const get = async (path: string) => (await fetch(`${address}${path}`)).text();
   expect([await get(''), await get('de/'), await get('de')]).toEqual(['English', 'Deutsch', 'Deutsch']);
+  expect((await fetch(address!)).headers.get('Cache-Control')).toBe('no-cache');
   expect(await get('..%2fpackage.json')).toBe('404 Not Found');
 });
 

@@ -349,16 +349,27 @@ export class Session {
 
   /** `opened`: a world that has been played to a moment already; time stands still there. */
   #load(start: Start, opened?: OpenedSession, shells: KeptShells | null = null, clients = false): Playback {
+    const loaded = this.#orRefuse(() => new LoadedWorld(this.#platform, this.#listener, start, opened?.travel, shells));
     this.#playback?.loaded.leave();
     this.#crashed = null;
     if (!this.#leader) this.#pacer.playing = opened === undefined;
-    const loaded = new LoadedWorld(this.#platform, this.#listener, start, opened?.travel, shells);
     if (clients) startAmbientClients(loaded.travel);
     const playback = new Playback(this.#host, loaded);
     this.#playback = playback;
     playback.begin();
     this.#platform.onLoaded?.(start);
     return playback;
+  }
+
+  /** A start that cannot be formed must not stop the cluster that it was to replace or to be compared with. */
+  #orRefuse(form: () => LoadedWorld): LoadedWorld {
+    try {
+      return form();
+    } catch (error) {
+      if (!(error instanceof Error) || !(this.#playback || this.#leader)) throw error;
+      this.#postAll({ type: 'opening', world: null });
+      throw new Refusal(error.message);
+    }
   }
 
   /** What this session does when the world's shells have something to say. */
@@ -591,8 +602,10 @@ export class Session {
   async #prepare({ commands = [] }: ComparedStart): Promise<void> {
     const loaded = this.#loaded;
     const runner = await loaded.commands();
-    for (const { host, command } of commands)
+    for (const { host, command } of commands) {
+      if (!loaded.hasHost(host)) throw new Refusal(t`no host is named "${host}"`);
       await this.#exclusive(() => runner.run(host, command, DEFAULT_COLUMNS, RUN_SECONDS));
+    }
   }
 
   #endCompare(): void {

@@ -1,0 +1,244 @@
+/**
+ * What the arguments of each call to a session must look like. A session trusts its callers and stops the simulation on an internal
+ * error, so calls from a socket or from another program are checked first. The page does not load this file.
+ */
+import * as v from 'valibot';
+import type { Fault, FaultKind } from '../protocol/faults.ts';
+import type { Start } from '../protocol/start.ts';
+import type { PageCall } from '../protocol/worker-messages.ts';
+
+export const text = v.string();
+export const flag = v.boolean();
+export const finite = v.pipe(v.number(), v.finite());
+export const whole = (least = 0, most = Number.MAX_SAFE_INTEGER) =>
+  v.pipe(v.number(), v.safeInteger(), v.minValue(least), v.maxValue(most));
+/** Columns or rows. A terminal's size is 16 bits wide. */
+export const terminalSize = whole(1, 65_535);
+
+const port = whole(0, 65_535);
+const texts = v.record(text, text);
+const moment = v.pipe(finite, v.minValue(0));
+const marks = v.array(v.looseObject({ at: moment, name: text }));
+export const view = v.looseObject({ lens: v.optional(text), marks: v.optional(marks) });
+
+/** One schema for a union whose members are told apart by the field `tag`. */
+export function tagged(
+  tag: string,
+  members: Readonly<Record<string, v.ObjectEntries>>,
+  object: typeof v.object | typeof v.looseObject = v.looseObject,
+): v.GenericSchema {
+  const options = Object.entries(members).map(([name, fields]) =>
+    (object as typeof v.looseObject)({ ...fields, [tag]: v.literal(name) }),
+  );
+  return v.variant(tag, options);
+}
+
+const machine = { machine: text };
+const link = { from: text, to: text };
+const machines = { machines: v.array(text) };
+const firewall = { ...machine, port, protocol: v.picklist(['tcp', 'udp']) };
+const amount = v.optional(finite);
+const engine = v.optional(
+  v.object({ labels: texts, resources: v.array(v.object({ kind: text, value: v.union([text, whole()]) })) }),
+);
+
+/** Every field is listed, because unlisted ones are dropped: the engine tells faults apart by the fields that they have. */
+const FAULTS: { [Kind in FaultKind]: Record<Exclude<keyof Extract<Fault, { kind: Kind }>, 'kind'>, v.GenericSchema> } =
+  {
+    'power-off': machine,
+    'power-on': machine,
+    'daemon-stop': machine,
+    'daemon-start': { ...machine, engine },
+    'daemon-restart': { ...machine, engine },
+    'daemon-pause': machine,
+    'daemon-resume': machine,
+    'clock-rate': { ...machine, rate: finite },
+    'clock-jump': { ...machine, seconds: finite },
+    'clock-mend': machine,
+    'disk-slow': { ...machine, syncMs: finite },
+    'disk-full': machine,
+    'disk-mend': machine,
+    'disk-lost': { ...machine, what: v.picklist(['everything', 'raft']) },
+    'cable-cut': machine,
+    'cable-mend': machine,
+    'link-cut': link,
+    'link-mend': link,
+    partition: machines,
+    'links-mend': machines,
+    'link-quality': {
+      ...link,
+      delayMs: amount,
+      jitterMs: amount,
+      loss: amount,
+      duplication: amount,
+      reordering: amount,
+    },
+    'link-clog': link,
+    'link-unclog': link,
+    'port-close': firewall,
+    'port-open': firewall,
+    'machine-create': {
+      ...machine,
+      address: text,
+      cpus: amount,
+      memoryBytes: amount,
+      engine,
+      reachable: v.optional(flag),
+    },
+    'machine-remove': machine,
+    'container-crash': { ...machine, container: text, exitCode: whole(0, 255) },
+  };
+
+const host = v.looseObject({
+  name: v.pipe(text, v.nonEmpty()),
+  address: v.pipe(text, v.ipv4()),
+  cpus: v.optional(v.pipe(finite, v.gtValue(0))),
+  memoryBytes: v.optional(whole(1)),
+  availability: v.optional(v.picklist(['active', 'pause', 'drain'])),
+  labels: v.optional(texts),
+});
+
+const service = v.looseObject({
+  name: text,
+  image: text,
+  replicas: v.optional(whole(0, 50_000)),
+  mode: v.optional(v.picklist(['replicated', 'global'])),
+  publish: v.optional(v.array(v.looseObject({ published: port, target: port }))),
+});
+
+const start: v.GenericSchema<unknown, Start> = v.pipe(
+  v.looseObject({
+    name: text,
+    title: text,
+    seed: whole(Number.MIN_SAFE_INTEGER),
+    profile: v.picklist(['docker', 'paper']),
+    hosts: v.pipe(v.array(host), v.nonEmpty()),
+    managers: whole(),
+    workers: whole(),
+    services: v.array(service),
+    requests: v.optional(v.array(v.looseObject({ method: v.literal('POST'), path: text, body: v.unknown() }))),
+    preVote: v.optional(flag),
+    watched: v.optional(v.never()),
+    files: v.optional(texts),
+  }),
+  v.check(({ hosts, managers, workers }) => managers + workers <= hosts.length, 'There are more nodes than hosts'),
+  v.check(
+    ({ hosts }) => new Set(hosts.flatMap(({ name, address }) => [name, address])).size === 2 * hosts.length,
+    'Two hosts have the same name or address',
+  ),
+);
+
+const comparedStart = v.looseObject({
+  start,
+  commands: v.optional(v.array(v.looseObject({ host: text, command: text }))),
+});
+
+/** Chooses a member of a union by a look at the value, so that an error names the wrong field. */
+function either(isFirst: (value: unknown) => boolean, first: v.GenericSchema, second: v.GenericSchema) {
+  return v.lazy((value) => (isFirst(value) ? first : second));
+}
+
+const isText = (value: unknown): boolean => typeof value === 'string';
+const only = (fields: v.ObjectEntries) => v.strictObject(fields);
+const timeout = v.pipe(finite, v.minValue(0), v.maxValue(86_400_000));
+
+const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
+  load: { start: either(isText, text, start), paused: v.optional(flag), clients: v.optional(flag) },
+  button: {
+    request: tagged('kind', {
+      command: { terminal: text, host: text, command: text, queue: text },
+      'add-node': { terminal: text, role: v.picklist(['manager', 'worker']), machine: v.optional(text) },
+    }),
+  },
+  run: { host: text, command: text, columns: v.optional(terminalSize) },
+  request: {
+    host: text,
+    request: v.looseObject({
+      method: v.picklist(['GET', 'HEAD', 'POST', 'PUT', 'DELETE']),
+      path: text,
+      query: v.optional(texts),
+      headers: v.optional(texts),
+    }),
+  },
+  fault: { fault: tagged('kind', FAULTS, v.object) },
+  browse: {
+    channel: whole(),
+    connect: v.looseObject({
+      kind: v.literal('connect'),
+      target: v.looseObject({ host: text, port, protocol: v.picklist(['tcp', 'udp', 'icmp']) }),
+      request: v.looseObject({
+        protocol: v.picklist(['http', 'text']),
+        method: text,
+        path: text,
+        host: text,
+        headers: texts,
+        body: text,
+      }),
+      timeoutMs: timeout,
+      hold: v.optional(flag),
+      firstAddressOnly: v.optional(flag),
+    }),
+  },
+  'load-start': {
+    order: v.looseObject({
+      targets: v.array(v.looseObject({ host: text, port })),
+      path: text,
+      perSecond: finite,
+      timeoutMs: timeout,
+      ambient: v.optional(v.literal(true)),
+    }),
+  },
+  'load-stop': { id: whole() },
+  editor: {
+    editor: whole(),
+    question: tagged('ask', {
+      save: { text, name: v.optional(text) },
+      check: { text, name: text },
+      complete: { text, name: text, at: whole() },
+    }),
+  },
+  snapshot: {},
+  advance: { seconds: v.pipe(v.number(), v.minValue(0)) },
+  step: {},
+  look: {
+    target: v.union([
+      v.picklist(['back', 'command', 'now']),
+      only({ at: finite }),
+      only({ event: whole() }),
+      only({ before: whole() }),
+    ]),
+  },
+  branch: { id: whole() },
+  compare: {
+    with: either(
+      (value) => v.is(v.object({ branch: v.unknown() }), value),
+      only({ branch: whole() }),
+      only({ left: comparedStart, right: comparedStart, settleSeconds: v.pipe(moment, v.maxValue(3600)) }),
+    ),
+  },
+  'compare-end': {},
+  'compare-both': { on: flag },
+  'stop-at': { conditions: v.array(text) },
+  events: { from: v.optional(finite), limit: v.optional(finite), object: v.optional(text) },
+  'make-fit': { task: text, machine: text },
+  share: { lens: text, marks: v.optional(marks) },
+  open: {
+    moment: v.union([only({ link: text }), only({ file: text }), only({ kept: v.array(text) }), only({ copy: text })]),
+    otherwise: v.optional(start),
+    clients: v.optional(flag),
+  },
+  keep: { view },
+  kept: { ask: v.union([text, v.record(text, text)]) },
+};
+
+const anyCall = tagged('call', CALLS);
+
+export type CheckedCall = { ok: true; call: PageCall } | { ok: false; message: string };
+
+/** The message names the first field that is wrong. */
+export function checkCall(value: unknown): CheckedCall {
+  const result = v.safeParse(anyCall, value, { abortEarly: true });
+  if (result.success) return { ok: true, call: result.output as PageCall };
+  const [issue] = result.issues;
+  return { ok: false, message: `${v.getDotPath(issue) ?? 'call'}: ${issue.message}` };
+}
