@@ -194,7 +194,16 @@ const folder = {
   plugins: underTest
     ? words()
     : [...words(), firstWorld, ariaLocales, react(), tailwindcss(), bootFirst, policy, offline],
-  worker: { format: 'es' as const, plugins: words },
+  worker: {
+    format: 'es' as const,
+    plugins: words,
+    // WebKit runs a worker's entry again when a lazy chunk imports it, so the code they share gets a chunk of its own.
+    rolldownOptions: {
+      output: {
+        codeSplitting: { groups: [{ name: 'engine', tags: ['$initial'], test: /^(?!.*\/worker\/worker\.ts$)/ }] },
+      },
+    },
+  },
   build: {
     outDir: language ? `dist/${language}` : 'dist',
     target: 'es2023',
