@@ -129,6 +129,42 @@ test('a video records the view while the page stays usable', async ({ swarm }) =
   await expect(page.getByRole('complementary', { name: 'Video recording' })).toBeHidden();
 });
 
+test("a browser without WebM records MP4, and an earlier recording's time limit does not end it", async ({ swarm }) => {
+  const { page } = swarm;
+  await page.addInitScript(() => {
+    // Not every Chromium has an MP4 encoder, so this recorder only pretends to write one.
+    window.MediaRecorder = class extends MediaRecorder {
+      static isTypeSupported = (type: string) => type === 'video/mp4';
+      constructor(stream: MediaStream, { mimeType }: MediaRecorderOptions = {}) {
+        if (mimeType !== 'video/mp4') throw new Error(`${mimeType} is not supported`);
+        super(stream);
+      }
+    };
+  });
+  await page.clock.install();
+  await swarm.open();
+  const stop = page.getByRole('button', { name: 'Stop and save' });
+  const record = async () => {
+    await page.getByRole('button', { name: 'Share this moment' }).click();
+    await page.getByRole('button', { name: 'Record a video' }).click();
+    await expect(page.getByRole('dialog')).toBeHidden();
+  };
+  await record();
+  await page.clock.fastForward(60_000);
+  const first = page.waitForEvent('download');
+  await stop.click();
+  expect((await first).suggestedFilename()).toMatch(/\.mp4$/);
+
+  await record();
+  await page.clock.fastForward(61_000);
+  await swarm.advance(1);
+  await expect(stop).toBeVisible();
+  const second = page.waitForEvent('download');
+  await page.clock.fastForward(60_000);
+  await second;
+  await expect(stop).toBeHidden();
+});
+
 test('the dialog opens together with its link, so that no button moves under the pointer', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();

@@ -45,7 +45,7 @@ export function Exports() {
     }
   };
   const record = async () => {
-    await startRecording(`${name}.webm`);
+    await startRecording(name);
     usePanels.getState().set({ dialog: null });
   };
   const saveCast = () => downloadText(`${name}-${host}.cast`, terminalCast(host), 'application/x-asciicast');

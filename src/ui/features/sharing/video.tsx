@@ -1,4 +1,4 @@
-/** Records the view as a WebM video while the user goes on working. A bar over the page stops the recording. */
+/** Records the view as a video while the user goes on working. A bar over the page stops the recording. */
 import { t } from '@lingui/core/macro';
 import { Square } from 'lucide-react';
 import { createRoot } from 'react-dom/client';
@@ -12,17 +12,24 @@ const MIN_FRAME_MS = 33;
 
 let isRecording = false;
 
-export const canRecord = (): boolean =>
-  !isRecording && 'MediaRecorder' in window && MediaRecorder.isTypeSupported('video/webm');
+/** The first container that this browser can record; it is also the file's extension. Older Safaris have only MP4. */
+const supportedFormat = (): string | undefined =>
+  'MediaRecorder' in window
+    ? ['webm', 'mp4'].find((format) => MediaRecorder.isTypeSupported(`video/${format}`))
+    : undefined;
+
+export const canRecord = (): boolean => !isRecording && supportedFormat() !== undefined;
 
 /** Resolves once the recording runs. The file is downloaded when it is stopped, or after two minutes. */
-export async function startRecording(fileName: string): Promise<void> {
+export async function startRecording(baseName: string): Promise<void> {
+  const format = supportedFormat();
+  const mimeType = `video/${format}`;
   const camera = await openViewCamera();
   const first = await camera.capture();
   const canvas = document.createElement('canvas');
   [canvas.width, canvas.height] = [first.width, first.height];
   const ctx = canvas.getContext('2d')!;
-  const recorder = new MediaRecorder(canvas.captureStream(30), { mimeType: 'video/webm' });
+  const recorder = new MediaRecorder(canvas.captureStream(30), { mimeType });
   const chunks: Blob[] = [];
   const container = document.body.appendChild(document.createElement('div'));
   const root = createRoot(container);
@@ -34,7 +41,7 @@ export async function startRecording(fileName: string): Promise<void> {
     isRecording = false;
     root.unmount();
     container.remove();
-    downloadBlob(fileName, new Blob(chunks, { type: 'video/webm' }));
+    downloadBlob(`${baseName}.${format}`, new Blob(chunks, { type: mimeType }));
   };
   const record = async () => {
     for (let frame = first; recorder.state !== 'inactive'; ) {
