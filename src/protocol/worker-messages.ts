@@ -212,6 +212,11 @@ export interface BesideMessage {
   type: 'beside';
 }
 
+/** Page to worker: asks for a sign of life. The worker sends the same message back, and no session sees it. */
+export interface PingMessage {
+  type: 'ping';
+}
+
 /** How far a world is that is being made. */
 export interface OpeningWorld {
   /** From a start, which has to be formed; from a session that was shared, or from this browser's own, which are played again. */

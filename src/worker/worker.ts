@@ -3,7 +3,7 @@
  */
 import type { Checkpoint } from '../engine/checkpoint.ts';
 import { Cluster } from '../engine/cluster.ts';
-import type { BesideMessage, PageMessage } from '../protocol/worker-messages.ts';
+import type { BesideMessage, PageMessage, PingMessage } from '../protocol/worker-messages.ts';
 import { startNamed } from '../scenarios/starts.ts';
 import { createMessageTurn } from './message-turn.ts';
 import { retrying } from './retrying.ts';
@@ -37,7 +37,8 @@ let hasPrompt = false;
 
 let hasDrawn = false;
 
-self.onmessage = (event: MessageEvent<PageMessage | BesideMessage>) => {
+self.onmessage = (event: MessageEvent<PageMessage | BesideMessage | PingMessage>) => {
+  if (event.data.type === 'ping') return self.postMessage(event.data);
   if (event.data.type === 'drawn' && !hasDrawn) {
     hasDrawn = true;
     // While the page makes its first terminal. What does not come now is asked for again when a command is typed.

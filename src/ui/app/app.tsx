@@ -25,6 +25,7 @@ import {
   ShareDialog,
   StartsDialog,
   Tour,
+  watchWorker,
 } from './lazy-parts.ts';
 import { Phone } from './phone.tsx';
 
@@ -34,13 +35,19 @@ const Projector = part(async () => ({ default: (await import('./projector.tsx'))
 /** Null unless the page is embedded in another one. */
 const embedded = embeddedIn(location.search);
 
+/** A first picture that takes this long may be waiting for a worker that never answers. */
+const LATE_PICTURE_MS = 5000;
+
 export function App() {
   const isNarrow = useMedia('(max-width: 720px)');
   const projector = usePanels((state) => state.projector);
   const hasPicture = useAfterFirstPicture();
   useEffect(listenToKeys, []);
   useEffect(() => {
-    if (!hasPicture) return;
+    if (!hasPicture) {
+      const timer = setTimeout(watchWorker, LATE_PICTURE_MS);
+      return () => clearTimeout(timer);
+    }
     // A served cluster lives in its server, and an embedded page saves nothing.
     const autosave = servedSession() === null && embedded === null;
     // A part that cannot be loaded now is requested again when it is needed, and reports the failure then.

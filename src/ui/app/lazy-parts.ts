@@ -47,12 +47,17 @@ export const Presenter = part(loaders.presenter);
 export const Tour = part(loaders.tour);
 export const CastPlayer = part(() => import('../features/sharing/cast-player.tsx'));
 
+/** From now on the page reports a worker that does not answer. */
+export const watchWorker = (): Promise<void> =>
+  retrying(() => import('./silent-worker.tsx')).then(({ reportSilentWorker }) => reportSilentWorker());
+
 /** Loads the remaining code, the most urgent first, and starts the background services. */
 export async function loadRemainingParts({ autosave }: { autosave: boolean }): Promise<void> {
   // Menus and the inspector are one click away from the first screen.
   await Promise.all(
     [terminalModules, loadOverlays, loaders.sidePanel, loaders.menu].map((load) => retrying<unknown>(load)),
   );
+  await watchWorker();
   await retrying(() => import('../state/pulse.ts')).then(({ startPulse }) => startPulse());
   await retrying(() => import('../features/sharing/cast.ts')).then(({ startCasts }) => startCasts());
   if (autosave) await retrying(() => import('./autosave.ts')).then(({ startKeeping }) => startKeeping());

@@ -63,6 +63,11 @@ export function hasOwnWorker(): boolean {
   return link instanceof Worker;
 }
 
+/** The worker that runs the cluster; null for a served or watched one. */
+export function ownWorker(): Worker | null {
+  return link instanceof Worker ? link : null;
+}
+
 /** Whoever is at the other end of this port is shown what stands beside the world. */
 export function openBeside(port: MessagePort): void {
   if (!(link instanceof Worker)) throw new Error('a served cluster stands alone');

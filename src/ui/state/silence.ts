@@ -1,0 +1,46 @@
+/** Notices that a worker has stopped answering. */
+import type { PingMessage } from '../../protocol/worker-messages.ts';
+
+export const CHECK_MS = 5000;
+export const UNANSWERED_PINGS = 6;
+
+/** The part of a worker that the watch uses. */
+export interface WatchedWorker {
+  postMessage(message: PingMessage): void;
+  addEventListener(type: 'message', listener: () => void): void;
+}
+
+/**
+ * Calls `report` when the worker falls silent and when it answers again. Any message is a sign of life, so only a quiet worker is pinged.
+ * It counts pings instead of elapsed time: a page that was blocked or asleep has not given the worker a chance to answer. A hidden page
+ * counts nothing, because browsers may suspend its worker.
+ */
+export function watchSilence(
+  worker: WatchedWorker,
+  isHidden: () => boolean,
+  report: (isSilent: boolean) => void,
+): void {
+  let wasHeard = false;
+  let unanswered = 0;
+  let isSilent = false;
+  worker.addEventListener('message', () => {
+    wasHeard = true;
+    unanswered = 0;
+    if (!isSilent) return;
+    isSilent = false;
+    report(false);
+  });
+  setInterval(() => {
+    if (isSilent) return;
+    if (wasHeard || isHidden()) {
+      wasHeard = false;
+      unanswered = 0;
+    } else if (unanswered < UNANSWERED_PINGS) {
+      unanswered += 1;
+      worker.postMessage({ type: 'ping' });
+    } else {
+      isSilent = true;
+      report(true);
+    }
+  }, CHECK_MS);
+}
