@@ -1,0 +1,85 @@
+/** What every supported browser must do: the main job by mouse and keyboard, a reload and a shared link. */
+import { deepStrictEqual } from 'node:assert';
+import { type Browser, until } from './browser.ts';
+
+const ENTER = '\uE007';
+
+const button = (name: string): string =>
+  `[...document.querySelectorAll('button')].find((button) => button.textContent.trim() === ${JSON.stringify(name)})`;
+
+const TERMINAL = `[...document.querySelectorAll('.xterm')].find((terminal) => terminal.checkVisibility({ visibilityProperty: true }))`;
+
+const CLUSTER = `swarmscope.snapshot().then(({ quorum, nodes, tasks }) => ({
+  leader: quorum.leader,
+  nodes: nodes.map(({ machine, state }) => [machine, state]),
+  tasks: tasks.map(({ id, machine, state }) => [id, machine, state]),
+}))`;
+
+const MOMENT = 'swarmscope.share().then(({ address, hash }) => ({ address, hash }))';
+
+/** Throws at the first step that fails, and calls `passed` after each other one. */
+export async function checkMainJob(
+  browser: Browser,
+  address: string,
+  passed: (step: string) => Promise<void>,
+): Promise<void> {
+  const shows = (element: string, text: RegExp): Promise<boolean> =>
+    until(String(text), async () =>
+      text.test((await browser.evaluate<string>(`${element}.innerText`)).replaceAll('\u00a0', ' ')),
+    );
+  const ready = (): Promise<boolean> =>
+    until('the first picture', () => browser.evaluate<boolean>('swarmscope.ready.then(() => true)'));
+
+  await browser.open(address);
+  await ready();
+  await shows(TERMINAL, /docker@node1/);
+  await passed('start');
+
+  await click(browser, button('Kill the leader'));
+  await shows('document.body', /was elected leader after \d+ s\. node1 was marked Down/);
+  await passed('recap');
+
+  await click(browser, TERMINAL);
+  await type(browser, `docker node ls${ENTER}`);
+  await shows(TERMINAL, /node1 +Down +Active +Unreachable/);
+  await passed('command');
+
+  await browser.evaluate('swarmscope.time.pause()');
+  const cluster = await browser.evaluate(CLUSTER);
+  const moment = await browser.evaluate<{ address: string; hash: string }>(MOMENT);
+  await browser.reload();
+  await shows('document.body', /Restored your last cluster/);
+  deepStrictEqual(await browser.evaluate(CLUSTER), cluster);
+  await passed('reload');
+
+  // Without the autosave, only the link can bring the cluster back.
+  await browser.open(`${address}favicon.svg`);
+  await browser.evaluate('[sessionStorage.clear(), localStorage.clear()]');
+  await browser.open(moment.address);
+  await ready();
+  deepStrictEqual(await browser.evaluate(CLUSTER), cluster);
+  deepStrictEqual(await browser.evaluate(`${MOMENT}.then(({ hash }) => hash)`), moment.hash);
+  await passed('link');
+}
+
+async function click(browser: Browser, element: string): Promise<void> {
+  const box = await until(element, () =>
+    browser.evaluate<{ x: number; y: number; width: number; height: number } | null>(
+      `${element}?.getBoundingClientRect().toJSON()`,
+    ),
+  );
+  const actions = [
+    { type: 'pointerMove', x: Math.round(box.x + box.width / 2), y: Math.round(box.y + box.height / 2) },
+    { type: 'pointerDown', button: 0 },
+    { type: 'pointerUp', button: 0 },
+  ];
+  await browser.perform({ type: 'pointer', id: 'mouse', parameters: { pointerType: 'mouse' }, actions });
+}
+
+function type(browser: Browser, text: string): Promise<void> {
+  const actions = [...text].flatMap((value) => [
+    { type: 'keyDown', value },
+    { type: 'keyUp', value },
+  ]);
+  return browser.perform({ type: 'key', id: 'keyboard', actions });
+}
