@@ -74,15 +74,16 @@ const offline: Plugin = {
     order: 'post',
     handler(_, bundle) {
       const built = Object.keys(bundle).filter((name) => name !== 'index.html');
-      const files = ['./', './favicon.svg', './manifest.webmanifest', ...built.map((name) => `./${name}`)];
+      const copied = ['favicon.svg', 'manifest.webmanifest'];
+      const files = ['./', ...[...copied, ...built].map((name) => `./${name}`)];
       const page = bundle['index.html'];
-      const version = createHash('sha256')
-        .update(files.join() + (page?.type === 'asset' ? page.source : ''))
-        .digest('hex')
-        .slice(0, 16);
-      const source = readFileSync('src/ui/features/sharing/offline/service-worker.js', 'utf8')
+      const template = readFileSync('src/ui/features/sharing/offline/service-worker.js', 'utf8');
+      // The names of built files contain their hashes; everything else counts by its content.
+      const hash = createHash('sha256').update(files.join() + template + (page?.type === 'asset' ? page.source : ''));
+      for (const name of copied) hash.update(readFileSync(join('public', name)));
+      const source = template
         .replace("['FILES']", JSON.stringify(files))
-        .replace('VERSION', version);
+        .replace("'VERSION'", `'${hash.digest('hex').slice(0, 16)}'`);
       this.emitFile({ type: 'asset', fileName: 'sw.js', source });
     },
   },

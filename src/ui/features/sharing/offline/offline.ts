@@ -6,14 +6,15 @@ export async function startOffline(): Promise<void> {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator) || !location.protocol.startsWith('http')) return;
   const registration = await navigator.serviceWorker.register('./sw.js');
   const announce = (): void => {
-    // The first installation is not an update.
-    if (registration.waiting && navigator.serviceWorker.controller)
-      usePanels.getState().set({ kept: { is: 'new version' } });
+    // The first installation is not an update. The controller cannot tell: it may be the worker of the English page, a folder above.
+    if (registration.waiting && registration.active) usePanels.getState().set({ kept: { is: 'new version' } });
   };
+  const followInstallation = (): void => registration.installing?.addEventListener('statechange', announce);
   announce();
-  registration.addEventListener('updatefound', () => {
-    registration.installing?.addEventListener('statechange', announce);
-  });
+  followInstallation();
+  registration.addEventListener('updatefound', followInstallation);
+  // Tells the worker which release this tab runs, so that it can delete those that no tab needs.
+  registration.active?.postMessage({ running: import.meta.url });
 }
 
 /** Activates the new version and reloads; the autosaved cluster continues in it. */

@@ -1,38 +1,69 @@
 /**
- * Serves the page when there is no network: the whole build is fetched once and kept. A new version is fetched beside the old one and
- * takes its place when the page says so. `FILES` and `VERSION` are put in when the page is built (`vite.config.ts`).
+ * Serves the page offline. Each release is fetched whole into a cache of its own, and takes over when a tab asks for it. Other tabs still
+ * run the old release then, so its cache stays until they are gone. The build fills in the two placeholders (`vite.config.ts`).
  */
 const version = 'VERSION';
 const files = ['FILES'];
-/** Pages in other languages lie in folders below, and keep their own. */
-const kind = `swarmscope-${new URL(self.registration.scope).pathname}`;
-const store = `${kind}-${version}`;
 
-self.addEventListener('install', (event) => {
-  event.waitUntil(caches.open(store).then((cache) => cache.addAll(files)));
-});
+const scope = new URL(self.registration.scope);
+/** Other languages are in folders below this one, with their own workers and caches. */
+const prefix = `swarmscope-${scope.pathname}-`;
+const current = `${prefix}${version}`;
 
-self.addEventListener('activate', (event) => {
-  const isOld = (name) => name.startsWith(`${kind}-`) && name !== store;
-  event.waitUntil(caches.keys().then((names) => Promise.all(names.filter(isOld).map((name) => caches.delete(name)))));
-});
+/** These files have a hash of their content in their name. */
+const isAsset = (file) => file.startsWith('./assets/');
+
+async function install() {
+  // The HTTP cache may still hold the previous release's page.
+  const page = await fetch('./', { cache: 'reload' });
+  if (!page.ok) throw new Error(`The page could not be fetched (status ${page.status}).`);
+  // So may a CDN, or a host in the middle of a deployment. The browser tries again at the next visit.
+  const needed = (await page.clone().text()).match(/\.\/assets\/[\w.-]+/g) ?? [];
+  if (!needed.every((file) => files.includes(file))) throw new Error('The page belongs to another release.');
+  const cache = await caches.open(current);
+  const others = files.filter((file) => file !== './');
+  await cache.addAll(others.map((file) => new Request(file, { cache: isAsset(file) ? 'no-cache' : 'reload' })));
+  await cache.put('./', page);
+}
+
+async function otherCaches() {
+  const isOwn = (name) => name.startsWith(prefix) && !name.slice(prefix.length).includes('/');
+  return (await caches.keys()).filter((name) => isOwn(name) && name !== current);
+}
+
+/** Deletes the other releases unless a tab may need them. `upToDate` is the id of a tab that is known to run this one. */
+async function deleteUnused(upToDate) {
+  const [tabs, names] = await Promise.all([self.clients.matchAll(), otherCaches()]);
+  const { installing, waiting } = self.registration;
+  if (installing || waiting || tabs.some(({ id }) => id !== upToDate)) return;
+  await Promise.all(names.map((name) => caches.delete(name)));
+}
+
+async function respond(request, file) {
+  for (const cacheName of files.includes(file) ? [current] : await otherCaches()) {
+    const cached = await caches.match(file, { cacheName });
+    if (cached) return cached;
+  }
+  return fetch(request);
+}
+
+self.addEventListener('install', (event) => event.waitUntil(install()));
+
+// The tab of the first visit is claimed because it, too, needs its files after the host has replaced them.
+self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim().then(() => deleteUnused(null))));
 
 self.addEventListener('message', (event) => {
+  // Pages of earlier releases send this message too, so its text must not change.
   if (event.data === 'take over') self.skipWaiting();
+  else if (files.some((file) => new URL(file, scope).href === event.data?.running))
+    event.waitUntil(deleteUnused(event.source.id));
 });
 
 self.addEventListener('fetch', (event) => {
   const { request } = event;
   const url = new URL(request.url);
-  const scope = new URL(self.registration.scope);
   if (request.method !== 'GET' || url.origin !== scope.origin || !url.pathname.startsWith(scope.pathname)) return;
   const name = url.pathname.slice(scope.pathname.length);
-  const wanted = name === '' || name === 'index.html' ? './' : `./${name}`;
-  if (!files.includes(wanted)) return;
-  event.respondWith(
-    caches
-      .open(store)
-      .then((cache) => cache.match(wanted))
-      .then((kept) => kept ?? fetch(request)),
-  );
+  const file = name === 'index.html' ? './' : `./${name}`;
+  if (files.includes(file) || isAsset(file)) event.respondWith(respond(request, file));
 });

@@ -1,0 +1,124 @@
+/** A new release arrives on a static host while tabs are open and the old files are still fresh in the HTTP cache. */
+import { join } from 'node:path';
+import { expect, type Page } from '@playwright/test';
+import {
+  type Release,
+  readRelease,
+  renamed,
+  type StaticHost,
+  startStaticHost,
+  withFirstWorker,
+} from './static-host.ts';
+import { SwarmPage, test } from './swarm-page.ts';
+
+test.use({ serviceWorkers: 'allow' });
+
+const built = () => readRelease(join(import.meta.dirname, '../dist'));
+
+let host: StaticHost;
+test.beforeEach(async () => {
+  host = await startStaticHost();
+});
+test.afterEach(() => host.close());
+
+/** Opens the page and waits until the service worker of its own folder is active. */
+async function install(swarm: SwarmPage, address: string): Promise<void> {
+  await swarm.open(address);
+  const state = (): Promise<string | undefined> =>
+    swarm.page.evaluate(async (scope) => {
+      const registrations = await navigator.serviceWorker.getRegistrations();
+      return registrations.find((one) => one.scope === scope)?.active?.state;
+    }, address);
+  await expect.poll(state, { timeout: 90_000 }).toBe('activated');
+}
+
+/** Looks for an update, as the browser does after a navigation, and gives the state in which its installation ends. */
+function update(page: Page): Promise<string | undefined> {
+  return page.evaluate(async () => {
+    const registration = await navigator.serviceWorker.ready;
+    await registration.update();
+    const worker = registration.installing ?? registration.waiting;
+    if (worker?.state === 'installing') await new Promise((resolve) => worker.addEventListener('statechange', resolve));
+    return worker?.state;
+  });
+}
+
+async function accept(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Reload' }).click({ timeout: 90_000 });
+  await expect(page.locator('html')).toHaveAttribute('data-release', 'next');
+  await page.waitForFunction(() => 'swarmscope' in window);
+  await page.evaluate(() => window.swarmscope.ready);
+}
+
+/** Removes all files from the host and the HTTP cache, except the service workers, which the browser checks whenever it likes. */
+async function removeFiles(page: Page, release: Release): Promise<void> {
+  host.deploy(new Map([...release].filter(([path]) => path.endsWith('sw.js'))));
+  await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
+}
+
+const cacheNames = (page: Page): Promise<string[]> => page.evaluate(() => caches.keys());
+
+for (const [from, prepare] of [
+  ['this release', built],
+  ['the first release', () => withFirstWorker(built())],
+] as const)
+  test(`one tab accepts an update from ${from}, and the other keeps working`, async ({ swarm, context }) => {
+    const { page } = swarm;
+    const old = prepare();
+    host.deploy(old);
+    await install(swarm, host.address);
+    await swarm.run('node1', 'docker service create -q -d --name api nginx:1.26');
+    const other = new SwarmPage(await context.newPage());
+    await other.open(`${host.address}?start=1+2`);
+    const [oldCache] = await cacheNames(page);
+
+    const next = renamed(built(), 'next');
+    host.deploy(next);
+    await expect.poll(() => update(page), { timeout: 90_000 }).toBe('installed');
+    await expect(other.page.getByRole('button', { name: 'Reload' })).toBeVisible({ timeout: 90_000 });
+    await accept(page);
+    expect((await swarm.snapshot()).services.map(({ name }) => name)).toContain('api');
+
+    await removeFiles(page, next);
+    const scripts = [...old.keys()].filter((path) => /^assets\/.*\.js$/.test(path));
+    const missing = await other.page.evaluate(async (paths) => {
+      const responses = await Promise.all(paths.map((path) => fetch(path, { cache: 'no-store' })));
+      await Promise.all(responses.map((response) => response.arrayBuffer()));
+      return responses.filter(({ ok }) => !ok).map(({ url }) => url);
+    }, scripts);
+    expect(missing).toEqual([]);
+    expect((await other.run('node1', 'docker node ls -q | wc -l')).screen).toBe('3');
+    await accept(other.page);
+    expect(other.complaints).toEqual([]);
+
+    await other.page.close();
+    await swarm.open(host.address);
+    await expect.poll(() => cacheNames(page), { timeout: 90_000 }).not.toContain(oldCache);
+    expect(await cacheNames(page)).toEqual([expect.stringMatching(/-[0-9a-f]{16}next$/)]);
+  });
+
+test('a half-deployed release is not installed, and an update leaves the German page alone', async ({
+  swarm,
+  context,
+}) => {
+  const { page } = swarm;
+  const old = built();
+  const next = new Map([...renamed(old, 'next'), ...[...old].filter(([path]) => path.startsWith('de/'))]);
+  host.deploy(old);
+  await install(swarm, host.address);
+  const german = new SwarmPage(await context.newPage());
+  await install(german, `${host.address}de/`);
+  await expect(german.page.getByRole('complementary').getByRole('button', { name: 'Neu laden' })).toHaveCount(0);
+
+  host.deploy(new Map([...next, ['index.html', old.get('index.html')!]]));
+  expect(await update(page)).not.toBe('installed');
+  host.deploy(next);
+  await expect.poll(() => update(page), { timeout: 90_000 }).toBe('installed');
+  await accept(page);
+  await expect.poll(() => cacheNames(page), { timeout: 90_000 }).toHaveLength(2);
+
+  await removeFiles(page, next);
+  await german.open(`${host.address}de/`);
+  await expect(german.page.locator('html')).toHaveAttribute('lang', 'de');
+  expect(german.complaints).toEqual([]);
+});
