@@ -1,5 +1,5 @@
 // `npm test`: installs what is missing, finds a Chromium, and runs types, lint, unit tests with transcripts and simulations,
-// and the browser tests. Ends with `N passed, N failed` over all of them.
+// and the browser tests in Chromium, Firefox and WebKit. Ends with `N passed, N failed` over all of them.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -16,6 +16,8 @@ let passed = 0;
 let failed = 0;
 /** What has failed, by name: said again at the very end, where one looks first. */
 const failures = [];
+/** Browsers that are not installed. */
+const skipped = [];
 
 /** Runs a command; returns whether it ended well. */
 function run(title, command, args, env = {}) {
@@ -100,6 +102,20 @@ runner(
   }),
 );
 
+const others = join(reports, 'other-browsers.json');
+runner(
+  'Firefox and WebKit',
+  'src/tooling/run.mjs',
+  ['src/testing/browsers/main.ts'],
+  { SWARMSCOPE_REPORT: others },
+  others,
+  (report) => {
+    skipped.push(...report.skipped);
+    return { good: report.passed.length, bad: report.failed };
+  },
+);
+
+for (const name of skipped) console.log(`skipped: ${name}`);
 for (const name of failures) console.log(`failed: ${name}`);
 console.log(`\n${passed} passed, ${failed} failed`);
 process.exit(failed === 0 ? 0 : 1);

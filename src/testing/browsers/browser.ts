@@ -48,10 +48,10 @@ export async function freePort(): Promise<number> {
   return port;
 }
 
-/** Repeats an attempt until it gives something. After a minute it fails, with the last error as the cause. */
+/** Repeats an attempt until it gives something. After two minutes it fails, with the last error as the cause. */
 export async function until<Result>(what: string, attempt: () => Promise<Result | false | null>): Promise<Result> {
   let cause: unknown;
-  for (const end = Date.now() + 60_000; Date.now() < end; await setTimeout(200))
+  for (const end = Date.now() + 120_000; Date.now() < end; await setTimeout(200))
     try {
       const result = await attempt();
       if (result) return result;

@@ -1,5 +1,7 @@
 /** Drives a headless Firefox through WebDriver BiDi, which it speaks without a separate driver. */
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { WebSocket } from 'ws';
 import { type Browser, type Defer, findProgram, freePort, startProgram, until, VIEWPORT } from './browser.ts';
 
@@ -12,10 +14,14 @@ interface Reply {
 
 type Evaluation = { result: { value: string } } | { exceptionDetails: { text: string } };
 
+/** The page is on 127.0.0.1. Without name lookups, Firefox's background services reach nobody. */
+const PREFERENCES = 'user_pref("network.dns.disabled", true);\n';
+
 /** Null if Firefox is not installed. */
 export async function startFirefox(home: string, defer: Defer): Promise<Browser | null> {
   const path = findProgram('firefox-esr', 'firefox');
   if (!path) return null;
+  writeFileSync(join(home, 'user.js'), PREFERENCES);
   const port = await freePort();
   const args = ['--headless', '--no-remote', '--profile', home, `--remote-debugging-port=${port}`, 'about:blank'];
   startProgram(path, args, home, defer);

@@ -18,11 +18,7 @@ const CLUSTER = `swarmscope.snapshot().then(({ quorum, nodes, tasks }) => ({
 const MOMENT = 'swarmscope.share().then(({ address, hash }) => ({ address, hash }))';
 
 /** Throws at the first step that fails, and calls `passed` after each other one. */
-export async function checkMainJob(
-  browser: Browser,
-  address: string,
-  passed: (step: string) => Promise<void>,
-): Promise<void> {
+export async function checkMainJob(browser: Browser, address: string, passed: (step: string) => void): Promise<void> {
   const shows = (element: string, text: RegExp): Promise<boolean> =>
     until(String(text), async () =>
       text.test((await browser.evaluate<string>(`${element}.innerText`)).replaceAll('\u00a0', ' ')),
@@ -33,16 +29,16 @@ export async function checkMainJob(
   await browser.open(address);
   await ready();
   await shows(TERMINAL, /docker@node1/);
-  await passed('start');
+  passed('the page starts');
 
   await click(browser, button('Kill the leader'));
   await shows('document.body', /was elected leader after \d+ s\. node1 was marked Down/);
-  await passed('recap');
+  passed('killing the leader ends in a recap');
 
   await click(browser, TERMINAL);
   await type(browser, `docker node ls${ENTER}`);
   await shows(TERMINAL, /node1 +Down +Active +Unreachable/);
-  await passed('command');
+  passed('a typed command runs');
 
   await browser.evaluate('swarmscope.time.pause()');
   const cluster = await browser.evaluate(CLUSTER);
@@ -50,7 +46,7 @@ export async function checkMainJob(
   await browser.reload();
   await shows('document.body', /Restored your last cluster/);
   deepStrictEqual(await browser.evaluate(CLUSTER), cluster);
-  await passed('reload');
+  passed('a reload restores the cluster');
 
   // Without the autosave, only the link can bring the cluster back.
   await browser.open(`${address}favicon.svg`);
@@ -59,7 +55,7 @@ export async function checkMainJob(
   await ready();
   deepStrictEqual(await browser.evaluate(CLUSTER), cluster);
   deepStrictEqual(await browser.evaluate(`${MOMENT}.then(({ hash }) => hash)`), moment.hash);
-  await passed('link');
+  passed('a shared link opens the same moment');
 }
 
 async function click(browser: Browser, element: string): Promise<void> {

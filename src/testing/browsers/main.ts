@@ -13,6 +13,7 @@ const BROWSERS = [
   { name: 'webkit', start: startWebKit, packages: 'webkit2gtk-driver xvfb xauth' },
 ];
 const PICTURES = join('test-results', 'browsers');
+const LIMIT_MS = 300_000;
 
 const cleanUps: (() => unknown)[] = [];
 const defer = (step: () => unknown): void => void cleanUps.push(step);
@@ -21,24 +22,46 @@ async function cleanUp(): Promise<void> {
   while (cleanUps.length > 0) await cleanUps.pop()?.();
 }
 
+/** Written to the file that `SWARMSCOPE_REPORT` names, for the totals of `npm test`. */
+const report: Record<'passed' | 'failed' | 'skipped', string[]> = { passed: [], failed: [], skipped: [] };
+
+function note(outcome: keyof typeof report, text: string): void {
+  report[outcome].push(text);
+  console.log(`${outcome}: ${text}`);
+}
+
 async function check({ name, start, packages }: (typeof BROWSERS)[number]): Promise<void> {
   const home = mkdtempSync(join(tmpdir(), `swarmscope-${name}-`));
   defer(() => rmSync(home, { recursive: true, force: true, maxRetries: 10 }));
   const browser = await start(home, defer);
-  if (!browser) return console.log(`${name}: skipped, not installed (on Debian: apt-get install ${packages})`);
+  if (!browser) return note('skipped', `${name} is not installed (on Debian: apt-get install ${packages})`);
   const port = await freePort();
   const server = await preview({ configFile: false, preview: { host: '127.0.0.1', port, strictPort: true } });
   defer(() => server.close());
-  const record = async (step: string, outcome: string): Promise<void> => {
-    console.log(`${name} ${browser.version}: ${outcome}`);
-    writeFileSync(join(PICTURES, `${name}-${step}.png`), await browser.screenshot(), 'base64');
-  };
   try {
-    await checkMainJob(browser, `http://127.0.0.1:${port}/`, (step) => record(step, `${step} passed`));
+    await checkMainJob(browser, `http://127.0.0.1:${port}/`, (step) =>
+      note('passed', `${name} ${browser.version}: ${step}`),
+    );
+  } finally {
+    await browser.screenshot().then(
+      (picture) => writeFileSync(join(PICTURES, `${name}.png`), picture, 'base64'),
+      (error: unknown) => console.warn(`${name} gave no screenshot:`, error),
+    );
+  }
+}
+
+/** A browser that hangs in the middle of a command must not hold up `npm test`. */
+async function checkInTime(browser: (typeof BROWSERS)[number]): Promise<void> {
+  const timeout = new Promise<never>((_, reject) => {
+    const timer = setTimeout(() => reject(new Error(`Not finished after ${LIMIT_MS / 1000} s.`)), LIMIT_MS);
+    defer(() => clearTimeout(timer));
+  });
+  try {
+    await Promise.race([check(browser), timeout]);
   } catch (error) {
     console.error(error);
+    note('failed', `${browser.name}: ${String(error).split('\n')[0]}`);
     process.exitCode = 1;
-    await record('failure', `FAILED, see ${PICTURES}`);
   }
 }
 
@@ -54,5 +77,7 @@ if (!existsSync(join('dist', 'index.html'))) {
 // The browsers have process groups of their own, which Ctrl-C does not reach.
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => cleanUp().finally(() => process.exit(1)));
 mkdirSync(PICTURES, { recursive: true });
-for (const browser of BROWSERS)
-  if (wanted.length === 0 || wanted.includes(browser.name)) await check(browser).finally(cleanUp);
+// Both at once: most of the time goes into watching the failover at its normal speed.
+await Promise.all(BROWSERS.filter(({ name }) => wanted.length === 0 || wanted.includes(name)).map(checkInTime));
+await cleanUp();
+if (process.env.SWARMSCOPE_REPORT) writeFileSync(process.env.SWARMSCOPE_REPORT, JSON.stringify(report));
