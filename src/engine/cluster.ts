@@ -9,6 +9,7 @@ import type { ApiRequest, Peeked } from '../protocol/api.ts';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
 import type { Fault, FaultResult } from '../protocol/faults.ts';
 import type { CallOrigin, HostNetworkFacts, LoadOrder, NetworkCall, WorldReply } from '../protocol/network-call.ts';
+import type { Decisions, DirectoryEntry } from '../protocol/replay.ts';
 import type { MessageView, Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
 import { type Checkpoint, stateOf, takeCheckpoint } from './checkpoint.ts';
@@ -20,6 +21,7 @@ import {
   hostProcess,
   initialConnections,
 } from './connections.ts';
+import { directoryOf, idLocator } from './directory.ts';
 import { applyFault } from './faults.ts';
 import { formWorld, type OnFormed } from './form-world.ts';
 import { Hardware, type HardwareState, initialHardware } from './hardware/hardware.ts';
@@ -48,6 +50,8 @@ export interface ClusterState {
   connections: ConnectionsState;
   epochMs: number;
   nextRequest: number;
+  /** Ids of the newest requests that were answered with an error. */
+  rejected: number[];
   start: Start;
 }
 
@@ -68,6 +72,8 @@ const STEP_HORIZON: Micros = 10_000_000;
 
 /** Events kept for `takeEvents` between two calls; older ones are only in the trace. */
 const FRESH_EVENTS = 20_000;
+
+const REJECTED_KEPT = 2000;
 
 export class Cluster {
   readonly kernel: Kernel;
@@ -113,7 +119,7 @@ export class Cluster {
   }
 
   /** Hosts with power whose daemons answer, in no swarm. */
-  static blank(start: Start): Cluster {
+  static blank({ decisions, ...start }: Start): Cluster {
     const kernelState = initialKernel(start.seed);
     const state: ClusterState = {
       kernel: kernelState,
@@ -123,9 +129,11 @@ export class Cluster {
       connections: initialConnections(),
       epochMs: WORLD_EPOCH_MS,
       nextRequest: 1,
+      rejected: [],
       start,
     };
     const kernel = new Kernel(kernelState);
+    if (decisions) kernel.steer(decisions);
     for (const { name } of start.hosts) state.machines.push(initialMachine(name, start.profile, kernel));
     const registry = initialRegistry();
     for (const { runtime } of state.machines) runtime.registry = registry;
@@ -354,6 +362,34 @@ export class Cluster {
     machine.powerOn();
   }
 
+  // ---- saving and replay
+
+  /** The random decisions so far. */
+  decisions(): Decisions {
+    return this.kernel.decisions.all();
+  }
+
+  get isSteered(): boolean {
+    return this.kernel.decisions.isSteered;
+  }
+
+  /** Repeats the decisions of a saved run from now on; null ends that. */
+  steer(decisions: Decisions | null): void {
+    this.kernel.steer(decisions);
+  }
+
+  get rejectedRequests(): readonly number[] {
+    return this.state.rejected;
+  }
+
+  directory(host: string): DirectoryEntry[] {
+    return directoryOf(this.machines, host);
+  }
+
+  idLocator(): (id: string) => number | null {
+    return idLocator(this.state.kernel);
+  }
+
   // ---- what comes out
 
   get hasReplies(): boolean {
@@ -428,7 +464,10 @@ export class Cluster {
         return world.epochMs;
       },
       preVote: world.start.preVote ?? false,
-      reply: (id, response) => this.replies.push({ type: 'response', id, response }),
+      reply: (id, response) => {
+        if (response.status >= 400 && world.rejected.push(id) > REJECTED_KEPT) world.rejected.shift();
+        this.replies.push({ type: 'response', id, response });
+      },
       chunk: (id, chunk) => this.replies.push({ type: 'chunk', id, chunk }),
       end: (id, error) => this.replies.push({ type: 'end', id, error }),
     });

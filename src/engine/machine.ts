@@ -255,7 +255,7 @@ export class Machine {
 
   startDaemon(): void {
     this.state.daemon = 'starting';
-    const time = this.kernel.random('boot').between(BOOT_TIME.least, BOOT_TIME.most);
+    const time = this.kernel.random('boot', this.name).between(BOOT_TIME.least, BOOT_TIME.most);
     this.kernel.schedule(time, 'machine.booted', this.name, { machine: this.name });
   }
 
@@ -462,7 +462,7 @@ export class Machine {
       get epochMs(): number {
         return outlet.epochMs;
       },
-      random: (purpose: string): Random => kernel.random(purpose),
+      random: (purpose: string): Random => kernel.random(purpose, this.name),
       reply: (id, response) => outlet.reply(id, response),
       chunk: (id, chunk) => outlet.chunk(id, chunk),
       end: (id, error) => outlet.end(id, error),

@@ -115,13 +115,13 @@ export class SwarmNode {
   init(token: string, request: SwarmInit): void {
     if (this.state.identity) return this.forceNewCluster(token, request.advertiseAddress);
     if (this.isDiskFull) return this.host.swarmDone(token, { ok: false, status: 500, message: this.noSpaceText() });
-    const nodeId = swarmId(this.kernel.random('ids'));
+    const nodeId = swarmId(this.kernel.random('ids', this.machine));
     const raftId = swarmId(this.kernel.random('raft-ids'));
     const address = request.advertiseAddress;
     const managers = [{ nodeId, address }];
     this.state.localState = 'pending';
     this.state.pending = { kind: 'init', token };
-    const rootCa = newRootCertificate(this.kernel.random('certificates'), WORLD_EPOCH_MS + this.kernel.now / 1000);
+    const rootCa = newRootCertificate(this.kernel.random('certificates', 'root'), WORLD_EPOCH_MS + this.kernel.now / 1000);
     this.saveIdentity({
       nodeId,
       role: 'manager',
@@ -681,7 +681,7 @@ export class SwarmNode {
     const { pending, identity } = this.state;
     if (this.state.control === 'absent' && this.manager && this.manager.store.count('cluster') > 0) {
       this.state.control = 'starting';
-      const time = this.kernel.random('boot').between(CONTROL_START.least, CONTROL_START.most);
+      const time = this.kernel.random('boot', this.machine).between(CONTROL_START.least, CONTROL_START.most);
       this.kernel.schedule(time, 'swarm.control-ready', `${this.machine}/manager`, { machine: this.machine });
     }
     if (pending?.kind === 'init' && this.controlAvailable && this.manager?.isLeading && identity)

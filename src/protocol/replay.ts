@@ -54,3 +54,19 @@ export interface ReplayReport {
   match: 'exact' | 'same' | 'unverified' | 'different';
   differences: ReplayDifference[];
 }
+
+/** Decisions logged per topic. Later ones are not steered. */
+export const MAX_DECISIONS = 2000;
+
+/** Steering has to draw its way to a position, so positions are bounded. */
+export const MAX_DRAW_POSITION = 1_000_000;
+
+/** Something that a request can refer to by id. The `id` of a token is the whole join token, and its name is the role. */
+export interface DirectoryEntry {
+  kind: 'cluster' | 'token' | 'node' | 'service' | 'task' | 'network' | 'secret' | 'config' | 'container';
+  id: string;
+  name: string;
+  version?: number;
+  /** The host of a container. */
+  machine?: string;
+}

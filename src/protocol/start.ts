@@ -1,5 +1,7 @@
 /** How a world begins: data, so that a link or a test can carry it. */
 
+import type { Decisions } from './replay.ts';
+
 /** Constants of Raft and of the dispatcher: SwarmKit's own, or those of the Raft paper (elections of 150-300 ms). */
 export type TimingProfile = 'docker' | 'paper';
 
@@ -53,6 +55,8 @@ export interface Start {
    * are typed on. `allowWrite`: they may change the swarm.
    */
   watched?: { terminal: string; allowWrite: boolean };
+  /** Random decisions to repeat. A replay on a changed engine sets this. */
+  decisions?: Decisions;
   /** Files in the home of each host's shell, by name. */
   files?: Readonly<Record<string, string>>;
 }

@@ -39,6 +39,16 @@ export class FakeWorld implements World {
     this.#answers = answers;
   }
 
+  readonly isSteered = false;
+  readonly rejectedRequests = [];
+  decisions = () => ({});
+  directory = () => [];
+  idLocator = () => () => null;
+
+  steer(): void {
+    throw new Error('a scripted world has no decisions to steer');
+  }
+
   get nextEventAt(): Micros | null {
     return this.#pending[0]?.at ?? null;
   }

@@ -5,6 +5,7 @@ import type { ApiRequest, Peeked } from '../protocol/api.ts';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
 import type { Fault, FaultResult } from '../protocol/faults.ts';
 import type { CallOrigin, HostNetworkFacts, LoadOrder, NetworkCall, WorldReply } from '../protocol/network-call.ts';
+import type { Decisions, DirectoryEntry } from '../protocol/replay.ts';
 import type { MessageView, Snapshot } from '../protocol/snapshot.ts';
 
 export interface World {
@@ -49,6 +50,17 @@ export interface World {
   readonly executed: number;
   /** The newest event of the trace. */
   readonly lastEventId: EventId;
+  /** The random decisions so far. */
+  decisions(): Decisions;
+  /** Repeats the decisions of a saved run from now on; null ends that. */
+  steer(decisions: Decisions | null): void;
+  readonly isSteered: boolean;
+  /** Ids of the newest requests that were answered with an error. */
+  readonly rejectedRequests: readonly number[];
+  /** What a request to this host can refer to by id. */
+  directory(host: string): DirectoryEntry[];
+  /** Finds the position of an id in its random stream; null if no run with this seed makes it. */
+  idLocator(): (id: string) => number | null;
   /** All that it is, to be restored later (`SessionPlatform.restoreWorld`). */
   checkpoint(): WorldCheckpoint;
 }

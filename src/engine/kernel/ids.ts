@@ -1,8 +1,8 @@
 /** Identifiers as swarm and docker make them. Source: `swarmkit: identity/randomid.go`; container ids are 64 hex digits. */
 import type { Random } from './random.ts';
 
-const BASE36 = '0123456789abcdefghijklmnopqrstuvwxyz';
-const HEX = '0123456789abcdef';
+export const BASE36 = '0123456789abcdefghijklmnopqrstuvwxyz';
+export const HEX = '0123456789abcdef';
 
 /** 25 characters of base36: the id of a swarm object. */
 export function swarmId(random: Random): string {

@@ -9,8 +9,10 @@
  */
 import type { EventPayloads } from '../../protocol/event-payloads.ts';
 import type { EventId, EventKind, EventOf, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
+import type { Decisions } from '../../protocol/replay.ts';
+import { DecisionLog, type DecisionState, initialDecisions, lastPositions } from './decisions.ts';
 import { type EventQueue, earliestHeap, enqueue, type Life, type PendingEvent, popEvent } from './event-queue.ts';
-import { Random, type RandomState, seedStream } from './random.ts';
+import { drawn, Random, type RandomState, seedStream, streamAt } from './random.ts';
 import { foldExecuted, initialTrace, record, type TraceState } from './trace.ts';
 
 /** All that the kernel remembers: plain data. */
@@ -26,6 +28,7 @@ export interface KernelState {
   /** The present life of each owner that has scheduled something in it. */
   lives: Map<string, Life>;
   random: Record<string, RandomState>;
+  decisions: DecisionState;
   trace: TraceState;
   /** Groups whose clocks are not true. */
   rates: Map<string, GroupRate>;
@@ -50,6 +53,9 @@ interface FrozenGroup {
 /** What is done for an event of one kind. `data` is what was scheduled; the type is the scheduler's and handler's own agreement. */
 export type Handler<Data> = (data: Data) => void;
 
+/** Draws that one id takes at most. */
+const LONGEST_ID = 64;
+
 type Listener = (event: TraceEvent) => void;
 
 export function initialKernel(seed: number): KernelState {
@@ -63,6 +69,7 @@ export function initialKernel(seed: number): KernelState {
     lastCancelled: 0,
     lives: new Map(),
     random: {},
+    decisions: initialDecisions(),
     trace: initialTrace(),
     rates: new Map(),
     frozen: new Map(),
@@ -77,6 +84,7 @@ function groupOf(owner: string): string {
 
 export class Kernel {
   readonly state: KernelState;
+  readonly decisions: DecisionLog;
   /** The event that everything done right now is caused by. */
   cause: EventId = 0;
   /** Kind of the event that ran last: for those who look on. */
@@ -88,6 +96,7 @@ export class Kernel {
 
   constructor(state: KernelState) {
     this.state = state;
+    this.decisions = new DecisionLog(state.decisions);
   }
 
   /** Virtual time. */
@@ -198,8 +207,25 @@ export class Kernel {
     return true;
   }
 
-  /** The dice for one purpose. */
-  random(purpose: string): Random {
+  /**
+   * The random stream for one purpose. Name a `subject` if users can see the result: the draws that follow are then logged as one
+   * decision, and a steered run repeats them.
+   */
+  random(purpose: string, subject?: string): Random {
+    if (subject === undefined) return this.stream(purpose);
+    const position = this.decisions.expected(purpose, subject);
+    const stream = typeof position === 'number' ? streamAt(this.state.seed, purpose, position) : this.stream(purpose);
+    this.decisions.note(purpose, subject, drawn(stream.state));
+    return stream;
+  }
+
+  /** Repeats these decisions from now on; null ends that. Other draws come from beyond them, so that no id is made twice. */
+  steer(decisions: Decisions | null): void {
+    this.state.decisions.steering = decisions;
+    for (const [purpose, position] of lastPositions(decisions ?? {})) this.stream(purpose).skipTo(position + LONGEST_ID);
+  }
+
+  private stream(purpose: string): Random {
     let stream = this.streams.get(purpose);
     if (!stream) {
       const state = (this.state.random[purpose] ??= seedStream(this.state.seed, purpose));

@@ -5,8 +5,8 @@
  * leaves the dice of all others as they were.
  */
 
-/** Four 32-bit words; never all zero. */
-export type RandomState = [number, number, number, number];
+/** Four 32-bit words, never all zero, and the number of draws so far. */
+export type RandomState = [number, number, number, number, number];
 
 /** One stream of dice. It works on `state` in place, so a copy of the state is a copy of the stream. */
 export class Random {
@@ -27,7 +27,13 @@ export class Random {
     s[0] ^= s[3];
     s[2] ^= t;
     s[3] = rotateLeft(s[3], 11);
+    s[4]++;
     return result;
+  }
+
+  /** Discards draws up to this position. */
+  skipTo(position: number): void {
+    while (drawn(this.state) < position) this.next();
   }
 
   /** A number in [0, 1). */
@@ -62,7 +68,19 @@ export function seedStream(seed: number, name: string): RandomState {
     z = Math.imul(z ^ (z >>> 15), 0x735a2d97);
     return z ^ (z >>> 15);
   };
-  return [word(), word(), word(), word() | 1];
+  return [word(), word(), word(), word() | 1, 0];
+}
+
+/** The position of a stream: how many draws it has given. */
+export function drawn(state: RandomState): number {
+  return state[4];
+}
+
+/** A stream as it is after this many draws. */
+export function streamAt(seed: number, name: string, position: number): Random {
+  const stream = new Random(seedStream(seed, name));
+  stream.skipTo(position);
+  return stream;
 }
 
 function rotateLeft(x: number, k: number): number {

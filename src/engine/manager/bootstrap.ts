@@ -27,12 +27,12 @@ export interface BootstrapOptions {
 const META = { version: 0, createdAt: 0, updatedAt: 0 } as const;
 
 export function bootstrapCluster(transaction: Transaction, options: BootstrapOptions, kernel: Kernel): void {
-  const ids = kernel.random('ids');
-  const dice = kernel.random('certificates');
+  const newId = (subject: string): string => swarmId(kernel.random('ids', subject));
+  const dice = kernel.random('certificates', 'tokens');
   const { rootCa } = options;
   const cluster: Cluster = {
     kind: 'cluster',
-    id: swarmId(ids),
+    id: newId('swarm'),
     meta: META,
     spec: options.spec,
     joinTokens: { worker: newJoinToken(rootCa.digest, dice), manager: newJoinToken(rootCa.digest, dice) },
@@ -58,9 +58,9 @@ export function bootstrapCluster(transaction: Transaction, options: BootstrapOpt
     attachments: {},
   };
   transaction.create(node);
-  transaction.create(network(swarmId(ids), 'ingress', 'overlay', true));
-  transaction.create(network(swarmId(ids), 'bridge', 'bridge', false));
-  transaction.create(network(swarmId(ids), 'host', 'host', false));
+  transaction.create(network(newId('swarm'), 'ingress', 'overlay', true));
+  transaction.create(network(newId('swarm'), 'bridge', 'bridge', false));
+  transaction.create(network(newId('swarm'), 'host', 'host', false));
 }
 
 function network(id: string, name: string, driver: string, ingress: boolean): Network {

@@ -113,7 +113,7 @@ export class CaServer implements Subsystem<CaState> {
       };
     const role = roleOf(request.token, cluster);
     if (!role) return { ok: false, message: BAD_TOKEN, final: 'InvalidArgument' };
-    const id = this.context.newId();
+    const id = this.context.newId(`node ${request.hostname}`);
     const node: Node = {
       kind: 'node',
       id,

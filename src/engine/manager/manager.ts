@@ -727,8 +727,9 @@ export class Manager {
       schedule: (name: string, delay: Micros, kind: string, data?: unknown): number =>
         kernel.schedule(delay, 'manager.timer', leaderOwner, { machine, name, kind, data }),
       cancel: (handle) => kernel.cancel(handle),
-      random: (purpose: string): Random => kernel.random(purpose),
-      newId: () => swarmId(kernel.random('ids')),
+      random: (purpose: string, subject?: string): Random => kernel.random(purpose, subject),
+      newId: (subject?: string) => swarmId(kernel.random('ids', subject)),
+      decisions: kernel.decisions,
       emit: (kind, objects, facts, cause) => kernel.emit(kind, machine, objects, facts, cause),
       begin: (kind, objects, facts, cause) =>
         this.attribute(objects, kernel.begin(kind, machine, objects, facts, cause)),

@@ -15,6 +15,7 @@ import type { TimingProfile } from '../../protocol/start.ts';
 import { channel } from '../hardware/channel.ts';
 import { diskAppend, diskSet } from '../hardware/disk.ts';
 import type { Envelope, Hardware, MessageLabel } from '../hardware/hardware.ts';
+import { LEADER } from '../kernel/decisions.ts';
 import { extended } from '../kernel/extended.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
@@ -143,7 +144,7 @@ export class RaftNode {
         electionTicks: timing.electionTicks,
         heartbeatTicks: timing.heartbeatTicks,
         preVote: owner.preVote,
-        random: (n: number) => kernel.random(elections).int(n),
+        random: (n: number) => kernel.random(elections, String(state.raft.term)).int(n),
       }),
       state.raft,
     );
@@ -256,8 +257,19 @@ export class RaftNode {
       peer.refused = false;
     }
     if (parts !== undefined && !this.isComplete(message as InstallSnapshot, parts)) return;
+    if (this.isSteeredAway(message, envelope.from)) return;
     if (message.type === 'vote-request') this.checkCandidate(message, envelope.from);
     else this.step(message, envelope);
+  }
+
+  /**
+   * A steered replay loses the votes that would elect another manager than the saved run did. Raft tolerates lost messages. Requests
+   * are lost only just before the expected win, which leaves the votes of that term to the expected winner.
+   */
+  private isSteeredAway({ type }: Message, from: string): boolean {
+    const { decisions, now } = this.kernel;
+    if (type === 'vote-request') return decisions.expectsOtherLeader(from, now, this.tickLength);
+    return type === 'vote-reply' && decisions.expectsOtherLeader(this.machine, now);
   }
 
   /**
@@ -612,6 +624,7 @@ export class RaftNode {
       this.kernel.begin('raft.election.started', this.machine, objects, facts, why || this.kernel.cause);
     } else if (role === 'leader') {
       if (!this.state.grantedBy.includes(this.machine)) this.state.grantedBy = [this.machine];
+      this.kernel.decisions.note(LEADER, this.machine, Math.floor(this.kernel.now / 1000));
       this.kernel.begin('raft.leader', this.machine, objects, {
         term,
         votes: this.state.grantedBy,

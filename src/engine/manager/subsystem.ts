@@ -11,6 +11,7 @@
  */
 import type { EventPayloads } from '../../protocol/event-payloads.ts';
 import type { EventId, EventKind, Micros, ObjectRef } from '../../protocol/events.ts';
+import type { DecisionLog } from '../kernel/decisions.ts';
 import type { Random } from '../kernel/random.ts';
 import type { Store, StoreEvent, Transaction } from '../store/store.ts';
 
@@ -54,10 +55,11 @@ export interface LeaderContext {
   /** Calls `timer(kind, data)` of subsystem `name` after `delay`, unless leadership has ended. Returns a handle for `cancel`. */
   schedule(name: string, delay: Micros, kind: string, data?: unknown): number;
   cancel(handle: number): void;
-  /** Dice for a purpose (`scheduler.ties`, `ids` ...). */
-  random(purpose: string): Random;
-  /** A fresh id of 25 base36 characters. */
-  newId(): string;
+  /** Dice for a purpose (`scheduler.ties`, `ids` ...). For `subject`, see `Kernel.random`. */
+  random(purpose: string, subject?: string): Random;
+  /** A fresh id of 25 base36 characters. `subject` names the object, such as `service web`. */
+  newId(subject?: string): string;
+  readonly decisions: DecisionLog;
   /** Traces what a subsystem did; see `Kernel.emit` and `Kernel.begin`. */
   emit: Emit;
   begin: Emit;

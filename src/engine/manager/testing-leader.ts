@@ -269,6 +269,7 @@ export class TestLeader {
       schedule: (name, delay, kind, data) => kernel.schedule(delay, 'timer', 'leader', { name, kind, data }),
       cancel: (handle) => kernel.cancel(handle),
       random: (purpose) => kernel.random(purpose),
+      decisions: kernel.decisions,
       newId: () => swarmId(kernel.random('ids')),
       emit: (kind, objects, facts, cause) => kernel.emit(kind, 'test', objects, facts, cause),
       begin: (kind, objects, facts, cause) => kernel.begin(kind, 'test', objects, facts, cause),

@@ -62,7 +62,7 @@ export class ImageStore {
     }
     this.state.pulls[key] = [token];
     this.kernel.emit('image.pulling', this.machine, [`machine:${this.machine}`], { image: name });
-    const takes = this.kernel.random('runtime').between(PULL_TIME.least, PULL_TIME.most);
+    const takes = this.kernel.random('runtime', `${this.machine} pull`).between(PULL_TIME.least, PULL_TIME.most);
     const data = { machine: this.machine, name, reference: parsed };
     this.kernel.schedule(takes, 'runtime.pulled', this.machine, data);
   }

@@ -172,7 +172,7 @@ export class Runtime {
         );
       }
     }
-    const id = hexId(this.kernel.random('container-ids'));
+    const id = hexId(this.kernel.random('container-ids', subjectOf(config.name, taskId)));
     const container: Container = {
       id,
       config: {
@@ -698,7 +698,7 @@ export class Runtime {
   }
 
   private between(purpose: string, range: { least: Micros; most: Micros }): Micros {
-    return this.kernel.random(purpose).between(range.least, range.most);
+    return this.kernel.random(purpose, this.machine).between(range.least, range.most);
   }
 
   private schedule(delay: Micros, kind: string, data: Readonly<Record<string, unknown>>): void {
@@ -711,3 +711,8 @@ const BEGIN = 'begin/';
 const WIRE = 'wire/';
 
 const STOPPED = 'container was stopped while it started';
+
+/** Names a container in the decision log: `web.2` for a task's. */
+function subjectOf(name: string, taskId: string | null): string {
+  return taskId === null ? name : name.replace(`.${taskId}`, '');
+}

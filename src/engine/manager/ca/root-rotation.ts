@@ -56,7 +56,7 @@ export function reconcileRotation(transaction: Transaction, cluster: Cluster, le
 
 function finish(transaction: Transaction, cluster: Cluster, leader: LeaderContext): void {
   const rootCa = cluster.rootRotation!.to;
-  const dice = leader.random('tokens');
+  const dice = leader.random('tokens', 'rotation');
   leader.begin('ca.rotation.completed', [`cluster:${cluster.id}`], { digest: rootCa.digest });
   transaction.update({
     ...cluster,

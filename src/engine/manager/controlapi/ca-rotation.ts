@@ -34,7 +34,7 @@ export function validateCaConfig(cluster: Cluster, spec: ClusterSpec, leader: Le
 }
 
 function forced(spec: ClusterSpec, leader: LeaderContext): Root {
-  return rotationTo(newRootCertificate(leader.random('certificates'), unixMs(leader)), spec, leader);
+  return rotationTo(newRootCertificate(leader.random('certificates', 'rotation'), unixMs(leader)), spec, leader);
 }
 
 function rotationTo(to: RootCertificate, { forceRotate }: ClusterSpec, leader: LeaderContext): Root {

@@ -58,7 +58,7 @@ export function updateCluster({ tx, leader }: WriteContext, request: Update): Co
   });
   if (root.value.rootRotation && root.value.rootRotation !== cluster.rootRotation)
     leader.begin('ca.rotation.started', [`cluster:${cluster.id}`], { digest: root.value.rootRotation.to.digest });
-  const dice = leader.random('tokens');
+  const dice = leader.random('tokens', 'update');
   const { worker, manager } = cluster.joinTokens;
   const { digest } = cluster.rootCa;
   tx.update({

@@ -28,7 +28,7 @@ export function createNetwork({ tx, leader }: WriteContext, spec: NetworkSpec): 
   if (refusal) return refusal;
   const { name } = spec.annotations;
   if (tx.byName('network', name)) return refuse('Unknown', 'name conflicts with an existing object');
-  const id = leader.newId();
+  const id = leader.newId(`network ${name}`);
   leader.begin('network.created', [`network:${id}`], { name, driver: spec.driver });
   tx.create({
     kind: 'network',

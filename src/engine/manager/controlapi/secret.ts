@@ -55,7 +55,7 @@ export function createFile(
   if (refusal) return refusal;
   const { name } = spec.annotations;
   if (tx.byName(kind, name)) return refuse('AlreadyExists', `${kind} ${name} already exists`);
-  const id = leader.newId();
+  const id = leader.newId(`${kind} ${name}`);
   leader.begin(`${kind}.created`, [`${kind}:${id}`], { name });
   tx.create({ kind, id, meta: { version: 0, createdAt: 0, updatedAt: 0 }, spec } as FileObject);
   return { ok: true, value: { id } };

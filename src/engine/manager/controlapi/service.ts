@@ -71,7 +71,7 @@ export function createService({ tx, leader }: WriteContext, spec: ServiceSpec): 
   const { name } = spec.annotations;
   if (tx.byName('service', name))
     return refuse('AlreadyExists', `name conflicts with an existing object: service ${name} already exists`);
-  const id = leader.newId();
+  const id = leader.newId(`service ${name}`);
   leader.begin('service.created', [`service:${id}`], {
     name,
     mode: spec.mode.kind,

@@ -1,4 +1,5 @@
 /** A leader for tests of the control API: writes are committed at once, members and quorum are what the test says. */
+import { DecisionLog, initialDecisions } from '../../kernel/decisions.ts';
 import { swarmId } from '../../kernel/ids.ts';
 import { Random, seedStream } from '../../kernel/random.ts';
 import type { Node, NodeRole, ServiceSpec, Task } from '../../store/objects.ts';
@@ -39,6 +40,7 @@ export class TestLeader {
       schedule: () => 0,
       cancel: () => {},
       random: () => dice,
+      decisions: new DecisionLog(initialDecisions()),
       newId: () => swarmId(dice),
       emit: trace,
       begin: trace,

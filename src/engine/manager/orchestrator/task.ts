@@ -22,7 +22,7 @@ export function newTask(context: LeaderContext, service: Service, slot: number, 
   const { spec } = service;
   return {
     kind: 'task',
-    id: context.newId(),
+    id: context.newId(`${spec.annotations.name}.${slot || nodeId.slice(0, 4)}`),
     meta: { version: 0, createdAt: now, updatedAt: now },
     spec: spec.task,
     specVersion: service.specVersion,

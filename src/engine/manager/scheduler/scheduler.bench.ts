@@ -57,6 +57,7 @@ function contextFor(store: Store): LeaderContext {
     schedule: () => 0,
     cancel: () => {},
     random: (purpose) => kernel.random(purpose),
+    decisions: kernel.decisions,
     newId: () => swarmId(kernel.random('ids')),
     emit: (kind, objects, facts, cause) => kernel.emit(kind, 'bench', objects, facts, cause),
     begin: (kind, objects, facts, cause) => kernel.begin(kind, 'bench', objects, facts, cause),

@@ -7,6 +7,7 @@
  *
  * Remembered: who waits, and failures. Counts of nodes follow from the store and are built when first needed.
  */
+import { PLACEMENT } from '../../kernel/decisions.ts';
 import type { EventPayloads, RankedNode } from '../../../protocol/event-payloads.ts';
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
@@ -299,9 +300,23 @@ export class Scheduler implements Subsystem<SchedulerState> {
       return false;
     });
     const group: Group = { tasks: tasks.toReversed(), pipeline, candidates, refusals, level };
+    if (this.context.decisions.isSteered) this.repeatPlacements(transaction, group);
+    if (group.tasks.length === 0) return;
     if (alone) this.placeOne(transaction, group, tree.nodes);
-    else spread(tree, tasks.length, (leaf, count) => this.placeOnLeaf(transaction, group, leaf, count));
+    else spread(tree, group.tasks.length, (leaf, count) => this.placeOnLeaf(transaction, group, leaf, count));
     this.noSuitableNode(transaction, group);
+  }
+
+  /** In a steered replay, a task goes where it went in the saved run, provided that node passes the filters. */
+  private repeatPlacements(transaction: Transaction, group: Group): void {
+    const nodes = [...this.nodes.values()];
+    for (const task of group.tasks.toReversed()) {
+      const host = this.context.decisions.expected(PLACEMENT, slotName(task));
+      const info = host && nodes.find((one) => hostname(one) === host && group.pipeline.firstRefusal(one) === null);
+      if (!info) continue;
+      group.tasks.splice(group.tasks.indexOf(task), 1);
+      this.decide(transaction, group, task, info, nodes);
+    }
   }
 
   /** Fewer recent failures (from five on), then fewer tasks of the service, then fewer tasks in all: as one number. */
@@ -381,6 +396,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     }
     const cause = state.unassigned.get(task.id) || state.retryCause || context.cause;
     state.unassigned.delete(task.id);
+    context.decisions.note(PLACEMENT, slotName(task), facts.node);
     this.assign(transaction, task, info, 'scheduler assigned task to node');
     context.begin('scheduler.decision', decisionRefs(task, info), facts, cause);
   }
@@ -477,4 +493,8 @@ function decisionRefs(task: Task, info: NodeInfo): ObjectRef[] {
 /** Failures count per service and version of its spec: also what groups tasks. */
 function failureKey(task: Task): string {
   return `${task.serviceId}:${task.specVersion}`;
+}
+
+function slotName({ serviceAnnotations, slot }: Task): string {
+  return `${serviceAnnotations.name}.${slot}`;
 }

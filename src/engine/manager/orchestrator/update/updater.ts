@@ -116,7 +116,7 @@ export class UpdateSupervisor {
       rollback,
       config,
       dirtySlots: dirty.length,
-      queue: this.shuffled(dirty),
+      queue: this.shuffled(dirty, service.spec.annotations.name),
       workers: new Array<null>(workers).fill(null),
       phase: 'slots',
       updatedTasks: new Map(),
@@ -444,8 +444,8 @@ export class UpdateSupervisor {
   }
 
   /** Slots are updated in an order of chance, as the map of slots that swarmkit walks has none. */
-  private shuffled(slots: string[]): string[] {
-    const dice = this.context.random('updater.order');
+  private shuffled(slots: string[], service: string): string[] {
+    const dice = this.context.random('updater.order', service);
     for (let i = slots.length - 1; i > 0; i--) {
       const j = dice.int(i + 1);
       const swapped = slots[i]!;
