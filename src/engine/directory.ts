@@ -12,7 +12,8 @@ export function directoryOf(machines: readonly Machine[], host: string): Directo
   for (const { name: machine, runtime } of machines)
     for (const { id, config } of runtime.state.containers.values())
       entries.push({ kind: 'container', id, name: config.name, machine });
-  const swarmOf = (machine?: Machine): string | undefined => [...(machine?.swarm.manager?.store.all('cluster') ?? [])][0]?.id;
+  const swarmOf = (machine?: Machine): string | undefined =>
+    [...(machine?.swarm.manager?.store.all('cluster') ?? [])][0]?.id;
   const swarm = swarmOf(machines.find(({ name }) => name === host));
   const store = speakerOf(swarm ? machines.filter((machine) => swarmOf(machine) === swarm) : machines)?.store;
   if (!store) return entries;

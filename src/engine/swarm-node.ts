@@ -121,7 +121,10 @@ export class SwarmNode {
     const managers = [{ nodeId, address }];
     this.state.localState = 'pending';
     this.state.pending = { kind: 'init', token };
-    const rootCa = newRootCertificate(this.kernel.random('certificates', 'root'), WORLD_EPOCH_MS + this.kernel.now / 1000);
+    const rootCa = newRootCertificate(
+      this.kernel.random('certificates', 'root'),
+      WORLD_EPOCH_MS + this.kernel.now / 1000,
+    );
     this.saveIdentity({
       nodeId,
       role: 'manager',

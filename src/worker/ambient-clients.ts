@@ -14,6 +14,8 @@ export function startAmbientClients({ branch: { world, recording } }: TimeTravel
 /** Counts the inputs that are the user's work: neither the opening traffic nor the mark left by reopening a session. */
 export function countUserInputs(inputs: readonly SessionInput[]): number {
   const isAutomatic = (input: SessionInput, index: number): boolean =>
-    input.kind === 'abandon' || (index === 0 && input.kind === 'load-start' && input.order.ambient === true);
+    input.kind === 'abandon' ||
+    input.kind === 'steer' ||
+    (index === 0 && input.kind === 'load-start' && input.order.ambient === true);
   return inputs.filter((input, index) => !isAutomatic(input, index)).length;
 }

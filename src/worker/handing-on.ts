@@ -9,6 +9,7 @@ import type { LoadedWorld } from './loaded-world.ts';
 import { type OpenedSession, playMoment } from './open-session.ts';
 import type { Pacer } from './pacer.ts';
 import type { Playback } from './playback.ts';
+import { saveMoment } from './saved-run.ts';
 import { BadSession, decodeLink, encodeLink, readMoment, type SharedMoment } from './session-link.ts';
 import { Refusal, type SessionPlatform } from './session-platform.ts';
 
@@ -23,20 +24,18 @@ export async function share(
 ): Promise<Extract<PageCallResult, { call: 'share' }>> {
   const { recording } = travel.branch;
   if (!recording.complete) throw new Refusal(t`this cluster's history is too long to share`);
-  const { at, executed, inputs } = travel.position;
-  const hash = travel.shown.eventHash;
+  const saved = saveMoment(start, travel);
+  const { at, hash, inputs } = saved;
   const past = marks.filter((mark) => mark.at <= at);
-  const moment: SharedMoment = {
-    swarmscope: 1,
-    start,
-    inputs: recording.inputs.slice(0, inputs),
+  const moment: SharedMoment = { ...saved, lens, ...(past.length > 0 && { marks: past }) };
+  return {
+    call: 'share',
+    link: await encodeLink(moment),
+    file: JSON.stringify(moment),
     at,
-    executed,
+    inputs: inputs.length,
     hash,
-    lens,
-    ...(past.length > 0 && { marks: past }),
   };
-  return { call: 'share', link: await encodeLink(moment), file: JSON.stringify(moment), at, inputs, hash };
 }
 
 /** What an opening needs of the session that it happens in. */
@@ -89,7 +88,8 @@ export class Opening {
         post({ type: 'opening', world: { from: 'session', share } }),
       );
       const { hash } = this.#enter(moment, opened);
-      return { call: 'open', failure: null, lens: moment.lens ?? null, hash, marks: moment.marks ?? [] };
+      const marks = (moment.marks ?? []).map((mark) => ({ ...mark, at: mark.at + opened.delay }));
+      return { call: 'open', failure: null, lens: moment.lens ?? null, hash, marks, replay: opened.report };
     } catch (error) {
       if (!(error instanceof BadSession)) throw error;
       return { call: 'open', failure: error.message, lens: null, hash: '' };
@@ -114,13 +114,14 @@ export class Opening {
       returned = taken.returned;
       if (!returned) return outcome({ is: 'none', elsewhere: taken.missed });
       const { moment, head } = returned;
-      const { playback, hash } = this.#enter(moment, await playMoment(moment, platform, told, KEPT_MS), head.shells);
+      const opened = await playMoment(moment, platform, told, KEPT_MS);
+      const { playback, hash } = this.#enter(moment, opened, head.shells);
       keeping.own(playback.loaded, returned);
       pacer.playing = head.playing;
       pacer.speed = head.speed;
-      if (head.shown !== null) playback.look({ at: head.shown });
+      if (head.shown !== null) playback.look({ at: head.shown + opened.delay });
       const { now } = playback.loaded.travel.shown;
-      return outcome({ is: 'here', title: head.title, at: now, view: head.view }, hash);
+      return { ...outcome({ is: 'here', title: head.title, at: now, view: head.view }, hash), replay: opened.report };
     } catch (error) {
       if (error instanceof NobodyWaits) return outcome({ is: 'stopped' });
       const id = error instanceof SetAside ? error.id : returned?.id;
@@ -134,12 +135,16 @@ export class Opening {
   }
 
   /** The world goes on here; whoever waited for an answer in it then does not wait here. */
-  #enter({ start }: SharedMoment, opened: OpenedSession, shells: KeptShells | null = null) {
-    const { world, travel } = opened;
+  #enter({ at, branches }: SharedMoment, opened: OpenedSession, shells: KeptShells | null = null) {
+    const { world, travel, start, delay } = opened;
     const hash = world.eventHash;
     world.abandonClients();
     travel.branch.recording.note(world, { kind: 'abandon' });
-    return { playback: this.#host.load(start, opened, shells), hash };
+    const playback = this.#host.load(start, opened, shells);
+    // With branches, a session also holds what came after the moment that was shown.
+    if (!branches || at + delay >= world.now) return { playback, hash };
+    playback.look({ at: at + delay });
+    return { playback, hash: travel.shown.eventHash };
   }
 }
 

@@ -7,6 +7,7 @@
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
 import { withReachable } from '../protocol/faults.ts';
 import type { LoadOrder } from '../protocol/network-call.ts';
+import type { Decisions } from '../protocol/replay.ts';
 import type { Start } from '../protocol/start.ts';
 import type { AdvanceOptions, World } from './world.ts';
 import type { DriverInput } from './world-driver.ts';
@@ -17,7 +18,9 @@ export type SessionInput =
   | { kind: 'load-start'; order: LoadOrder }
   | { kind: 'load-stop'; id: number }
   /** Somebody acts at an earlier moment: whoever waited for an answer then is no longer there. */
-  | { kind: 'abandon' };
+  | { kind: 'abandon' }
+  /** A replay on a changed engine begins to repeat these decisions, or ends that. */
+  | { kind: 'steer'; decisions: Decisions | null };
 
 export type RecordedInput = { at: Micros; after: number } & SessionInput;
 
@@ -64,9 +67,9 @@ export class SessionRecording {
     return this.#complete;
   }
 
-  /** Another recording, of the first so many inputs. */
-  fork(inputs: number): SessionRecording {
-    return new SessionRecording(this.#start, this.#inputs.slice(0, inputs), this.#complete);
+  /** Another recording, of the first so many inputs and then `more`. */
+  fork(inputs: number, more: readonly RecordedInput[] = []): SessionRecording {
+    return new SessionRecording(this.#start, [...this.#inputs.slice(0, inputs), ...more], this.#complete);
   }
 
   get session(): SessionText {
@@ -103,6 +106,8 @@ export function applyInput(world: World, input: SessionInput): void {
       return;
     case 'abandon':
       return world.abandonClients();
+    case 'steer':
+      return world.steer(input.decisions);
   }
 }
 

@@ -8,8 +8,9 @@ import { t } from '@lingui/core/macro';
 import type { MemoryFilesData } from '../cli/shell/memory-files.ts';
 import type { Micros } from '../protocol/events.ts';
 import type { Mark } from '../protocol/kept.ts';
-import type { Outcome } from '../protocol/replay.ts';
+import { type Decisions, MAX_DECISIONS, MAX_DRAW_POSITION, type Outcome } from '../protocol/replay.ts';
 import type { Start } from '../protocol/start.ts';
+import { shortened } from './outcome.ts';
 import type { Position, RecordedInput } from './recording.ts';
 
 /** Inputs and the moment that they led to. */
@@ -62,6 +63,7 @@ const MAX_INPUTS = 50_000;
 /** Each makes up to 1000 requests a second. */
 const MAX_LOADS = 50;
 const MAX_MARKS = 1000;
+const MAX_BRANCHES = 1000;
 const MAX_HOSTS = 1000;
 const MAX_REPLICAS = 20_000;
 /** A week. */
@@ -69,9 +71,15 @@ const MAX_TIME: Micros = 7 * 24 * 3600 * 1_000_000;
 
 /** What goes behind `#s=`. */
 export async function encodeLink(moment: SharedMoment): Promise<string> {
-  const bytes = new TextEncoder().encode(JSON.stringify({ ...moment, inputs: inColumns(moment.inputs) }));
+  const bytes = new TextEncoder().encode(
+    JSON.stringify({ ...forLink(moment), branches: moment.branches?.map(forLink) }),
+  );
   const packed = await allOf(streamOf(bytes).pipeThrough(new CompressionStream('deflate-raw')), MAX_UNPACKED);
   return form + base64url(packed);
+}
+
+function forLink(run: SavedRun): object {
+  return { ...run, inputs: inColumns(run.inputs), outcome: run.outcome && shortened(run.outcome) };
 }
 
 /** Reads what stood behind `#s=`. Throws `BadSession`. */
@@ -96,7 +104,14 @@ export async function decodeLink(link: string): Promise<SharedMoment> {
     // Whatever the decoders say, the reader is told the same: the letters are not those that were sent.
     throw new BadSession(t`This link is broken: it was truncated or changed.`);
   }
-  return isFirst ? readMoment(text) : momentOf(fromColumns(parsed(text)));
+  return isFirst ? readMoment(text) : momentOf(fromLink(parsed(text)));
+}
+
+function fromLink(value: unknown): unknown {
+  const moment = fromColumns(value);
+  const { branches } = moment;
+  if (!Array.isArray(branches) || branches.length > MAX_BRANCHES) return moment;
+  return { ...moment, branches: branches.map(fromColumns) };
 }
 
 /** Reads a session file. Throws `BadSession`. */
@@ -119,25 +134,49 @@ function momentOf(value: unknown): SharedMoment {
     throw new BadSession(
       t`This session was made by another version of Swarmscope, in a format that this version does not know.`,
     );
-  const isWhole =
-    isStart(value.start) &&
-    isNumber(value.at, MAX_TIME) &&
-    isNumber(value.executed) &&
-    typeof value.hash === 'string' &&
-    (value.marks === undefined || areMarks(value.marks)) &&
-    Array.isArray(value.inputs);
-  if (!isWhole) throw new BadSession(t`This session is incomplete: parts of it are missing.`);
-  const inputs = value.inputs as unknown[];
+  if (!isStart(value.start) || !isRun(value)) throw incomplete();
+  checkInputs(value.inputs, value.at);
+  if (value.branches !== undefined) checkBranches(value.branches, value.branch, value.inputs);
+  else if (value.branch !== undefined) throw incomplete();
+  return value as unknown as SharedMoment;
+}
+
+function incomplete(): BadSession {
+  return new BadSession(t`This session is incomplete: parts of it are missing.`);
+}
+
+function checkInputs(inputs: readonly unknown[], end: Micros): void {
   if (inputs.length > MAX_INPUTS) throw new BadSession(t`This session has more than ${MAX_INPUTS} inputs.`);
   if (inputs.filter(addsLoad).length > MAX_LOADS)
     throw new BadSession(t`This session starts more than ${MAX_LOADS} load generators.`);
   let before = 0;
   for (const input of inputs) {
-    if (!isInput(input) || input.at < before || input.at > (value.at as number))
+    if (!isInput(input) || input.at < before || input.at > end)
       throw new BadSession(t`This session is broken: one of its inputs is invalid.`);
     before = input.at;
   }
-  return value as unknown as SharedMoment;
+}
+
+/** Branches are numbered from 1, and each but the first forks from an earlier one at a place that both have. */
+function checkBranches(branches: unknown, shown: unknown, inputs: readonly unknown[]): void {
+  if (!Array.isArray(branches) || branches.length > MAX_BRANCHES) throw incomplete();
+  if (!isCount(shown, branches.length) || shown < 1) throw incomplete();
+  const lengths: number[] = [];
+  for (const branch of branches as unknown[]) {
+    if (!isRun(branch) || branch.id !== lengths.length + 1 || !isCount(branch.shared, inputs.length))
+      throw incomplete();
+    const all = [...inputs.slice(0, branch.shared), ...branch.inputs];
+    checkInputs(all, branch.at);
+    const { from } = branch;
+    const forksWell =
+      isRecord(from) &&
+      isCount(from.branch, lengths.length) &&
+      isNumber(from.at, branch.at) &&
+      isNumber(from.executed) &&
+      isCount(from.inputs, Math.min(all.length, lengths[from.branch - 1] ?? -1));
+    if (lengths.length === 0 ? from !== null : !forksWell) throw incomplete();
+    lengths.push(all.length);
+  }
 }
 
 /** An ambient load does not count, because it replaces the one before it. */
@@ -146,7 +185,7 @@ function addsLoad(input: unknown): boolean {
 }
 
 /** The playhead of a moment. */
-export function positionOf({ at, executed, inputs }: SharedMoment): Position {
+export function positionOf({ at, executed, inputs }: SavedRun): Position {
   return { at, executed, inputs: inputs.length };
 }
 
@@ -186,7 +225,7 @@ function inColumns(inputs: readonly RecordedInput[]): Columns {
 }
 
 /** The session with its inputs one by one; what is in them is looked at afterwards. */
-function fromColumns(value: unknown): unknown {
+function fromColumns(value: unknown): Record<string, unknown> {
   const columns = isRecord(value) ? value.inputs : null;
   const broken = new BadSession(t`This session is broken: its inputs cannot be read.`);
   if (!isRecord(value) || !isRecord(columns)) throw broken;
@@ -212,6 +251,48 @@ function fromColumns(value: unknown): unknown {
 
 // --- mistrust ---------------------------------------------------------------------------------------------------------------
 
+function isRun(value: unknown): value is Record<string, unknown> & { at: Micros; inputs: unknown[] } {
+  return (
+    isRecord(value) &&
+    isNumber(value.at, MAX_TIME) &&
+    isNumber(value.executed) &&
+    typeof value.hash === 'string' &&
+    (value.marks === undefined || areMarks(value.marks)) &&
+    (value.outcome === undefined || isOutcome(value.outcome)) &&
+    Array.isArray(value.inputs)
+  );
+}
+
+function isOutcome(value: unknown): value is Outcome {
+  if (!isRecord(value) || !isRecord(value.summary)) return false;
+  const { leader, nodes, services, tasks, digest } = value.summary;
+  const isTable = (table: unknown): boolean =>
+    isRecord(table) && Object.values(table).every((row) => isText(row, 2000));
+  return (
+    isNumber(value.engine) &&
+    areDecisions(value.decisions) &&
+    Array.isArray(value.rejected) &&
+    (leader === null || isText(leader, 63)) &&
+    [nodes, services, tasks].every(isTable) &&
+    isText(digest, 64)
+  );
+}
+
+function areDecisions(value: unknown): value is Decisions {
+  if (!isRecord(value) || Object.keys(value).length > 2 * MAX_HOSTS) return false;
+  return Object.entries(value).every(([topic, subjects]) => {
+    if (topic in Object.prototype || !isRecord(subjects) || !Object.values(subjects).every(Array.isArray)) return false;
+    const values = Object.values(subjects).flat();
+    // The values of `leader` are times, not positions.
+    const most = topic === 'leader' ? MAX_TIME : MAX_DRAW_POSITION;
+    return values.length <= MAX_DECISIONS && values.every((one) => isCount(one, most) || isText(one, 63));
+  });
+}
+
+function isCount(value: unknown, most: number): value is number {
+  return isNumber(value, most) && Number.isInteger(value);
+}
+
 function areMarks(value: unknown): value is Mark[] {
   if (!Array.isArray(value) || value.length > MAX_MARKS) return false;
   return value.every((mark) => isRecord(mark) && isNumber(mark.at, MAX_TIME) && isText(mark.name, 200));
@@ -220,7 +301,7 @@ function areMarks(value: unknown): value is Mark[] {
 function isStart(value: unknown): value is Start {
   if (!isRecord(value)) return false;
   const { hosts, managers, workers, services, seed, profile, name, title, files, requests, watched } = value;
-  if (watched !== undefined) return false;
+  if (watched !== undefined || (value.decisions !== undefined && !areDecisions(value.decisions))) return false;
   if (requests !== undefined && !(Array.isArray(requests) && requests.length <= 1000 && requests.every(isStartRequest)))
     return false;
   if (!Array.isArray(hosts) || hosts.length < 1 || hosts.length > MAX_HOSTS) return false;
@@ -274,6 +355,7 @@ const inputForms: Readonly<Record<string, (input: Record<string, unknown>) => bo
     (order.targets.length > 0 || order.ambient === true),
   'load-stop': ({ id }) => isNumber(id),
   abandon: () => true,
+  steer: ({ decisions }) => decisions === null || areDecisions(decisions),
 };
 
 function isInput(value: unknown): value is RecordedInput {

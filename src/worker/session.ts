@@ -348,7 +348,12 @@ export class Session {
   }
 
   /** `opened`: a world that has been played to a moment already; time stands still there. */
-  #load(start: Start, opened?: OpenedSession, shells: KeptShells | null = null, clients = false): Playback {
+  #load(
+    start: Start,
+    opened?: Pick<OpenedSession, 'world' | 'travel'>,
+    shells: KeptShells | null = null,
+    clients = false,
+  ): Playback {
     const loaded = this.#orRefuse(() => new LoadedWorld(this.#platform, this.#listener, start, opened?.travel, shells));
     this.#playback?.loaded.leave();
     this.#crashed = null;

@@ -119,13 +119,12 @@ describe('a moment handed on', () => {
     expect(link).toMatch(/^2\.[\w-]+$/);
   });
 
-  test('of another version says so and leaves the world that is there', async () => {
+  test('opens although its event hash differs', async () => {
     const here = await eventful();
     const moment = JSON.parse((await share(here)).file) as SharedMoment;
     const link = await encodeLink({ ...moment, hash: 'another' });
-    const { failure } = await here.call({ call: 'open', moment: { link } });
-    expect(failure).toContain('another version');
-    expect((await share(here)).hash).toBe(moment.hash);
+    const opened = await new Page().call({ call: 'open', moment: { link } });
+    expect(opened).toMatchObject({ failure: null, replay: { match: 'same', differences: [] } });
   });
 
   test('that is broken leaves a world to begin with', async () => {
@@ -135,17 +134,17 @@ describe('a moment handed on', () => {
     expect((await page.call({ call: 'snapshot' })).snapshot.machines).toHaveLength(3);
   });
 
-  test('whose inputs the engine does not take is refused', async () => {
+  test('whose inputs have no effect opens and says what differs', async () => {
     const moment = JSON.parse((await share(await eventful())).file) as SharedMoment;
     const inputs = moment.inputs.map((input) =>
       input.kind === 'request' ? { ...input, host: 'nowhere', request: { ...input.request, body: 5 } } : input,
     );
-    const { failure } = await new Page().call({
+    const { replay } = await new Page().call({
       call: 'open',
       moment: { file: JSON.stringify({ ...moment, inputs }) },
       otherwise: start,
     });
-    expect(failure).toMatch(/cannot be played|another version/);
+    expect(replay?.differences).toContainEqual(expect.objectContaining({ code: 'service', name: 'web' }));
   });
 });
 

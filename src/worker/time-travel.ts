@@ -14,7 +14,7 @@ import type { AdvanceOptions, World, WorldCheckpoint } from './world.ts';
 export interface Branch {
   readonly id: number;
   /** The branch it began from, and where. Null: from the start. */
-  readonly from: { readonly branch: number; readonly at: Micros; readonly lastEvent: EventId } | null;
+  readonly from: (Position & { readonly branch: number; readonly lastEvent: EventId }) | null;
   /** At its newest moment. */
   readonly world: World;
   readonly recording: SessionRecording;
@@ -73,6 +73,11 @@ export class TimeTravel {
   /** The branch that is shown. */
   get branch(): Branch {
     return this.#current;
+  }
+
+  /** In order of their ids. */
+  get branches(): readonly Branch[] {
+    return this.#branches;
   }
 
   /** The world that is shown. */
@@ -141,17 +146,48 @@ export class TimeTravel {
   fork(): Branch {
     const past = this.#past;
     if (!past) return this.#current;
-    const { world, position } = past.replayer;
-    const parent = this.#current;
+    const branch = this.#grow(this.#current, past.replayer);
+    const { world, recording } = branch;
+    world.abandonClients();
+    recording.note(world, { kind: 'abandon' });
+    // What the user does from here on is not bound by the decisions of a saved run.
+    if (world.isSteered) {
+      world.steer(null);
+      recording.note(world, { kind: 'steer', decisions: null });
+    }
+    return branch;
+  }
+
+  /**
+   * Begins a saved branch again, and shows it. Without `executed`, the place is found by time. `inputs`: what a `Replayer` puts into
+   * the branch next.
+   */
+  regrow(
+    parentId: number,
+    { at, inputs: count, executed }: Omit<Position, 'executed'> & { executed?: number },
+    inputs: readonly RecordedInput[] = [],
+  ): Branch {
+    const parent = this.#branches.find(({ id }) => id === parentId);
+    if (!parent) throw new Error(`there is no branch ${parentId}`);
+    const recorded = parent.recording.inputs;
+    // By time, the last input may have come later than saved.
+    const time = Math.max(at, recorded[count - 1]?.at ?? 0);
+    const kept = parent.history
+      .upTo({ at, inputs: count, executed: executed ?? Number.POSITIVE_INFINITY })
+      .before(time);
+    const replayer = new Replayer(this.#restore(kept.checkpoint), recorded, kept.inputs);
+    replayer.playToPosition({ at: time, inputs: count, executed: executed ?? 0 });
+    return this.#grow(parent, replayer, inputs);
+  }
+
+  #grow(parent: Branch, { world, position }: Replayer, inputs: readonly RecordedInput[] = []): Branch {
     const branch: Branch = {
       id: this.#branches.length + 1,
-      from: { branch: parent.id, at: world.now, lastEvent: world.lastEventId },
+      from: { ...position, branch: parent.id, lastEvent: world.lastEventId },
       world,
-      recording: parent.recording.fork(position.inputs),
+      recording: parent.recording.fork(position.inputs, inputs),
       history: parent.history.upTo(position),
     };
-    world.abandonClients();
-    branch.recording.note(world, { kind: 'abandon' });
     this.#branches.push(branch);
     this.#current = branch;
     this.#past = null;

@@ -222,7 +222,8 @@ export class Kernel {
   /** Repeats these decisions from now on; null ends that. Other draws come from beyond them, so that no id is made twice. */
   steer(decisions: Decisions | null): void {
     this.state.decisions.steering = decisions;
-    for (const [purpose, position] of lastPositions(decisions ?? {})) this.stream(purpose).skipTo(position + LONGEST_ID);
+    for (const [purpose, position] of lastPositions(decisions ?? {}))
+      this.stream(purpose).skipTo(position + LONGEST_ID);
   }
 
   private stream(purpose: string): Random {

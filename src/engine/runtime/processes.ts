@@ -176,7 +176,10 @@ export class Processes {
         if (process.ending) return;
         process.ending = true;
         const { least, most } = EXIT_TIME;
-        const delay = process.token === null ? kernel.random('runtime', `${this.machine} exit`).between(least, most) : COMMAND_EXIT_TIME;
+        const delay =
+          process.token === null
+            ? kernel.random('runtime', `${this.machine} exit`).between(least, most)
+            : COMMAND_EXIT_TIME;
         later(delay, `${EXIT}/${code}`);
       },
       sockets: this.sockets(container, process),

@@ -7,9 +7,10 @@
  *
  * Remembered: who waits, and failures. Counts of nodes follow from the store and are built when first needed.
  */
-import { PLACEMENT } from '../../kernel/decisions.ts';
+
 import type { EventPayloads, RankedNode } from '../../../protocol/event-payloads.ts';
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
+import { PLACEMENT } from '../../kernel/decisions.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
 import type { Node, Task } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
