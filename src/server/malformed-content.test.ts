@@ -155,6 +155,12 @@ async function crashesAfter(message: PageMessage): Promise<string[]> {
   return crashes;
 }
 
+async function createContainer(body: unknown) {
+  const session = createSession();
+  await session.load(start, true);
+  return session.openStream(host, { method: 'POST', path: '/containers/create', body }, () => undefined).response;
+}
+
 test('the messages that are mutated are themselves accepted unchanged', () => {
   for (const message of messages) expect(readMessage(JSON.stringify(message))).toEqual({ is: 'message', message });
 });
@@ -187,6 +193,23 @@ test('a comparison with a command for an unknown host leaves the cluster running
 test('a machine named like a property of all objects leaves the cluster running', async () => {
   const fault = { kind: 'machine-create', machine: 'constructor', address: '192.168.99.9' } as const;
   expect(await crashesAfter({ type: 'call', id: 1, call: { call: 'fault', fault } })).toEqual([]);
+});
+
+test.each(['Interval', 'Timeout', 'StartPeriod', 'StartInterval'])(
+  'a health check with a tiny %s is refused, because probes would leave no time for anything else',
+  async (field) => {
+    const body = { Image: 'nginx', Healthcheck: { Test: ['CMD', 'true'], [field]: 1 } };
+    expect(await createContainer(body)).toMatchObject({
+      status: 400,
+      body: { message: `${field} in Healthcheck cannot be less than 1ms` },
+    });
+  },
+);
+
+test('the files of a bind mount cannot be written to the prototype of all objects', async () => {
+  const HostFiles = JSON.parse('{"__proto__":[{"path":"a","text":"b","mode":420}]}');
+  expect(await createContainer({ Image: 'nginx', HostFiles })).toMatchObject({ status: 201 });
+  expect('/a' in {}).toBe(false);
 });
 
 test('a message with one wrong value is refused or harmless', async () => {

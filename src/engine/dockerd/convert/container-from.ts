@@ -82,6 +82,8 @@ export function containerConfigFrom(given: Partial<GivenContainer>, name: string
     return unfit(
       `invalid restart policy: unknown policy '${host.RestartPolicy?.Name}'; use one of 'no', 'always', 'on-failure', or 'unless-stopped'`,
     );
+  const tooShort = HEALTH_DURATIONS.find((field) => isBelowMinimum(given.Healthcheck?.[field] ?? 0));
+  if (tooShort) return unfit(`${tooShort} in Healthcheck cannot be less than 1ms`);
   const network = host.NetworkMode ?? 'default';
   const exposed = Object.keys(given.ExposedPorts ?? {});
   return converted({
@@ -137,6 +139,13 @@ const DEFAULTS = ['default', 'bridge', ''];
 function words(given: Words | undefined): string[] {
   if (!given) return [];
   return typeof given === 'string' ? [given] : [...given];
+}
+
+const HEALTH_DURATIONS = ['Interval', 'Timeout', 'StartPeriod', 'StartInterval'] as const;
+
+/** Zero means the default. `moby: api/types/container MinimumDuration` */
+function isBelowMinimum(nanoseconds: number): boolean {
+  return nanoseconds !== 0 && nanoseconds < 1_000_000;
 }
 
 function healthFrom(given: api.HealthConfig | null | undefined): ContainerConfig['health'] {

@@ -73,7 +73,7 @@ export const createContainer: Route = {
       const created = daemon.host.runtime.create(call.partial as ContainerConfig, null);
       if (!created.ok) return daemon.refuse(call, runtimeFailure(created.error));
       for (const [source, entries] of Object.entries(daemon.body<GivenContainer>(call).HostFiles ?? {}))
-        if (isArchive({ entries })) daemon.host.runtime.layFiles(source, entries);
+        if (source.startsWith('/') && isArchive({ entries })) daemon.host.runtime.layFiles(source, entries);
       daemon.reply(call, { Id: created.value.id, Warnings: warningsOf(daemon.body<GivenContainer>(call)) }, 201);
     },
   },
