@@ -245,3 +245,29 @@ test('the autosaves of a newer version are left alone', async ({ context, page }
   const again = await tab(context);
   expect(await hashOf(again.page)).toBe(hash);
 });
+
+test('saved work with another outcome opens with its files, and says what differs', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open('./');
+  await swarm.run('node1', 'echo remember > note.txt');
+  const saved = JSON.parse(await page.evaluate(async () => (await window.swarmscope.share()).file));
+  saved.hash = 'another engine';
+  const open = async () => {
+    await page.getByRole('button', { name: 'Share this moment' }).click();
+    const file = { name: 'saved.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(saved)) };
+    await page.getByLabel('Open a session').setInputFiles(file);
+    await expect(page.getByRole('dialog')).toBeHidden();
+  };
+  const notice = page.getByRole('complementary', { name: 'Saved work' });
+  await open();
+  await expect(notice).toBeHidden();
+  saved.outcome.summary.leader = 'node3';
+  await open();
+  await expect(notice).toContainText('node1 is the leader now. It was node3.');
+  expect(await page.evaluate(() => window.swarmscope.run('node1', 'cat note.txt'))).toMatchObject({
+    screen: 'remember',
+  });
+  await notice.getByRole('button', { name: 'Dismiss' }).click();
+  await expect(notice).toBeHidden();
+  expect(swarm.complaints).toEqual([]);
+});

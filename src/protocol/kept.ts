@@ -5,12 +5,20 @@ import type { Micros } from './events.ts';
 export interface Mark {
   at: Micros;
   name: string;
+  /** The id of its branch. Without one, it belongs to the branch that is shown. */
+  branch?: number;
+}
+
+/** A file of a host's shell. */
+export interface SavedFile {
+  host: string;
+  path: string;
+  text: string;
 }
 
 /** How the page looked at a world; only the page reads it. */
 export interface KeptView {
   lens?: string;
-  /** Bookmarks on the branch that is kept. */
   marks?: readonly Mark[];
   lesson?: string;
   step?: number;
@@ -24,10 +32,19 @@ export interface KeptSummary {
   at: Micros;
   /** Commands, faults and other inputs. */
   inputs: number;
+  /** How many files its shells have, apart from those of a fresh host. */
+  files: number;
+  /** How many bookmarks it has. */
+  marks: number;
   /** Unix time in milliseconds. */
   savedAt: number;
   /** Another tab has it open. */
   elsewhere: boolean;
-  /** Why it can no longer be shown; null when it can. */
+  /** Why the last attempt to open it failed, or null. It can always be tried again. */
   aside: string | null;
+}
+
+/** False only for a cluster that its scenario makes again. */
+export function hasWork({ inputs, files, marks, aside }: KeptSummary): boolean {
+  return inputs !== 0 || files > 0 || marks > 0 || aside !== null;
 }

@@ -5,7 +5,7 @@ import type { EditorAnswer, EditorDocument, EditorQuestion } from './editor.ts';
 import type { EventId, Micros, TraceEvent } from './events.ts';
 import type { Fault, FaultResult } from './faults.ts';
 import type { Fit } from './fit.ts';
-import type { KeptSummary, KeptView, Mark } from './kept.ts';
+import type { KeptSummary, KeptView, Mark, SavedFile } from './kept.ts';
 import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
 import type { Preview } from './preview.ts';
 import type { ReplayReport } from './replay.ts';
@@ -163,6 +163,8 @@ export type PageCallResult =
       hash: string;
       marks?: readonly Mark[];
       kept?: KeptOutcome;
+      /** The files of an item that could not be opened. */
+      rescued?: readonly SavedFile[];
       /** How the replay compares with what was saved. Absent if nothing was opened. */
       replay?: ReplayReport;
     }
@@ -260,6 +262,6 @@ export type WorkerMessage =
   | { type: 'opening'; world: OpeningWorld | null }
   /** The world of this tab has this name in the browser's store. */
   | { type: 'kept'; id: string }
-  /** The browser keeps this world no longer. */
-  | { type: 'kept-failed'; why: string }
+  /** Autosave has failed. `isFull`: the browser's storage has no room. A later `kept` means that it works again. */
+  | { type: 'kept-failed'; why: string; isFull?: boolean }
   | { type: 'crashed'; message: string; session: string };

@@ -58,6 +58,8 @@ export class CommandRunner {
   #hosts = new Map<string, HostContext>();
   #shells = new Map<string, Shell>();
   readonly #homeFiles: Readonly<Record<string, string>>;
+  /** The saved disks of hosts that this cluster does not have. They are saved again, so that no file is lost. */
+  readonly #spareDisks: Record<string, MemoryFilesData>;
   /** One list for all hosts: those that are made later are added to it. */
   readonly #machines: Machine[] = [];
   /** Told when a program has acted on a machine's power or daemon. */
@@ -72,7 +74,9 @@ export class CommandRunner {
   ) {
     this.driver = driver;
     this.#homeFiles = homeFiles;
-    for (const { name, address } of hosts) this.#addHost(name, address, kept[name]);
+    for (const { name, address } of hosts)
+      this.#addHost(name, address, Object.hasOwn(kept, name) ? kept[name] : undefined);
+    this.#spareDisks = Object.fromEntries(Object.entries(kept).filter(([name]) => !this.#hosts.has(name)));
   }
 
   host(name: string): HostContext | undefined {
@@ -132,6 +136,25 @@ export class CommandRunner {
   /** All files of all hosts. */
   files(): Record<string, MemoryFilesData> {
     return Object.fromEntries([...this.#hosts].map(([host, { files }]) => [host, (files as MemoryFiles).data]));
+  }
+
+  /** The disks that differ from a fresh host's, which is all that saved work needs. */
+  changedFiles(): Record<string, MemoryFilesData> {
+    const changed = Object.entries(this.files()).filter(([host, disk]) => !this.#isFresh(host, disk));
+    const spare = Object.entries(this.#spareDisks).filter(([host]) => !this.#hosts.has(host));
+    return Object.fromEntries([...changed, ...spare]);
+  }
+
+  #isFresh(host: string, { files, directories }: MemoryFilesData): boolean {
+    const fresh = new MemoryFiles(createHostFiles(host, this.#hosts.get(host)!.address, 0), () => 0);
+    this.#fillHome(fresh);
+    const { data } = fresh;
+    return (
+      Object.keys(files).length === Object.keys(data.files).length &&
+      Object.keys(directories).length === Object.keys(data.directories).length &&
+      Object.keys(directories).every((path) => path in data.directories) &&
+      Object.entries(files).every(([path, { text }]) => data.files[path]?.text === text)
+    );
   }
 
   /** A shell of its own on a host: what one terminal sets, another does not see. `like`: it begins as a copy of that one. */

@@ -9,6 +9,8 @@ import type { LoadedWorld } from './loaded-world.ts';
 import { type OpenedSession, playMoment } from './open-session.ts';
 import type { Pacer } from './pacer.ts';
 import type { Playback } from './playback.ts';
+import { listSavedFiles, readSavedFiles, type SavedFiles } from './saved-files.ts';
+import { delayed, marksOf, withMarks } from './saved-marks.ts';
 import { saveMoment } from './saved-run.ts';
 import { BadSession, decodeLink, encodeLink, readMoment, type SharedMoment } from './session-link.ts';
 import { Refusal, type SessionPlatform } from './session-platform.ts';
@@ -19,15 +21,18 @@ type Opened = Extract<PageCallResult, { call: 'open' }>;
 
 /** What is shared: the moment that is shown, with how it came about. Throws `Refusal` when too much has been done to be noted. */
 export async function share(
-  { travel, start }: LoadedWorld,
+  { travel, start, files }: LoadedWorld,
   { lens, marks = [] }: ShareCall,
 ): Promise<Extract<PageCallResult, { call: 'share' }>> {
   const { recording } = travel.branch;
   if (!recording.complete) throw new Refusal(t`this cluster's history is too long to share`);
   const saved = saveMoment(start, travel);
   const { at, hash, inputs } = saved;
-  const past = marks.filter((mark) => mark.at <= at);
-  const moment: SharedMoment = { ...saved, lens, ...(past.length > 0 && { marks: past }) };
+  const moment: SharedMoment = {
+    ...withMarks(saved, marks, travel.branch.id),
+    lens,
+    ...(Object.keys(files).length > 0 && { files }),
+  };
   return {
     call: 'share',
     link: await encodeLink(moment),
@@ -77,6 +82,7 @@ export class Opening {
 
   async #openShared(from: Exclude<OpenCall['moment'], { kept: unknown }>): Promise<Opened> {
     const { platform, kept, post } = this.#host;
+    let files: SavedFiles | null = null;
     try {
       const moment =
         'link' in from
@@ -84,15 +90,17 @@ export class Opening {
           : 'file' in from
             ? readMoment(from.file)
             : await kept.copyOf(from.copy);
+      files = readSavedFiles(moment.files);
       const opened = await playMoment(moment, platform, (share) =>
         post({ type: 'opening', world: { from: 'session', share } }),
       );
-      const { hash } = this.#enter(moment, opened);
-      const marks = (moment.marks ?? []).map((mark) => ({ ...mark, at: mark.at + opened.delay }));
+      const { hash } = this.#enter(moment, opened, { files, screens: {} });
+      const marks = delayed(marksOf(moment), opened.delay);
       return { call: 'open', failure: null, lens: moment.lens ?? null, hash, marks, replay: opened.report };
     } catch (error) {
       if (!(error instanceof BadSession)) throw error;
-      return { call: 'open', failure: error.message, lens: null, hash: '' };
+      const rescued = listSavedFiles(files ?? readSavedFiles(error.files));
+      return { call: 'open', failure: error.message, lens: null, hash: '', rescued };
     } finally {
       post({ type: 'opening', world: null });
     }
@@ -116,20 +124,22 @@ export class Opening {
       const { moment, head } = returned;
       const opened = await playMoment(moment, platform, told, KEPT_MS);
       const { playback, hash } = this.#enter(moment, opened, head.shells);
-      keeping.own(playback.loaded, returned);
+      keeping.own(playback.loaded, returned, opened.report.match);
       pacer.playing = head.playing;
       pacer.speed = head.speed;
       if (head.shown !== null) playback.look({ at: head.shown + opened.delay });
       const { now } = playback.loaded.travel.shown;
-      return { ...outcome({ is: 'here', title: head.title, at: now, view: head.view }, hash), replay: opened.report };
+      const view = { ...head.view, marks: delayed(marksOf(moment), opened.delay) };
+      return { ...outcome({ is: 'here', title: head.title, at: now, view }, hash), replay: opened.report };
     } catch (error) {
       if (error instanceof NobodyWaits) return outcome({ is: 'stopped' });
       const id = error instanceof SetAside ? error.id : returned?.id;
       if (!id || !(error instanceof SetAside || error instanceof BadSession)) throw error;
       const why = error.message;
-      await keeping.setAside(id, why);
-      return outcome({ is: 'aside', id, why });
+      const rescued = listSavedFiles(await keeping.setAside(id, why));
+      return { ...outcome({ is: 'aside', id, why }), rescued };
     } finally {
+      keeping.giveBack();
       post({ type: 'opening', world: null });
     }
   }

@@ -116,6 +116,18 @@ export class LoadedWorld {
     return this.driver.world.snapshot();
   }
 
+  /** Saved work may come with a branch that has machines of its own. */
+  #hostsOfAllBranches(): Snapshot['machines'][number][] {
+    const { travel } = this;
+    const others = travel.views().flatMap(({ id }) => travel.beside(id)?.branch.world.snapshot().machines ?? []);
+    return [...new Map([...others, ...this.#picture.machines].map((machine) => [machine.name, machine])).values()];
+  }
+
+  /** The disks that saved work has to carry. */
+  get files(): KeptShells['files'] {
+    return this.terminals?.files() ?? this.returnedShells?.files ?? {};
+  }
+
   hasHost(host: string): boolean {
     return this.#picture.machines.some(({ name }) => name === host);
   }
@@ -132,7 +144,12 @@ export class LoadedWorld {
   async #load(): Promise<CommandRunner> {
     const { Buttons, CommandRunner, TerminalSessions } = await this.#platform.loadCommands();
     const listener = this.#listener;
-    const runner = new CommandRunner(this.driver, this.#picture.machines, this.start.files, this.returnedShells?.files);
+    const runner = new CommandRunner(
+      this.driver,
+      this.#hostsOfAllBranches(),
+      this.start.files,
+      this.returnedShells?.files,
+    );
     const terminals = new TerminalSessions(runner, {
       hasPower: (host) => this.#picture.machines.find(({ name }) => name === host)?.power ?? false,
       onOutput: () => listener.wake(),

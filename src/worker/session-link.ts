@@ -50,7 +50,10 @@ export interface SharedMoment extends SavedRun {
 }
 
 /** A text that holds no session, in words for whoever opened it. */
-export class BadSession extends Error {}
+export class BadSession extends Error {
+  /** The `files` of a damaged session, unchecked. */
+  files: unknown;
+}
 
 const form = '2.';
 /** Links that were made before there were columns. */
@@ -129,6 +132,15 @@ function parsed(text: string): unknown {
 }
 
 function momentOf(value: unknown): SharedMoment {
+  try {
+    return checkedMoment(value);
+  } catch (error) {
+    if (error instanceof BadSession && isRecord(value)) error.files = value.files;
+    throw error;
+  }
+}
+
+function checkedMoment(value: unknown): SharedMoment {
   if (!isRecord(value) || !('swarmscope' in value)) throw new BadSession(t`This is not a Swarmscope session file.`);
   if (value.swarmscope !== 1 && value.swarmscope !== 2)
     throw new BadSession(

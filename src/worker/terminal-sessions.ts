@@ -124,9 +124,9 @@ export class TerminalSessions {
       if (this.#runner.host(host)) this.#write(host, `${text}\r\n${noteLine(t`Session restored.`)}`);
   }
 
-  /** All files of all hosts' shells. */
+  /** The disks that saved work has to carry. */
   files(): ReturnType<CommandRunner['files']> {
-    return this.#runner.files();
+    return this.#runner.changedFiles();
   }
 
   /** What has been taken so far, by host. */

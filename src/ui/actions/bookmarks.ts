@@ -51,16 +51,15 @@ export function addBookmark(name?: string): number {
 
 /** Imports the bookmarks of a shared or autosaved session. */
 export function takeBookmarks(marks: readonly Mark[]): void {
-  const { branch, worldNumber } = useWorld.getState();
-  const list = marks.map(({ at, name }) => ({ id: ++last, name, at, branch, lens: null }));
-  useBookmarks.setState({ list, worldNumber });
+  const { branch: shown, worldNumber } = useWorld.getState();
+  const list = marks.map(({ at, name, branch = shown }) => ({ id: ++last, name, at, branch, lens: null }));
+  useBookmarks.setState({ list: list.sort((a, b) => a.at - b.at), worldNumber });
 }
 
-/** Returns the current branch's bookmarks, for sharing and autosave. */
+/** Returns the bookmarks of all branches, for sharing and autosave. */
 export function marksNow(): Mark[] {
-  const { branch, worldNumber } = useWorld.getState();
-  const own = bookmarksOf(useBookmarks.getState(), worldNumber).filter((one) => one.branch === branch);
-  return own.map(({ at, name }) => ({ at, name }));
+  const all = bookmarksOf(useBookmarks.getState(), useWorld.getState().worldNumber);
+  return all.map(({ at, name, branch }) => ({ at, name, branch }));
 }
 
 export function renameBookmark(id: number, name: string): void {

@@ -13,7 +13,8 @@ export const longestLink = 16_000;
 
 /** Called once before the page connects to the worker, which may already have opened the address's session. */
 export function startSharing(): void {
-  onSession(({ failure, lens, marks, kept }) => {
+  onSession(({ failure, lens, marks, kept, replay, rescued = [] }) => {
+    usePanels.getState().set({ differences: replay?.differences ?? [], rescuedFiles: rescued });
     if (marks) takeBookmarks(marks);
     if (kept) noteKept(kept);
     const linked = kept && useWorld.getState().worldNumber <= 1 ? linkedView() : undefined;

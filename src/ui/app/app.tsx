@@ -70,7 +70,7 @@ function Overlays() {
   const crash = useWorld((state) => state.crash);
   const hasMenu = useWorld((state) => state.menu !== null);
   const presenting = usePanels((state) => state.presenting);
-  const hasKept = usePanels((state) => state.kept !== null);
+  const hasKept = usePanels((state) => state.kept !== null || state.differences.length > 0);
   const hasTour = useTour((state) => state.stop !== null);
   return (
     <>

@@ -6,21 +6,25 @@ import type { KeptView } from '../../protocol/kept.ts';
 import { marksNow, useBookmarks } from '../actions/bookmarks.ts';
 import { keptSetting } from '../features/sharing/autosave/this-tab.ts';
 import { usePanels } from '../state/panels.ts';
-import { call, onKept, send } from '../state/worker-client.ts';
+import { askForPersistentStorage } from '../state/persistent-storage.ts';
+import { call, onCommandRun, onKept, send } from '../state/worker-client.ts';
 import { useWorld } from '../state/world.ts';
 
 /** Called once, after the first picture. */
 export async function startKeeping(): Promise<void> {
   onKept((message) => {
-    if (message.type === 'kept') noteWorld(message.id);
-    else if (usePanels.getState().kept?.is !== 'aside')
-      usePanels.getState().set({ kept: { is: 'failed', why: message.why } });
+    const { kept: notice, set } = usePanels.getState();
+    if (message.type === 'kept') {
+      noteWorld(message.id);
+      if (notice?.is === 'failed') set({ kept: null });
+    } else if (notice?.is !== 'aside') set({ kept: { is: 'failed', why: message.why, isFull: message.isFull } });
   });
   const { kept } = usePanels.getState();
   if (kept?.is === 'here') await takeUpLesson(kept.view);
   const { kept: isKept, id, besideNewer } = await call<'keep'>({ call: 'keep', view: viewNow() });
   if (!isKept) return;
   if (id !== null) noteWorld(id);
+  onCommandRun(() => void askForPersistentStorage());
   if (besideNewer) usePanels.getState().set({ kept: { is: 'beside newer' } });
   let told = JSON.stringify(viewNow());
   const tell = (): void => {

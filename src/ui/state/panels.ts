@@ -1,6 +1,8 @@
 /** The state of the page's panels and dialogs. Some settings persist in local storage. */
 import { create } from 'zustand';
 import type { EventLane } from '../../protocol/events.ts';
+import type { SavedFile } from '../../protocol/kept.ts';
+import type { ReplayDifference } from '../../protocol/replay.ts';
 import type { KeptOutcome, OpeningWorld } from '../../protocol/worker-messages.ts';
 
 export type NarratorLevel = 'beginner' | 'user' | 'engineer';
@@ -11,7 +13,11 @@ export type InspectorTab = 'why' | 'facts' | 'events' | 'json';
 export type OpenDialog = 'help' | 'starts' | 'palette' | 'share' | 'cast' | 'lessons' | 'compare' | null;
 
 /** A notice about autosaved sessions. */
-export type KeptNotice = KeptOutcome | { is: 'failed'; why: string } | { is: 'beside newer' } | { is: 'new version' };
+export type KeptNotice =
+  | KeptOutcome
+  | { is: 'failed'; why: string; isFull?: boolean }
+  | { is: 'beside newer' }
+  | { is: 'new version' };
 
 export interface PanelState {
   terminalHost: string | null;
@@ -38,6 +44,10 @@ export interface PanelState {
   /** Another session is loading. */
   opening: OpeningWorld | null;
   kept: KeptNotice | null;
+  /** How the cluster that was just opened differs from what was saved. */
+  differences: readonly ReplayDifference[];
+  /** The files of the saved work that could not be opened. */
+  rescuedFiles: readonly SavedFile[];
   /** The presenter's notes and clicker keys are active. */
   presenting: boolean;
   /** Why a session could not be opened. */
@@ -85,6 +95,8 @@ export const usePanels = create<PanelState>()((set) => ({
   makingLesson: false,
   opening: null,
   kept: null,
+  differences: [],
+  rescuedFiles: [],
   presenting: false,
   sessionFailure: '',
   startFailure: '',

@@ -1,23 +1,23 @@
 /**
  * Keeps the world of this tab as it goes. One world of the store belongs to one tab at a time: whoever has its lock writes it; the lock
- * goes when the tab goes, however that ends. Another world in the same tab is another one in the store; the last few stay.
+ * goes when the tab goes, however that ends. Another world in the same tab is another one in the store.
  */
-import type { KeptSummary } from '../../protocol/kept.ts';
+import { hasWork, type KeptSummary } from '../../protocol/kept.ts';
+import type { ReplayReport } from '../../protocol/replay.ts';
 import { countUserInputs } from '../ambient-clients.ts';
 import type { RecordedInput } from '../recording.ts';
+import { listSavedFiles } from '../saved-files.ts';
+import { withMarks } from '../saved-marks.ts';
 import { BadSession } from '../session-link.ts';
 import { type Returned, SetAside } from './keeping-door.ts';
 import type { KeptStore } from './kept-store.ts';
-import { commonInputs, type KeptBatch, type KeptHead, momentOf, shellsOf } from './kept-world.ts';
+import { commonInputs, type KeptBatch, type KeptHead, type KeptShells, momentOf, shellsOf } from './kept-world.ts';
 
 /** What is to be kept now. */
 export type KeptState = Omit<KeptHead, 'id' | 'form' | 'savedAt' | 'aside' | 'inputs'> & {
   start: NonNullable<KeptBatch['start']>;
   inputs: readonly RecordedInput[];
 };
-
-/** So many worlds that no tab has open stay. */
-const MAX_WORLDS = 8;
 
 /** A tab that is reloaded may hold its lock a little longer than it is there. */
 const LOCK_MS = 600;
@@ -37,6 +37,10 @@ export class Keeper {
   /** What the store has of it. */
   #kept: readonly RecordedInput[] = [];
   #batches = 0;
+  #head: KeptHead | null = null;
+  #hasStart = false;
+  /** A world that is being replayed. Until it is owned, this tab still writes to the entry that it had. */
+  #taken: { release: () => void; batches: number } | null = null;
   /** Writing goes one after the other. */
   #writing: Promise<void> = Promise.resolve();
 
@@ -60,18 +64,16 @@ export class Keeper {
     let missed: string | null = null;
     for (const id of ids) {
       const found = await this.store.read(id);
-      if (!found || found.head.aside !== undefined) continue;
+      if (!found) continue;
       const release = await lock(id, LOCK_MS);
       if (!release) {
         missed ??= id;
         continue;
       }
       try {
-        const moment = momentOf(found.head, found.batches);
-        this.#adopt(id, release);
-        this.#kept = moment.inputs;
-        this.#batches = found.batches.length;
-        return { returned: { id, moment, head: { ...found.head, shells: shellsOf(found.head.shells) } }, missed };
+        const returned = returnedOf(found.head, found.batches);
+        this.#taken = { release, batches: found.batches.length };
+        return { returned, missed };
       } catch (error) {
         release();
         if (!(error instanceof BadSession)) throw error;
@@ -84,12 +86,37 @@ export class Keeper {
   /** A copy of a world that another tab may have open. */
   async copy(id: string): Promise<Returned | null> {
     const found = await this.store.read(id);
-    return found && { id, moment: momentOf(found.head, found.batches), head: found.head };
+    return found && returnedOf(found.head, found.batches);
   }
 
-  /** The world that was taken is the one that this tab has now. */
-  own(owner: object): void {
-    this.#owner = owner;
+  /**
+   * The world that was taken is the one that this tab has now. If its outcome may differ from the saved one, the tab continues in a new entry and the
+   * original stays as it is.
+   */
+  own(owner: object, { id, moment, head }: Returned, match: ReplayReport['match']): Promise<void> {
+    const taken = this.#taken;
+    if (!taken) throw new Error('no autosave has been taken');
+    this.#taken = null;
+    return this.#write(async () => {
+      if (match === 'different' || match === 'unverified') {
+        taken.release();
+        const { aside, ...original } = head;
+        if (aside !== undefined) await this.store.put(original, null);
+        return;
+      }
+      this.#adopt(id, taken.release);
+      this.#owner = owner;
+      this.#head = head;
+      this.#batches = taken.batches;
+      // An adapted replay has another start and other inputs, which replace the stored ones.
+      this.#hasStart = match === 'exact';
+      this.#kept = match === 'exact' ? moment.inputs : [];
+    });
+  }
+
+  giveBack(): void {
+    this.#taken?.release();
+    this.#taken = null;
   }
 
   /** Keeps the world as it is now. Resolves when the store has it. */
@@ -97,70 +124,70 @@ export class Keeper {
     // What is there now is what is kept, however long the writing takes.
     const { inputs, start, ...rest } = state;
     const now = [...inputs];
-    const work = this.#writing.then(async () => {
+    return this.#write(async () => {
       if (owner !== this.#owner) await this.#beginAnother(owner);
+      const id = this.#id!;
       const common = commonInputs(this.#kept, now);
-      const isFirst = this.#batches === 0;
-      const isSame = common === now.length && common === this.#kept.length;
-      const batch: KeptBatch | null =
-        isSame && !isFirst
-          ? null
-          : {
-              id: this.#id!,
-              number: this.#batches,
-              ...(isFirst && { start }),
-              from: common,
-              inputs: now.slice(common),
-            };
+      const isSame = this.#hasStart && common === now.length && common === this.#kept.length;
+      const batch: KeptBatch | null = isSame
+        ? null
+        : { id, number: this.#batches, ...(!this.#hasStart && { start }), from: common, inputs: now.slice(common) };
+      const runs = [now, ...(rest.branches ?? []).map((branch) => branch.inputs)];
       const head: KeptHead = {
         ...rest,
-        id: this.#id!,
-        form: 1,
+        id,
+        form: 2,
         inputs: now.length,
-        userInputs: countUserInputs(now),
+        userInputs: runs.reduce((sum, run) => sum + countUserInputs(run), 0),
         savedAt: this.#unixNow(),
       };
       await this.store.put(head, batch);
       if (batch) this.#batches++;
+      this.#hasStart = true;
       this.#kept = now;
+      this.#head = head;
     });
-    this.#writing = work.catch(() => {});
-    return work;
   }
 
-  /** It can no longer be shown; it stays to be downloaded. */
-  async setAside(id: string, why: string): Promise<void> {
-    if (this.#id === id) {
-      this.#release();
-      this.#id = null;
-      this.#owner = null;
-    }
+  /** Keeps only the files and screens, beside the moment that was saved last. */
+  saveShells(owner: object, shells: KeptShells): Promise<void> {
+    return this.#write(async () => {
+      if (owner !== this.#owner || !this.#head) return;
+      this.#head = { ...this.#head, shells, savedAt: this.#unixNow() };
+      await this.store.put(this.#head, null);
+    });
+  }
+
+  #write(work: () => Promise<void>): Promise<void> {
+    const done = this.#writing.then(work);
+    // The caller hears of a failure; the next write is tried all the same.
+    this.#writing = done.catch(() => {});
+    return done;
+  }
+
+  /** Notes why a world could not be opened, and returns its files. */
+  async setAside(id: string, why: string): Promise<KeptShells['files']> {
     const found = await this.store.read(id);
-    if (found) await this.store.put({ ...found.head, aside: why }, null);
+    if (!found) return {};
+    // The note is only a hint in the list. A full storage must not keep the user from the files.
+    await Promise.allSettled([this.store.put({ ...found.head, aside: why }, null)]);
+    return shellsOf(found.head.shells).files;
   }
 
   async list(): Promise<KeptSummary[]> {
     const [heads, held] = await Promise.all([this.store.heads(), openElsewhere()]);
     return heads
       .filter(({ id }) => id !== this.#id)
-      .map(({ id, title, at, inputs, userInputs, savedAt, aside }) => ({
-        id,
-        title: String(title),
-        at: Number(at),
-        inputs: Number(userInputs ?? inputs),
-        savedAt: Number(savedAt),
-        elsewhere: held.has(lockName(id)),
-        aside: aside ?? null,
-      }))
+      .map((head) => summaryOf(head, held.has(lockName(head.id))))
       .sort((a, b) => b.savedAt - a.savedAt);
   }
 
-  /** Everything that the store has of a world, as text: also of one that makes no sense. */
+  /** A world as a session file. One that makes no sense comes as the store has it. */
   async text(id: string): Promise<string | null> {
     const found = await this.store.read(id);
     if (!found) return null;
     try {
-      return JSON.stringify(momentOf(found.head, found.batches));
+      return JSON.stringify(returnedOf(found.head, found.batches).moment);
     } catch (error) {
       if (!(error instanceof BadSession)) throw error;
       return JSON.stringify(found);
@@ -168,13 +195,11 @@ export class Keeper {
   }
 
   async #beginAnother(owner: object): Promise<void> {
-    const before = this.#id;
-    const isEmpty = countUserInputs(this.#kept) === 0;
+    const before = this.#head;
     const id = newId();
     this.#adopt(id, (await lock(id, LOCK_MS)) ?? (() => {}));
     this.#owner = owner;
-    // Nothing was done in it: its start makes it again.
-    if (before !== null && isEmpty) await this.store.drop(before);
+    if (before && !hasWork(summaryOf(before, false))) await this.store.drop(before.id);
     await this.#tidy();
   }
 
@@ -182,19 +207,41 @@ export class Keeper {
     this.#release();
     this.#id = id;
     this.#release = release;
+    this.#head = null;
+    this.#hasStart = false;
     this.#kept = [];
     this.#batches = 0;
   }
 
-  /** Of worlds that no tab has open only the newest stay. */
+  /** Drops the worlds in which nothing was done: their scenario makes them again. Only the user deletes any other. */
   async #tidy(): Promise<void> {
     // Without locks nobody knows what other tabs have open.
     if (!locks()) return;
-    const others = (await this.list()).filter(({ elsewhere }) => !elsewhere);
-    const idle = others.filter(({ inputs }) => inputs === 0);
-    const old = others.filter(({ inputs }) => inputs > 0).slice(MAX_WORLDS);
-    for (const { id } of [...idle, ...old]) await this.store.drop(id);
+    for (const world of await this.list()) if (!world.elsewhere && !hasWork(world)) await this.store.drop(world.id);
   }
+}
+
+/** Throws `BadSession`. */
+function returnedOf(stored: KeptHead, batches: readonly KeptBatch[]): Returned {
+  const head = { ...stored, shells: shellsOf(stored.shells) };
+  const marks = head.view?.marks;
+  const moment = withMarks(momentOf(head, batches), Array.isArray(marks) ? marks : [], head.branch ?? 1);
+  return { id: head.id, moment: { ...moment, files: head.shells.files }, head };
+}
+
+function summaryOf(head: KeptHead, elsewhere: boolean): KeptSummary {
+  const { id, title, at, inputs, userInputs, savedAt, aside, shells, view } = head;
+  return {
+    id,
+    title: String(title),
+    at: Number(at),
+    inputs: Number(userInputs ?? inputs),
+    files: listSavedFiles(shellsOf(shells).files).length,
+    marks: view?.marks?.length ?? 0,
+    savedAt: Number(savedAt),
+    elsewhere,
+    aside: aside ?? null,
+  };
 }
 
 /** Null: another tab has it. */

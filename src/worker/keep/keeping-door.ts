@@ -1,5 +1,6 @@
 /** What a session needs of whoever keeps its world; says nothing of browsers, so that a served session can do without. */
 import type { KeptSummary, KeptView } from '../../protocol/kept.ts';
+import type { ReplayReport } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { SharedMoment } from '../session-link.ts';
 import type { TimeTravel } from '../time-travel.ts';
@@ -11,7 +12,8 @@ export interface Keepable {
   readonly travel: TimeTravel;
   /** What came back and no shell has taken yet. */
   returnedShells: KeptShells | null;
-  readonly terminals: { screens(): ReadonlyMap<string, string>; files(): KeptShells['files'] } | null;
+  readonly terminals: { screens(): ReadonlyMap<string, string> } | null;
+  readonly files: KeptShells['files'];
 }
 
 /** How time runs. */
@@ -47,10 +49,12 @@ export interface KeepingDoor {
   take(ids: readonly string[]): Promise<{ returned: Returned | null; missed: string | null }>;
   /** A copy of a world that another tab may have open. */
   copy(id: string): Promise<Returned | null>;
-  /** The world that was taken is this one now. */
-  own(owner: Keepable, returned: Returned): void;
-  /** It can no longer be shown; it stays to be downloaded. */
-  setAside(id: string, why: string): Promise<void>;
+  /** The world that was taken is this one now. `match` says how its replay went. */
+  own(owner: Keepable, returned: Returned, match: ReplayReport['match']): void;
+  /** Gives back a world that was taken and is not owned. */
+  giveBack(): void;
+  /** Notes why it could not be opened, and returns its files. It stays in the store. */
+  setAside(id: string, why: string): Promise<KeptShells['files']>;
   list(): Promise<KeptSummary[]>;
   /** Everything that is kept of a world, as text. */
   text(id: string): Promise<string | null>;
@@ -63,7 +67,10 @@ export interface KeepingDoor {
   keepTime(world: Keepable, pace: KeptPace, wall: number): Promise<void> | null;
 }
 
+/** Hears why autosave failed, and whether the reason is a full storage. */
+export type OnFailed = (why: string, isFull: boolean) => void;
+
 /** The module `keeping.ts`. Rejects where there is no store. */
 export interface KeepingModule {
-  openKeeping(unixNow: () => number, onId: (id: string) => void, onFailed: (why: string) => void): Promise<KeepingDoor>;
+  openKeeping(unixNow: () => number, onId: (id: string) => void, onFailed: OnFailed): Promise<KeepingDoor>;
 }

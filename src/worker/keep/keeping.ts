@@ -4,13 +4,21 @@
  */
 import { t } from '@lingui/core/macro';
 import type { KeptView } from '../../protocol/kept.ts';
-import { Keeper } from './keeper.ts';
-import type { Keepable, KeepingDoor, KeptPace, Returned } from './keeping-door.ts';
+import type { ReplayReport } from '../../protocol/replay.ts';
+import { outcomeOf } from '../outcome.ts';
+import { saveBranches } from '../saved-run.ts';
+import { Keeper, type KeptState } from './keeper.ts';
+import type { Keepable, KeepingDoor, KeptPace, OnFailed, Returned } from './keeping-door.ts';
 import { type KeptStore, openKeptStore } from './kept-store.ts';
 import type { KeptShells } from './kept-world.ts';
 
 /** While time passes it is kept so often, in milliseconds of the wall. */
 const EVERY_MS = 500;
+/** Describing a large cluster takes a while, so it is saved less often: this is the share of time that it may take. */
+const TIME_SHARE = 1 / 50;
+const MAX_EVERY_MS = 10_000;
+/** After a failed write, the next attempt waits this long. */
+const RETRY_MS = 10_000;
 /** Of what a terminal shows so many characters. */
 const MAX_SCREEN = 20_000;
 
@@ -18,7 +26,7 @@ const MAX_SCREEN = 20_000;
 export async function openKeeping(
   unixNow: () => number,
   onId: (id: string) => void,
-  onFailed: (why: string) => void,
+  onFailed: OnFailed,
 ): Promise<KeepingDoor> {
   return keepingOn(await openKeptStore(), unixNow, onId, onFailed);
 }
@@ -28,23 +36,29 @@ export function keepingOn(
   store: KeptStore,
   unixNow: () => number,
   onId: (id: string) => void,
-  onFailed: (why: string) => void,
+  onFailed: OnFailed,
 ): KeepingDoor {
-  return new Keeping(new Keeper(store, unixNow), onId, onFailed);
+  return new Keeping(new Keeper(store, unixNow), unixNow, onId, onFailed);
 }
 
 class Keeping implements KeepingDoor {
   readonly #keeper: Keeper;
+  readonly #unixNow: () => number;
   readonly #onId: (id: string) => void;
-  readonly #onFailed: (why: string) => void;
+  readonly #onFailed: OnFailed;
   #view: KeptView = {};
-  #failed = false;
+  #hasFailed = false;
+  #retryAt = 0;
+  #everyMs = EVERY_MS;
+  /** The world whose recording is full. */
+  #overflown: Keepable | null = null;
   #told: string | null = null;
   /** What was there when it was kept last. */
   #last = { wall: 0, executed: -1, playing: false, speed: 0, files: '', shown: -1, view: this.#view };
 
-  constructor(keeper: Keeper, onId: (id: string) => void, onFailed: (why: string) => void) {
+  constructor(keeper: Keeper, unixNow: () => number, onId: (id: string) => void, onFailed: OnFailed) {
     this.#keeper = keeper;
+    this.#unixNow = unixNow;
     this.#onId = onId;
     this.#onFailed = onFailed;
   }
@@ -65,7 +79,7 @@ class Keeping implements KeepingDoor {
     return this.#keeper.copy(id);
   }
 
-  setAside(id: string, why: string): Promise<void> {
+  setAside(id: string, why: string): ReturnType<KeepingDoor['setAside']> {
     return this.#keeper.setAside(id, why);
   }
 
@@ -77,8 +91,9 @@ class Keeping implements KeepingDoor {
     return this.#keeper.text(id);
   }
 
-  drop(id: string): Promise<void> {
-    return this.#keeper.store.drop(id);
+  async drop(id: string): Promise<void> {
+    await this.#keeper.store.drop(id);
+    this.#retryAt = 0;
   }
 
   /** How the page looks at the world from now on. */
@@ -87,23 +102,28 @@ class Keeping implements KeepingDoor {
   }
 
   /** The world of the store that is here again is this one. */
-  own(owner: Keepable, { head }: Returned): void {
-    this.#view = head.view;
-    this.#keeper.own(owner);
-    this.#tellId();
+  own(owner: Keepable, returned: Returned, match: ReplayReport['match']): void {
+    this.#view = returned.head.view;
+    this.#keeper.own(owner, returned, match).catch((error: unknown) => this.#fail(error, this.#last.wall));
+  }
+
+  giveBack(): void {
+    this.#keeper.giveBack();
   }
 
   /** Keeps what has been done; null: there is nothing that is not kept. */
   keepDone(world: Keepable, pace: KeptPace, wall: number): Promise<void> | null {
-    const { inputs } = world.travel.branch.recording;
-    if (this.#failed) return null;
-    if (this.#keeper.hasAll(world, inputs) && this.#last.files === stampOf(world)) return null;
+    const { inputs, complete } = world.travel.branch.recording;
+    if (wall < this.#retryAt) return null;
+    const hasInputs = complete ? this.#keeper.hasAll(world, inputs) : this.#overflown === world;
+    if (hasInputs && this.#last.files === stampOf(world)) return null;
     return this.#save(world, pace, wall);
   }
 
   /** Keeps how far it has come, if that is worth it. */
   keepTime(world: Keepable, pace: KeptPace, wall: number): Promise<void> | null {
-    if (this.#failed || wall < this.#last.wall + EVERY_MS) return this.#keepPace(world, pace, wall);
+    if (wall < this.#retryAt) return null;
+    if (wall < this.#last.wall + this.#everyMs) return this.#keepPace(world, pace, wall);
     const { branch, shown } = world.travel;
     const { executed, files, shown: shownBefore } = this.#last;
     if (branch.world.executed === executed && shown.now === shownBefore && files === stampOf(world))
@@ -114,39 +134,60 @@ class Keeping implements KeepingDoor {
   /** Pausing, looking back and turning to another lens are kept at once. */
   #keepPace(world: Keepable, pace: KeptPace, wall: number): Promise<void> | null {
     const { playing, speed, view } = this.#last;
-    if (this.#failed || (playing === pace.playing && speed === pace.speed && view === this.#view)) return null;
+    if (playing === pace.playing && speed === pace.speed && view === this.#view) return null;
     return this.#save(world, pace, wall);
   }
 
-  #save(world: Keepable, { playing, speed }: KeptPace, wall: number): Promise<void> {
+  #save(world: Keepable, pace: KeptPace, wall: number): Promise<void> {
+    const { branch, shown } = world.travel;
+    const { executed } = branch.world;
+    const stamp = stampOf(world);
+    this.#last = { ...pace, wall, executed, files: this.#last.files, shown: shown.now, view: this.#view };
+    const { complete } = branch.recording;
+    const saved = complete ? this.#keeper.save(world, this.#stateOf(world, pace)) : this.#saveOverflown(world);
+    return saved.then(
+      () => {
+        this.#last.files = stamp;
+        this.#hasFailed = false;
+        if (complete) this.#tellId();
+      },
+      (error: unknown) => this.#fail(error, wall),
+    );
+  }
+
+  #stateOf(world: Keepable, { playing, speed }: KeptPace): KeptState {
+    const startedAt = this.#unixNow();
     const { start, travel } = world;
     const { branch, shown, isPast } = travel;
-    const { recording } = branch;
-    if (!recording.complete) return this.#giveUp(t`this cluster's history is too long to replay`);
+    const { inputs } = branch.recording;
     const { now: at, executed, eventHash: hash } = branch.world;
-    const view = this.#view;
-    const stamp = stampOf(world);
-    this.#last = { wall, executed, playing, speed, files: this.#last.files, shown: shown.now, view };
     const state = {
       start,
       title: start.title,
-      inputs: recording.inputs,
+      inputs,
       at,
       executed,
       hash,
+      outcome: outcomeOf(branch.world, inputs),
+      ...saveBranches(travel, inputs),
       shown: isPast ? shown.now : null,
       playing,
       speed,
-      view,
+      view: this.#view,
       shells: shellsOf(world),
     };
-    return this.#keeper.save(world, state).then(
-      () => {
-        this.#last.files = stamp;
-        this.#tellId();
-      },
-      (error: unknown) => this.#giveUp(error instanceof Error ? error.message : String(error)),
-    );
+    this.#everyMs = Math.min(MAX_EVERY_MS, Math.max(EVERY_MS, (this.#unixNow() - startedAt) / TIME_SHARE));
+    return state;
+  }
+
+  /** The history stays as it was saved last, and the files are still saved. */
+  #saveOverflown(world: Keepable): Promise<void> {
+    if (this.#overflown !== world) {
+      this.#overflown = world;
+      this.#told = null;
+      this.#onFailed(t`this cluster's history is too long to replay`, false);
+    }
+    return this.#keeper.saveShells(world, shellsOf(world));
   }
 
   #tellId(): void {
@@ -156,18 +197,23 @@ class Keeping implements KeepingDoor {
     this.#onId(id);
   }
 
-  /** The store takes no more (it is full, or gone): the page is told once, and the world goes on. */
-  async #giveUp(why: string): Promise<void> {
-    if (this.#failed) return;
-    this.#failed = true;
-    this.#onFailed(why);
+  /** The store takes no more (it is full, or gone). The page is told once, and again when a later attempt succeeds. */
+  #fail(error: unknown, wall: number): void {
+    this.#retryAt = wall + RETRY_MS;
+    this.#last.executed = -1;
+    if (this.#hasFailed) return;
+    this.#hasFailed = true;
+    this.#told = null;
+    // Some browsers give a storage error a name and no message.
+    const { name, message } = error instanceof Error ? error : new Error(String(error));
+    this.#onFailed(message || name, name === 'QuotaExceededError');
   }
 }
 
-function shellsOf({ returnedShells, terminals }: Keepable): KeptShells {
+function shellsOf({ returnedShells, terminals, files }: Keepable): KeptShells {
   if (!terminals) return returnedShells ?? { files: {}, screens: {} };
   const screens = [...terminals.screens()].map(([host, text]) => [host, endOf(text)] as const);
-  return { files: terminals.files(), screens: { ...returnedShells?.screens, ...Object.fromEntries(screens) } };
+  return { files, screens: { ...returnedShells?.screens, ...Object.fromEntries(screens) } };
 }
 
 function endOf(text: string): string {
@@ -177,11 +223,11 @@ function endOf(text: string): string {
 }
 
 /** Changes when a file does. */
-function stampOf({ terminals }: Keepable): string {
+function stampOf(world: Keepable): string {
   let count = 0;
   let times = 0;
   let size = 0;
-  for (const { files, directories } of Object.values(terminals?.files() ?? {})) {
+  for (const { files, directories } of Object.values(world.files)) {
     for (const { modifiedMs, text } of Object.values(files)) {
       count++;
       times += modifiedMs;

@@ -72,7 +72,7 @@ describe('a kept world', () => {
     ['an input is missing', head(2), [batch(0, 0, input(5))], /inputs are missing/],
     ['the start is missing', head(0), [], /incomplete/],
     ['an input makes no sense', head(1), [batch(0, 0, { kind: 'nonsense' } as never)], /is invalid/],
-    ['it is of a newer form', head(0, { form: 2 as never }), [batch(0, 0)], /newer version/],
+    ['it is of a newer form', head(0, { form: 3 as never }), [batch(0, 0)], /newer version/],
   ])('is refused when %s', (_, broken, batches, words) => {
     expect(() => momentOf(broken, batches)).toThrow(words);
   });

@@ -4,17 +4,18 @@
  * What is read back is trusted no more than a file from outside.
  */
 import { t } from '@lingui/core/macro';
-import type { MemoryFilesData } from '../../cli/shell/memory-files.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { KeptView } from '../../protocol/kept.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { RecordedInput } from '../recording.ts';
+import { readSavedFiles, type SavedFiles } from '../saved-files.ts';
 import { BadSession, readMoment, type SharedMoment } from '../session-link.ts';
 
 /** How far a kept world had come, and all that is not in its inputs. */
-export interface KeptHead {
+export interface KeptHead extends Pick<SharedMoment, 'outcome' | 'branches' | 'branch'> {
   id: string;
-  form: 1;
+  /** The saved format. Only format 2 has an outcome and branches. */
+  form: 1 | 2;
   title: string;
   /** Its newest moment. */
   at: Micros;
@@ -31,18 +32,18 @@ export interface KeptHead {
   view: KeptView;
   /** Unix time in milliseconds. */
   savedAt: number;
-  /** Why it could not be shown any more; it is kept to be downloaded. */
+  /** Why the last attempt to open it failed. */
   aside?: string;
 }
 
 /** What the hosts' shells leave behind. */
 export interface KeptShells {
-  files: Record<string, MemoryFilesData>;
+  files: SavedFiles;
   /** The end of what their terminals showed. */
   screens: Record<string, string>;
 }
 
-/** Number 0 has the start; the others have inputs, which go where `from` says: whoever acts at an earlier moment cuts off the rest. */
+/** Number 0 has the start, and so does a batch that replaces it. Each has inputs, which go where `from` says: whoever acts at an earlier moment cuts off the rest. */
 export interface KeptBatch {
   id: string;
   number: number;
@@ -64,17 +65,20 @@ export function joinBatches(batches: readonly KeptBatch[]): RecordedInput[] {
 /** The moment to be played again. Throws `BadSession` in words when it is not whole. */
 export function momentOf(head: KeptHead, batches: readonly KeptBatch[]): SharedMoment {
   const inputs = joinBatches(batches);
-  if (head.form !== 1) throw new BadSession(t`It was saved by a newer version of Swarmscope.`);
+  if (head.form !== 1 && head.form !== 2) throw new BadSession(t`It was saved by a newer version of Swarmscope.`);
   if (inputs.length < head.inputs) throw new BadSession(t`Some of its inputs are missing.`);
-  const { at, executed, hash, view } = head;
+  const { at, executed, hash, view, outcome, branches, branch } = head;
   return readMoment(
     JSON.stringify({
-      swarmscope: 1,
-      start: batches[0]?.start,
+      swarmscope: head.form,
+      start: batches.findLast(({ start }) => start !== undefined)?.start,
       inputs: inputs.slice(0, head.inputs),
       at,
       executed,
       hash,
+      outcome,
+      branches,
+      branch,
       ...(typeof view?.lens === 'string' && { lens: view.lens }),
     }),
   );
@@ -93,15 +97,7 @@ export function commonInputs(before: readonly RecordedInput[], now: readonly Rec
 /** Files as they came back; what is no file is left out. */
 export function shellsOf(value: unknown): KeptShells {
   const { files, screens } = (isRecord(value) ? value : {}) as Partial<Record<keyof KeptShells, unknown>>;
-  const kept: KeptShells = { files: {}, screens: {} };
-  for (const [host, all] of Object.entries(isRecord(files) ? files : {})) {
-    if (!isRecord(all) || !isRecord(all.files) || !isRecord(all.directories)) continue;
-    const isWhole =
-      Object.values(all.files).every(
-        (file) => isRecord(file) && typeof file.text === 'string' && typeof file.modifiedMs === 'number',
-      ) && Object.values(all.directories).every((at) => typeof at === 'number');
-    if (isWhole) kept.files[host] = all as unknown as MemoryFilesData;
-  }
+  const kept: KeptShells = { files: readSavedFiles(files), screens: {} };
   for (const [host, text] of Object.entries(isRecord(screens) ? screens : {}))
     if (typeof text === 'string') kept.screens[host] = text;
   return kept;

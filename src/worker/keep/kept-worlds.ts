@@ -26,7 +26,7 @@ export class KeptWorlds {
       this.#door = await openKeeping(
         unixTime,
         (id) => this.#postAll({ type: 'kept', id }),
-        (why) => this.#postAll({ type: 'kept-failed', why }),
+        (why, isFull) => this.#postAll({ type: 'kept-failed', why, isFull }),
       );
     } catch (error) {
       // Private windows, pages from files, a store that is broken: the world is there all the same.

@@ -14,6 +14,7 @@ import { type Goal, joinTokens, type Lesson, type Step } from '../../../scenario
 import { MAX_LESSON } from '../../../scenarios/lessons/lesson-file.ts';
 import { proposeGoals } from '../../../scenarios/lessons/propose-goals.ts';
 import { starts } from '../../../scenarios/starts.ts';
+import { marksNow } from '../../actions/bookmarks.ts';
 import { eventsAfter } from '../../state/event-log.ts';
 import { usePanels } from '../../state/panels.ts';
 import { throttled } from '../../state/throttle.ts';
@@ -52,7 +53,7 @@ const emptyStep: Step = { title: '', text: [] };
 export async function recordLesson(start: Start | null): Promise<void> {
   const { lens } = useWorld.getState();
   const from = start ?? starts[0]!;
-  const moment = start ? undefined : (await call<'share'>({ call: 'share', lens })).link;
+  const moment = start ? undefined : (await call<'share'>({ call: 'share', lens, marks: marksNow() })).link;
   if (moment && moment.length > MAX_LESSON / 2)
     throw new Error('So much has been done in this world that no lesson can begin with it: choose another one.');
   if (start) await loadStart(start);

@@ -127,9 +127,8 @@ export async function beginLesson(lesson: Lesson): Promise<void> {
     sheetUp: true,
     browserOpen: false,
   });
-  const isThere = await beginWorld(lesson);
+  await beginWorld(lesson);
   if (mine !== run) return;
-  if (!isThere) return leaveLesson();
   worldNumber = useWorld.getState().worldNumber;
   useWorld.getState().setLens(lesson.lens ?? 'cluster');
   if (isIncident(lesson)) useWorld.getState().withhold();
@@ -146,11 +145,9 @@ export async function beginLesson(lesson: Lesson): Promise<void> {
   setPlaying(true);
 }
 
-/** Returns false if the lesson's saved session cannot be opened. The page then shows the reason. */
-async function beginWorld({ start, moment }: Lesson): Promise<boolean> {
-  if (moment !== undefined) return openSession({ link: moment });
-  await loadStart(start);
-  return true;
+/** If the lesson's saved session cannot be opened, the page shows the reason, and the lesson can still be read beside the default scenario. */
+async function beginWorld({ start, moment }: Lesson): Promise<void> {
+  if (moment === undefined || !(await openSession({ link: moment }))) await loadStart(start);
 }
 
 /** Continues a lesson in a restored cluster. Goals that span time are watched from now on. */

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Lesson } from '../../../scenarios/lessons/lesson.ts';
 import { writeLesson } from '../../../scenarios/lessons/lesson-file.ts';
 import { starts } from '../../../scenarios/starts.ts';
-import { readKept, tidied, whatLacks } from './own-lessons.ts';
+import { readKept, tidied, unreadable, whatLacks } from './own-lessons.ts';
 
 const lesson: Lesson = {
   id: 'own-a',
@@ -18,6 +18,11 @@ describe('kept lessons', () => {
     const kept = { 'own-a': writeLesson(lesson), 'own-b': '{}', 'split-brain': writeLesson(lesson), 'own-c': 7 };
     expect(readKept(JSON.stringify(kept))).toEqual([lesson]);
     for (const text of [null, 'null', '{"own-a', '[1]']) expect(readKept(text)).toEqual([]);
+  });
+
+  it('stay in the storage when this version cannot read them', () => {
+    const newer = '{"swarmscopeLesson":99}';
+    expect(unreadable(JSON.stringify({ 'own-a': writeLesson(lesson), 'own-b': newer }))).toEqual({ 'own-b': newer });
   });
 });
 

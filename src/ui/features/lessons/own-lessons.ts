@@ -4,6 +4,7 @@ import { create } from 'zustand';
 import type { Lesson, Step } from '../../../scenarios/lessons/lesson.ts';
 import { BadLesson, readLesson, unreadableButton, writeLesson } from '../../../scenarios/lessons/lesson-file.ts';
 import { readSetting } from '../../state/panels.ts';
+import { askForPersistentStorage } from '../../state/persistent-storage.ts';
 
 interface OwnLessons {
   lessons: readonly Lesson[];
@@ -15,17 +16,26 @@ const setting = 'swarmscope.own-lessons';
 
 /** Reads the stored lessons and skips invalid ones. */
 export function readKept(text: string | null): Lesson[] {
-  if (text === null) return [];
+  return storedEntries(text).flatMap(([id, file]) => {
+    try {
+      return isOwn({ id }) ? [readLesson(String(file), id, true)] : [];
+    } catch (error) {
+      if (error instanceof BadLesson) return [];
+      throw error;
+    }
+  });
+}
+
+/** Returns the stored entries that `readKept` skips. Another version may be able to read them, so they are written back. */
+export function unreadable(text: string | null): Record<string, unknown> {
+  const readable = new Set(readKept(text).map(({ id }) => id));
+  return Object.fromEntries(storedEntries(text).filter(([id]) => isOwn({ id }) && !readable.has(id)));
+}
+
+function storedEntries(text: string | null): [string, unknown][] {
   try {
-    const kept: unknown = JSON.parse(text);
-    return Object.entries(typeof kept === 'object' && kept !== null ? kept : {}).flatMap(([id, file]) => {
-      try {
-        return isOwn({ id }) ? [readLesson(String(file), id, true)] : [];
-      } catch (error) {
-        if (error instanceof BadLesson) return [];
-        throw error;
-      }
-    });
+    const kept: unknown = JSON.parse(text ?? '{}');
+    return Object.entries(typeof kept === 'object' && kept !== null ? kept : {});
   } catch (error) {
     // The stored value is corrupt.
     if (error instanceof SyntaxError) return [];
@@ -47,6 +57,7 @@ export function newId(): string {
 export function keepOwn(lesson: Lesson): void {
   const { lessons } = useOwnLessons.getState();
   const isThere = lessons.some(({ id }) => id === lesson.id);
+  void askForPersistentStorage();
   keep(isThere ? lessons.map((one) => (one.id === lesson.id ? lesson : one)) : [...lessons, lesson]);
 }
 
@@ -58,7 +69,7 @@ function keep(lessons: readonly Lesson[]): void {
   let isLost = false;
   try {
     const kept = Object.fromEntries(lessons.map((lesson) => [lesson.id, writeLesson(lesson)]));
-    localStorage.setItem(setting, JSON.stringify(kept));
+    localStorage.setItem(setting, JSON.stringify({ ...unreadable(readSetting(setting)), ...kept }));
   } catch {
     // The storage is full or blocked. The editor reports it.
     isLost = true;

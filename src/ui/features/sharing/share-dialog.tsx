@@ -13,6 +13,7 @@ import { Exports } from './exports.tsx';
 import { qrSvg } from './handout.ts';
 import { qrCode } from './qr-code.ts';
 import { readCast } from './read-cast.ts';
+import { RescuedFiles } from './rescued-files.tsx';
 
 export default function ShareDialog() {
   const failure = usePanels((state) => state.sessionFailure);
@@ -39,6 +40,7 @@ export default function ShareDialog() {
           {t`A different cluster is running instead. Close this dialog to use it, or open the session from a file.`}
         </p>
       )}
+      {failure && <RescuedFiles />}
       {!failure && typeof shared === 'string' && <p role="alert">{t`This cluster cannot be shared: ${shared}.`}</p>}
       {!failure && shared !== null && typeof shared !== 'string' && <Moment shared={shared} />}
       {!failure && <Exports />}
@@ -57,7 +59,8 @@ function Moment({ shared }: { shared: Shared }) {
       <p className="mb-3 text-t2">
         <Trans>
           Anyone who opens this sees the cluster at <b className="font-mono text-t1">{time}</b>, and can rewind or
-          continue from there. The link contains the whole session; nothing is uploaded.
+          continue from there. The link contains the whole session with its branches and the files in its terminals;
+          nothing is uploaded.
         </Trans>
       </p>
       {isLong ? (

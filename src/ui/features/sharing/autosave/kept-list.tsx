@@ -1,24 +1,31 @@
-/** Lists the autosaved clusters. One that can no longer be opened can still be downloaded. */
+/** Lists the autosaved clusters. One that failed to open can be tried again, or downloaded. */
 import { t } from '@lingui/core/macro';
 import { Download, Trash2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { i18n } from '#i18n';
-import type { KeptSummary } from '../../../../protocol/kept.ts';
+import { hasWork, type KeptSummary } from '../../../../protocol/kept.ts';
 import { openSession } from '../../../actions/shared-session.ts';
 import { Button } from '../../../components/button.tsx';
 import { timeText } from '../../../narration/time-text.ts';
+import { usePanels } from '../../../state/panels.ts';
 import { downloadKept, dropKept, keptWorlds } from './kept-worlds.ts';
+
+const SHOWN_AT_FIRST = 8;
 
 export default function KeptList({ onOpened }: { onOpened: () => void }) {
   const [worlds, setWorlds] = useState<KeptSummary[]>([]);
+  const [showsAll, setShowsAll] = useState(false);
   useEffect(() => {
     // A served cluster has no autosave and rejects the call, which leaves the list empty.
     keptWorlds().then(setWorlds, () => setWorlds([]));
   }, []);
-  const shown = worlds.filter(({ inputs, aside }) => inputs > 0 || aside !== null);
+  const all = worlds.filter(hasWork);
+  const shown = showsAll ? all : all.slice(0, SHOWN_AT_FIRST);
   if (shown.length === 0) return null;
   const open = async ({ id, elsewhere }: Pick<KeptSummary, 'id' | 'elsewhere'>) => {
-    if (await openSession(elsewhere ? { copy: id } : { kept: [id] })) onOpened();
+    await openSession(elsewhere ? { copy: id } : { kept: [id] });
+    // A failure is explained behind this dialog, or in one that has replaced it.
+    if (!usePanels.getState().sessionFailure) onOpened();
   };
   return (
     <section aria-labelledby="kept-worlds" className="mt-4">
@@ -30,14 +37,14 @@ export default function KeptList({ onOpened }: { onOpened: () => void }) {
           <li key={world.id} className="flex items-center border-b border-line">
             <button
               type="button"
-              disabled={world.aside !== null}
               onClick={() => void open(world)}
-              className="flex min-w-0 flex-1 flex-col px-3 py-[7px] text-left enabled:hover:bg-raise"
+              className="flex min-w-0 flex-1 flex-col px-3 py-[7px] text-left hover:bg-raise"
             >
               <span className="font-semibold">{title}</span>
-              <span className="text-small text-t2">
-                {world.aside ?? `${timeText(world.at, 0)}, ${agoText(world.savedAt)}`}
-              </span>
+              <span className="text-small text-t2">{`${timeText(world.at, 0)}, ${agoText(world.savedAt)}`}</span>
+              {world.aside !== null && (
+                <span className="text-small text-t2">{t`It did not open last time. Select it to try again.`}</span>
+              )}
               {world.elsewhere && (
                 <span className="text-small text-t2">{t`It is open in another tab, so this opens a copy.`}</span>
               )}
@@ -59,6 +66,9 @@ export default function KeptList({ onOpened }: { onOpened: () => void }) {
           </li>
         ))}
       </ul>
+      {shown.length < all.length && (
+        <Button className="mt-2" onClick={() => setShowsAll(true)}>{t`Show older clusters`}</Button>
+      )}
     </section>
   );
 }

@@ -1,4 +1,4 @@
-/** Reports what happened to the autosaved cluster: it was restored, another tab has it, or it cannot be opened. It needs no answer. */
+/** Reports what happened to the autosaved cluster: it was restored, another tab has it, or it cannot be opened. Also shows how any reopened work differs. It needs no answer. */
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import { useEffect } from 'react';
@@ -9,18 +9,24 @@ import { timeText } from '../../../narration/time-text.ts';
 import { type KeptNotice as Notice, usePanels } from '../../../state/panels.ts';
 import { loadStart } from '../../../state/worker-client.ts';
 import { useWorld } from '../../../state/world.ts';
+import { Differences } from '../differences.tsx';
 import { takeNewVersion } from '../offline/offline.ts';
+import { RescuedFiles } from '../rescued-files.tsx';
 import { downloadKept } from './kept-worlds.ts';
 
 /** The notice of a restored cluster closes by itself after this time. */
 const SHOWN_MS = 20_000;
 
-const close = (): void => usePanels.getState().set({ kept: null });
+const card =
+  'fixed right-3 bottom-3 z-20 flex max-w-[min(420px,calc(100vw-24px))] gap-x-3 gap-y-1 rounded-card border border-line2 bg-chrome py-[6px] pr-1 pl-4 shadow-overlay';
+
+const close = (): void => usePanels.getState().set({ kept: null, differences: [] });
 
 export default function KeptNotice() {
   const kept = usePanels((state) => state.kept);
   const worldNumber = useWorld((state) => state.worldNumber);
-  const isRestored = kept?.is === 'here';
+  const differences = usePanels((state) => state.differences);
+  const isRestored = kept?.is === 'here' && differences.length === 0;
   useEffect(() => {
     if (!isRestored || worldNumber === 0) return;
     const timer = setTimeout(close, SHOWN_MS);
@@ -34,16 +40,22 @@ export default function KeptNotice() {
       }),
     [],
   );
+  // Anything else about autosave is more urgent.
+  if (differences.length > 0 && (!kept || kept.is === 'here' || !noticeText(kept)))
+    return (
+      <aside aria-label={t`Saved work`} className={`${card} items-start`}>
+        <Differences differences={differences} />
+        <Button variant="quiet" icon={X} aria-label={t`Dismiss`} onClick={close} />
+      </aside>
+    );
   const text = kept && noticeText(kept);
   if (!kept || !text) return null;
   return (
-    <aside
-      aria-label={t`Autosave`}
-      className="fixed right-3 bottom-3 z-20 flex max-w-[min(420px,calc(100vw-24px))] flex-wrap items-center gap-x-3 gap-y-1 rounded-card border border-line2 bg-chrome py-[6px] pr-1 pl-4 shadow-overlay"
-    >
+    <aside aria-label={t`Autosave`} className={`${card} flex-wrap items-center`}>
       <p role="status" className="max-w-[64ch]">
         {text}
       </p>
+      {kept.is === 'aside' && <RescuedFiles />}
       <Buttons kept={kept} />
       <Button variant="quiet" icon={X} aria-label={t`Dismiss`} onClick={close} className="ml-auto" />
     </aside>
@@ -65,6 +77,8 @@ function noticeText(kept: Notice): string | null {
       return t`Your last cluster cannot be opened, but it has not been deleted. ${reason}`;
     }
     case 'failed': {
+      if (kept.isFull)
+        return t`Autosave is paused because this browser's storage is full. Free some disk space or delete autosaved clusters in the scenario list. Until then, use Share to save your work.`;
       const reason = kept.why;
       return t`This browser cannot autosave the cluster (${reason}). Use Share to save it before you reload.`;
     }

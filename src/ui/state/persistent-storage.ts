@@ -1,0 +1,24 @@
+/** Asks the browser not to evict this site's storage. Firefox prompts the user, so callers wait until there is work to lose. */
+import { readSetting, writeSetting } from './panels.ts';
+
+const setting = 'swarmscope.persist-asked';
+
+/** A refusal is respected for this long. Browsers that decide by themselves may agree later. */
+const ASK_AGAIN_MS = 7 * 24 * 3600 * 1000;
+
+let hasAsked = false;
+
+export async function askForPersistentStorage(): Promise<void> {
+  // Pages that are not served over HTTPS have no storage manager.
+  const storage: StorageManager | undefined = globalThis.navigator?.storage;
+  if (hasAsked || !storage?.persist || Date.now() - Number(readSetting(setting)) < ASK_AGAIN_MS) return;
+  hasAsked = true;
+  try {
+    if (await storage.persisted()) return;
+    writeSetting(setting, String(Date.now()));
+    await storage.persist();
+  } catch (error) {
+    // Autosave works without it, and reports its own failures.
+    console.warn('Persistent storage is not available:', error);
+  }
+}
