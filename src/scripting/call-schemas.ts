@@ -91,7 +91,7 @@ const FAULTS: { [Kind in FaultKind]: Record<Exclude<keyof Extract<Fault, { kind:
 
 const host = v.looseObject({
   name: v.pipe(text, v.nonEmpty()),
-  address: v.pipe(text, v.ipv4()),
+  address: v.pipe(text, v.regex(/^\d+(\.\d+){3}$/)),
   cpus: v.optional(v.pipe(finite, v.gtValue(0))),
   memoryBytes: v.optional(whole(1)),
   availability: v.optional(v.picklist(['active', 'pause', 'drain'])),
