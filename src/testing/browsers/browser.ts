@@ -29,9 +29,10 @@ export function findProgram(...names: string[]): string | undefined {
   return names.flatMap((name) => folders.map((folder) => join(folder, name))).find((path) => existsSync(path));
 }
 
-/** Starts a program that keeps its settings and caches in `home`. It is ended together with its children. */
+/** Starts a program that keeps its settings, caches and temporary files in `home`. It is ended together with its children. */
 export function startProgram(path: string, args: string[], home: string, defer: Defer): void {
-  const env = { ...process.env, HOME: home, XDG_CACHE_HOME: home, XDG_CONFIG_HOME: home, XDG_DATA_HOME: home };
+  const folders = ['HOME', 'TMPDIR', 'XDG_CACHE_HOME', 'XDG_CONFIG_HOME', 'XDG_DATA_HOME'];
+  const env = { ...process.env, ...Object.fromEntries(folders.map((name) => [name, home])) };
   const child = spawn(path, args, { env, detached: true, stdio: 'ignore' });
   defer(async () => {
     if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;

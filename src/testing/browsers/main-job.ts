@@ -55,6 +55,7 @@ export async function checkMainJob(browser: Browser, address: string, passed: (s
   await ready();
   deepStrictEqual(await browser.evaluate(CLUSTER), cluster);
   deepStrictEqual(await browser.evaluate(`${MOMENT}.then(({ hash }) => hash)`), moment.hash);
+  await shows(TERMINAL, /docker@node/);
   passed('a shared link opens the same moment');
 }
 
