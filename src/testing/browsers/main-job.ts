@@ -26,13 +26,16 @@ export async function checkMainJob(browser: Browser, address: string, passed: (s
   const ready = (): Promise<boolean> =>
     until('the first picture', () => browser.evaluate<boolean>('swarmscope.ready.then(() => true)'));
 
-  await browser.open(address);
+  // Paused, so that the leader dies at the same virtual time in every run, however slow the machine is.
+  await browser.open(`${address}?paused`);
   await ready();
   await shows(TERMINAL, /docker@node1/);
   passed('the page starts');
 
   await click(browser, button('Kill the leader'));
-  await shows('document.body', /was elected leader after \d+ s\. node1 was marked Down/);
+  await shows('document.body', /Powered off/);
+  await browser.evaluate('swarmscope.time.play()');
+  await shows('document.body', /was elected leader after .+ node1 was marked Down/);
   passed('killing the leader ends in a recap');
 
   await click(browser, TERMINAL);
