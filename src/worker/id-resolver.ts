@@ -46,7 +46,7 @@ interface Reference {
 }
 
 export class IdResolver {
-  /** Some recorded id belongs to another object in this run, or to none. */
+  /** Some recorded swarm id or token belongs to another object in this run, or to none. */
   hasShifted = false;
   /** The last input referred to an object of the saved run that has no counterpart here. */
   lacksObject = false;
@@ -184,7 +184,8 @@ export class IdResolver {
   #bind(recorded: string, id: string, kind: Kind): string {
     this.#bound.set(recorded, id);
     if (id.startsWith(recorded)) return id;
-    this.hasShifted = true;
+    // Containers draw from a stream of their own, in an order that any delay changes.
+    this.hasShifted ||= kind !== 'container';
     const [from, to] = [this.#positionOf(recorded), this.#positionOf(id)];
     if (from !== null && to !== null) this.#shift.set(kind, to - from);
     return id;

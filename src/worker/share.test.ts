@@ -150,6 +150,9 @@ describe('a moment handed on', () => {
 
 const whole: SharedMoment = { swarmscope: 1, start, inputs: [], at: 5_000_000, executed: 10, hash: 'x' };
 
+const firstBranch = { id: 1, from: null, shared: 0, inputs: [], at: 5_000_000, executed: 10, hash: 'x' };
+const fork = { branch: 1, at: 1, executed: 1, inputs: 0 };
+
 describe('what is no session', () => {
   test.each<[string, unknown, string]>([
     ['no JSON', 'hello', 'cannot be read'],
@@ -168,6 +171,19 @@ describe('what is no session', () => {
       { ...whole, inputs: Array.from({ length: 60 }, () => ({ at: 1, after: 1, kind: 'load-start', order: {} })) },
       'load generators',
     ],
+    ['a shown branch that is not there', { ...whole, branches: [firstBranch], branch: 2 }, 'parts'],
+    [
+      'a branch that forks from a later one',
+      { ...whole, branch: 1, branches: [firstBranch, { ...firstBranch, id: 2, from: { ...fork, branch: 2 } }] },
+      'parts',
+    ],
+    [
+      'a fork after more inputs than there are',
+      { ...whole, branch: 1, branches: [firstBranch, { ...firstBranch, id: 2, from: { ...fork, inputs: 1 } }] },
+      'parts',
+    ],
+    ['an outcome without a summary', { ...whole, outcome: { engine: 1, decisions: {}, rejected: [] } }, 'parts'],
+    ['a decision out of reach', { ...whole, start: { ...start, decisions: { ids: { web: [1e12] } } } }, 'parts'],
     ['inputs of no kind', { ...whole, inputs: [{ at: 1, after: 1, kind: 'eval' }] }, 'is invalid'],
     ['inputs after its end', { ...whole, inputs: [{ at: 9e6, after: 1, kind: 'abandon' }] }, 'is invalid'],
   ])('%s', (_, value, words) => {

@@ -1,0 +1,34 @@
+/** A session without a page or a wall clock, driven by the page's calls. */
+import type { Checkpoint } from '../../engine/checkpoint.ts';
+import { Cluster } from '../../engine/cluster.ts';
+import type { PageCall, PageCallResult } from '../../protocol/worker-messages.ts';
+import { startNamed } from '../../scenarios/starts.ts';
+import * as commands from '../../worker/commands.ts';
+import { createMessageTurn } from '../../worker/message-turn.ts';
+import { Session } from '../../worker/session.ts';
+
+export type Call = <Kind extends PageCall['call']>(
+  call: Extract<PageCall, { call: Kind }> & { call: Kind },
+) => Promise<Extract<PageCallResult, { call: Kind }>>;
+
+export function connect(): Call {
+  const waiting = new Map<number, { resolve(result: never): void; reject(error: Error): void }>();
+  const page = new Session({
+    wallNow: () => 0,
+    later: () => {},
+    turn: createMessageTurn(),
+    createWorld: (start) => Cluster.create(start),
+    restoreWorld: (checkpoint) => Cluster.restore(checkpoint as Checkpoint),
+    startNamed,
+    loadCommands: async () => commands,
+  }).attach((message) => {
+    if (message.type === 'result') waiting.get(message.id)?.resolve(message.result as never);
+    if (message.type === 'failed') waiting.get(message.id)?.reject(new Error(message.message));
+  });
+  return (call) =>
+    new Promise((resolve, reject) => {
+      const id = waiting.size + 1;
+      waiting.set(id, { resolve, reject });
+      page.receive({ type: 'call', id, call });
+    });
+}
