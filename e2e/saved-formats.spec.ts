@@ -77,3 +77,18 @@ for (const sample of savedSamples) {
     expect(observed).toEqual(expectedFacts(sample));
   });
 }
+
+test('a lesson whose cluster is damaged can still be read', async ({ swarm }) => {
+  const { page } = swarm;
+  const steps = [{ title: 'First step', text: ['Read me.'] }];
+  const file = JSON.stringify({ swarmscopeLesson: 1, title: 'Damaged', moment: '2.AAAA', steps });
+  await swarm.open();
+  await page.getByRole('button', { name: 'Learn' }).click();
+  await page
+    .getByLabel('Open a lesson that came as a file')
+    .setInputFiles({ name: 'a.lesson.json', mimeType: 'application/json', buffer: Buffer.from(file) });
+  await page.getByRole('button', { name: /^Damaged/ }).click();
+  await expect(page.getByRole('dialog', { name: 'The session could not be opened' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText('Read me.');
+});

@@ -1,6 +1,7 @@
 /** What links, files and autosaves hold, and that nothing of it is lost when a cluster cannot be opened or saved. */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { SessionSource } from '../../protocol/worker-messages.ts';
+import { SessionRecording } from '../recording.ts';
 import { Disk, start, Tab } from './testing-tab.ts';
 
 // Every lock is free.
@@ -166,6 +167,19 @@ describe('an autosaved cluster', () => {
       withWork.push(tab.id);
     }
     expect([...disk.heads.keys()]).toEqual(withWork);
+  });
+
+  test('still gets its files saved when its recording is full', async () => {
+    const disk = new Disk();
+    const tab = await begin(disk, 'docker config create c /etc/hostname');
+    const complete = vi.spyOn(SessionRecording.prototype, 'complete', 'get').mockReturnValue(false);
+    await run(tab, 'echo remember > note');
+    complete.mockRestore();
+    expect(tab.received.filter(({ type }) => type === 'kept-failed')).toMatchObject([
+      { why: expect.stringContaining('too long') },
+    ]);
+    const again = await reopen(disk, { kept: [tab.id!] });
+    expect(await run(again.tab, 'docker config ls --format "{{.Name}}"; cat note')).toBe('c\nremember');
   });
 
   test('says once that the storage is full, and is saved when there is room again', async () => {

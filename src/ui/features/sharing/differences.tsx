@@ -16,8 +16,8 @@ export function Differences({ differences }: { differences: readonly ReplayDiffe
   return (
     <div className="min-w-0 flex-1 py-[6px]">
       <div role="status">
-        <p className="font-semibold">{t`This cluster turned out a little differently`}</p>
-        <p className="text-t2">{t`The simulator has changed since it was saved. You can keep working with it.`}</p>
+        <p className="font-semibold">{t`This cluster turned out differently`}</p>
+        <p className="text-t2">{t`It was saved before a change to the simulator. You can keep working with it.`}</p>
       </div>
       <ScrollRegion name={t`What differs`} className="mt-1 max-h-[30dvh] overflow-y-auto">
         <ul className="list-disc pl-5 break-words">

@@ -10,7 +10,7 @@ export function RescuedFiles() {
   if (files.length === 0) return null;
   return (
     <div className="my-2 w-full min-w-0 pr-3">
-      <p>{t`Its files are safe:`}</p>
+      <p>{t`The files that were saved with it are intact:`}</p>
       <ul className="max-h-[30dvh] overflow-y-auto">
         {files.map(({ host, path, text }) => {
           const name = `${host}:${path}`;
