@@ -14,7 +14,7 @@ import type { World } from './world.ts';
 const MAX_ROWS = 100;
 
 /** Decisions per topic that a link carries. Files and autosaves carry all. */
-const LINK_DECISIONS = 120;
+const LINK_DECISIONS = 200;
 
 type Row = [name: string, value: string];
 

@@ -120,6 +120,14 @@ describe('format 2 on a changed engine', () => {
     expect(replay?.differences).toContainEqual(expect.objectContaining({ code: 'task', name: 'web.1' }));
   });
 
+  test('brings the files of the shell although the outcome differs', async () => {
+    perturb(slower(60_000_000, 'runtime.pulled'));
+    const { call, replay } = await open(named(format2, 'stack deployed twice').link);
+    expect(replay?.match).toBe('different');
+    const { result } = await call({ call: 'run', host: 'node1', command: 'grep replicas stack.yml' });
+    expect(result.screen).toContain('replicas: 4');
+  });
+
   test('delays everything when the cluster takes longer to form', async () => {
     perturb(slower(3_000_000, 'machine.swarm-done'));
     const { link, visible } = named(format2, 'drain, label and promote');
