@@ -1,9 +1,23 @@
-// The direction of imports between the worlds under src/ (see docs/architecture.md).
-// A broken rule fails `npm test`.
-const engineOrder = ['kernel', 'hardware', 'raft', 'store', 'manager', 'agent', 'runtime', 'network', 'dockerd'];
+// The direction of imports under src/ (see docs/architecture.md). A broken rule fails `npm test`.
+// Cycles between folders are found by src/testing/lint/check-folders.ts.
 
-/** Folders of the engine that may not be imported from `folder`: those below it in the list. */
-const below = (folder) => engineOrder.slice(engineOrder.indexOf(folder) + 1).join('|');
+/** The other top-level folders that each one may import. Tests may import anything. */
+const mayImport = {
+  protocol: [],
+  lib: ['protocol'],
+  engine: ['lib', 'protocol'],
+  shell: ['cli', 'lib', 'protocol'],
+  cli: ['shell', 'lib', 'protocol'],
+  content: ['lib', 'protocol'],
+  scripting: ['lib', 'protocol'],
+  worker: ['content', 'cli', 'shell', 'engine', 'lib', 'protocol'],
+  node: ['scripting', 'worker', 'content', 'cli', 'shell', 'engine', 'lib', 'protocol'],
+  ui: ['scripting', 'worker', 'content', 'lib', 'protocol'],
+};
+
+/** The layers of `src/engine`, from the bottom. A layer imports only from those before it. */
+const engineOrder = ['kernel', 'hardware', 'raft', 'store', 'manager', 'agent', 'runtime', 'network', 'dockerd'];
+const above = (folder) => engineOrder.slice(engineOrder.indexOf(folder) + 1).join('|');
 
 /** The layers of `src/ui`, from the top. A layer imports only from those after it. */
 const uiLayers = ['app', 'features', 'views', 'actions', 'narration', 'state', 'components', 'look'];
@@ -16,30 +30,12 @@ module.exports = {
       from: {},
       to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
     },
-    {
-      name: 'protocol-imports-nothing',
+    ...Object.entries(mayImport).map(([folder, others]) => ({
+      name: `${folder}-imports-only-lower-folders`,
       severity: 'error',
-      from: { path: '^src/protocol/' },
-      to: { path: '^src/(?!protocol/)' },
-    },
-    {
-      name: 'templates-import-nothing',
-      severity: 'error',
-      from: { path: '^src/go-template/', pathNot: '\\.(test|bench)\\.ts$' },
-      to: { path: '^src/(?!go-template/)' },
-    },
-    {
-      name: 'types-import-templates-and-protocol-only',
-      severity: 'error',
-      from: { path: '^src/go-types/', pathNot: '\\.(test|bench)\\.ts$' },
-      to: { path: '^src/(?!go-types/|go-template/|protocol/)' },
-    },
-    {
-      name: 'engine-imports-protocol-only',
-      severity: 'error',
-      from: { path: '^src/engine/', pathNot: '\\.(test|bench)\\.ts$' },
-      to: { path: '^src/(?!engine/|clients/|go-template/|go-types/|protocol/)' },
-    },
+      from: { path: `^src/${folder}/`, pathNot: '\\.(test|bench)\\.tsx?$' },
+      to: { path: `^src/(?!(${[folder, ...others].join('|')})/)` },
+    })),
     {
       name: 'engine-needs-no-package',
       severity: 'error',
@@ -53,58 +49,16 @@ module.exports = {
       to: { path: '^src/(?!engine/raft/)' },
     },
     ...engineOrder.slice(0, -1).map((folder) => ({
-      name: `engine-${folder}-imports-only-what-is-above`,
+      name: `engine-${folder}-imports-only-lower-layers`,
       severity: 'error',
       from: { path: `^src/engine/${folder}/`, pathNot: '\\.(test|bench)\\.ts$' },
-      to: { path: `^src/engine/(${below(folder)})/` },
+      to: { path: `^src/engine/(${above(folder)})/` },
     })),
     {
       name: 'engine-parts-do-not-know-the-root',
       severity: 'error',
       from: { path: '^src/engine/[^/]+/', pathNot: '\\.(test|bench)\\.ts$' },
       to: { path: '^src/engine/(machine|cluster)\\.ts$' },
-    },
-    {
-      name: 'cli-imports-protocol-only',
-      severity: 'error',
-      from: { path: '^src/cli/', pathNot: '\\.(test|bench)\\.ts$' },
-      to: { path: '^src/(?!cli/|clients/|go-template/|go-types/|protocol/)' },
-    },
-    {
-      name: 'clients-import-protocol-only',
-      severity: 'error',
-      from: { path: '^src/clients/', pathNot: '\\.(test|bench)\\.ts$' },
-      to: { path: '^src/(?!clients/|protocol/)' },
-    },
-    {
-      name: 'scenarios-import-protocol-only',
-      severity: 'error',
-      from: { path: '^src/scenarios/', pathNot: '\\.(test|bench)\\.ts$' },
-      to: { path: '^src/(?!scenarios/|protocol/)' },
-    },
-    {
-      name: 'scripting-imports-protocol-only',
-      severity: 'error',
-      from: { path: '^src/scripting/' },
-      to: { path: '^src/(?!scripting/|protocol/)' },
-    },
-    {
-      name: 'library-knows-neither-page-nor-servers',
-      severity: 'error',
-      from: { path: '^src/node/' },
-      to: { path: '^src/(ui|server|watch)/' },
-    },
-    {
-      name: 'worker-does-not-know-the-page',
-      severity: 'error',
-      from: { path: '^src/worker/' },
-      to: { path: '^src/(ui|server|watch|testing)/' },
-    },
-    {
-      name: 'page-does-not-know-the-engine',
-      severity: 'error',
-      from: { path: '^src/ui/', pathNot: '\\.(test|bench)\\.ts$' },
-      to: { path: '^src/(engine|cli|server|watch|testing)/' },
     },
     ...uiLayers.slice(1).map((layer, index) => ({
       name: `ui-${layer}-imports-only-lower-layers`,
@@ -131,16 +85,10 @@ module.exports = {
       to: { path: '^src/ui/views/', pathNot: '^src/ui/views/($1|canvas)/' },
     },
     {
-      name: 'server-does-not-know-the-page',
+      name: 'watch-does-not-import-the-engine',
       severity: 'error',
-      from: { path: '^src/server/' },
-      to: { path: '^src/(ui|watch|testing)/' },
-    },
-    {
-      name: 'watch-knows-neither-page-nor-simulation',
-      severity: 'error',
-      from: { path: '^src/watch/', pathNot: '\\.(test|bench)\\.ts$' },
-      to: { path: '^src/(engine|ui|testing)/' },
+      from: { path: '^src/node/watch/', pathNot: '\\.(test|bench)\\.ts$' },
+      to: { path: '^src/engine/' },
     },
     {
       name: 'nothing-imports-tests',

@@ -6,8 +6,8 @@ export default {
   locales: ['de'],
   catalogs: [
     {
-      path: '<rootDir>/src/languages/{locale}',
-      include: ['ui', 'scenarios', 'worker', 'languages'].map((folder) => `<rootDir>/src/${folder}`),
+      path: '<rootDir>/src/content/locales/{locale}',
+      include: ['ui', 'content', 'worker'].map((folder) => `<rootDir>/src/${folder}`),
       exclude: ['**/*.test.*'],
     },
   ],

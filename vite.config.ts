@@ -8,8 +8,8 @@ import react from '@vitejs/plugin-react';
 import { rolldown } from 'rolldown';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
-import { languages } from './src/languages/catalog.ts';
-import { inLanguage } from './src/languages/plugin.ts';
+import { languages } from './src/content/locales/catalog.ts';
+import { inLanguage } from './src/content/locales/plugin.ts';
 
 const underTest = process.env.VITEST !== undefined;
 
@@ -219,7 +219,7 @@ const folder = {
 };
 
 /** These tests keep no state in modules, so one process can load and compile the engine for all their files. */
-const ENGINE_TESTS = 'src/{engine,cli,clients,go-template,go-types}/**/*.test.ts';
+const ENGINE_TESTS = 'src/{engine,cli,shell,lib}/**/*.test.ts';
 /** Simulations, recordings and whole scenarios, also without module state. `npm run test:fast` leaves them out. */
 const SIMULATION_TESTS = 'src/testing/**/*.test.ts';
 

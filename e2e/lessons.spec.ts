@@ -1,7 +1,7 @@
 /** Takes lessons and incidents as a learner would, and opens a shared link. */
 import { expect, type Locator, type Page } from '@playwright/test';
+import { chapters } from '../src/content/lessons/course.ts';
 import type { Snapshot } from '../src/protocol/snapshot.ts';
-import { chapters } from '../src/scenarios/lessons/course.ts';
 import { SwarmPage, test } from './swarm-page.ts';
 
 const lessonOf = (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true });

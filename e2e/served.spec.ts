@@ -11,7 +11,7 @@ const port = Number(process.env.SWARMSCOPE_PORT ?? 4173) + 40;
 let server: ChildProcess;
 
 test.beforeAll(async () => {
-  const program = ['src/tooling/run.mjs', 'src/server/main.ts', '--base-port', String(port)];
+  const program = ['src/tooling/run.mjs', 'src/node/serve/main.ts', '--base-port', String(port)];
   server = spawn(process.execPath, program, { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] });
   let printed = '';
   while (!printed.includes('Stop it with')) printed += String((await once(server.stdout!, 'data'))[0]);

@@ -24,7 +24,7 @@ async function start(...program: string[]): Promise<ChildProcess> {
   return child;
 }
 
-const startSwarm = () => start('src/server/main.ts', '--start', '3+2', '--base-port', String(base));
+const startSwarm = () => start('src/node/serve/main.ts', '--start', '3+2', '--base-port', String(base));
 
 /** An Engine API request at the first host. */
 const ask = (method: string, path: string, body?: unknown) =>
@@ -37,7 +37,7 @@ const ask = (method: string, path: string, body?: unknown) =>
 test.beforeAll(async () => {
   swarm = await startSwarm();
   const where = ['--docker', `tcp://127.0.0.1:${daemon}`, '--port', String(base + 20), '--allow-write'];
-  watcher = await start('src/watch/main.ts', ...where);
+  watcher = await start('src/node/watch/main.ts', ...where);
 });
 
 test.afterAll(() => {

@@ -1,7 +1,7 @@
 /** A picture is built out of the one before; it must say what one built from nothing says. */
 import { expect, test } from 'vitest';
+import { startNamed } from '../content/scenarios/starts.ts';
 import type { Fault } from '../protocol/faults.ts';
-import { startNamed } from '../scenarios/starts.ts';
 import { Cluster } from './cluster.ts';
 import { seconds } from './kernel/time.ts';
 

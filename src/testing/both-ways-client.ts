@@ -10,11 +10,11 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { Screen } from '../cli/shell/screen.ts';
 import { API_VERSION, MIN_API_VERSION } from '../engine/dockerd/version.ts';
+import { createEngineServer } from '../node/serve/engine-server.ts';
+import { createGate } from '../node/serve/gate.ts';
 import type { ApiClient, ApiRequest } from '../protocol/api.ts';
-import { createEngineServer } from '../server/engine-server.ts';
-import { createGate } from '../server/gate.ts';
+import { Screen } from '../shell/screen.ts';
 import type { World } from '../worker/world.ts';
 import { WorldDriver } from '../worker/world-driver.ts';
 

@@ -4,8 +4,8 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { startNamed } from '../content/scenarios/starts.ts';
 import { Cluster } from '../engine/cluster.ts';
-import { startNamed } from '../scenarios/starts.ts';
 import { type Difference, playScene, type SceneResult } from './both-ways.ts';
 import { missingForClient, RealClient } from './both-ways-client.ts';
 import { commandsOf } from './both-ways-help.ts';

@@ -3,12 +3,13 @@
  * what they leave on the screen, their exit codes and what they change in the cluster must be the same. The world then goes on as
  * ours has left it.
  */
-import type { FileSystem } from '../cli/process.ts';
-import { HOME } from '../cli/shell/shell.ts';
+
+import { startNamed } from '../content/scenarios/starts.ts';
 import type { Checkpoint } from '../engine/checkpoint.ts';
 import { Cluster } from '../engine/cluster.ts';
 import type { ApiRequest } from '../protocol/api.ts';
-import { startNamed } from '../scenarios/starts.ts';
+import type { FileSystem } from '../shell/process.ts';
+import { HOME } from '../shell/shell.ts';
 import { CommandRunner } from '../worker/command-runner.ts';
 import { WorldDriver } from '../worker/world-driver.ts';
 import { COLUMNS, type Played, RealClient } from './both-ways-client.ts';

@@ -1,8 +1,8 @@
 /** Differences of two pictures in words, and the settings of two starts. */
 import { describe, expect, it } from 'vitest';
+import { startNamed } from '../content/scenarios/starts.ts';
 import { Cluster } from '../engine/cluster.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
-import { startNamed } from '../scenarios/starts.ts';
 import { differences, marked } from '../ui/features/comparison/differences.ts';
 import { comparisons, settingWords, withSetting } from '../ui/features/comparison/ready-made.ts';
 

@@ -1,5 +1,6 @@
 /** The record of who talks to whom, and the trace of one request, on the voting app. */
 import { describe, expect, test } from 'vitest';
+import { startNamed } from '../content/scenarios/starts.ts';
 import { Cluster } from '../engine/cluster.ts';
 import { seconds } from '../engine/kernel/time.ts';
 import { CONNECTIONS_KEPT } from '../engine/network/flows/connection-log.ts';
@@ -7,7 +8,6 @@ import { TRACES_KEPT } from '../engine/network/flows/request-traces.ts';
 import { applyDelta } from '../protocol/apply-delta.ts';
 import type { ConnectionView } from '../protocol/connection-view.ts';
 import type { Service } from '../protocol/engine-api.ts';
-import { startNamed } from '../scenarios/starts.ts';
 import { diffSnapshots } from '../worker/delta.ts';
 
 const formed = Cluster.create(startNamed('voting-app')!).checkpoint();

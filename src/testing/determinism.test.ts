@@ -3,11 +3,11 @@
  * checkpoint taken in the middle of everything. And every event has a cause that ends in an input or in the start.
  */
 import { describe, expect, it, vi } from 'vitest';
+import { hostsNamed } from '../content/scenarios/starts.ts';
 import { Cluster } from '../engine/cluster.ts';
 import { Random, seedStream } from '../engine/kernel/random.ts';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
 import type { Start } from '../protocol/start.ts';
-import { hostsNamed } from '../scenarios/starts.ts';
 import { applyInput, drawInputs, type TimedInput } from './timed-inputs.ts';
 
 vi.setConfig({ testTimeout: 60_000 });

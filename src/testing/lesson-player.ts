@@ -1,9 +1,10 @@
 /** Plays a lesson in a world of its own, as "show me" does: commands through the CLI, faults through their door, time by the clock. */
+
+import { inWorld } from '../content/lessons/fault-text.ts';
+import { joinTokens, type Lesson, type Move, moveOf, type Step } from '../content/lessons/lesson.ts';
+import { type StepState, StepWatch } from '../content/lessons/watch.ts';
 import { Cluster } from '../engine/cluster.ts';
 import type { TraceEvent } from '../protocol/events.ts';
-import { inWorld } from '../scenarios/lessons/fault-text.ts';
-import { joinTokens, type Lesson, type Move, moveOf, type Step } from '../scenarios/lessons/lesson.ts';
-import { type StepState, StepWatch } from '../scenarios/lessons/watch.ts';
 import { CommandRunner } from '../worker/command-runner.ts';
 import { WorldDriver } from '../worker/world-driver.ts';
 

@@ -1,8 +1,8 @@
 /** Every lesson's own solution reaches its goals, step by step; its start alone does not, however long one waits. */
 import { describe, expect, test, vi } from 'vitest';
-import { chapters } from '../scenarios/lessons/course.ts';
-import { incident, incidentKinds, incidentOf, incidentOfDay } from '../scenarios/lessons/incidents.ts';
-import { type Lesson, piecesOf, solutionOf } from '../scenarios/lessons/lesson.ts';
+import { chapters } from '../content/lessons/course.ts';
+import { incident, incidentKinds, incidentOf, incidentOfDay } from '../content/lessons/incidents.ts';
+import { type Lesson, piecesOf, solutionOf } from '../content/lessons/lesson.ts';
 import { LessonPlayer } from './lesson-player.ts';
 
 vi.setConfig({ testTimeout: 60_000 });

@@ -1,7 +1,7 @@
 /** Checks the inspector's tables for a scheduling decision, an election and a rolling update against real runs. */
 import { describe, expect, test } from 'vitest';
+import { startNamed } from '../content/scenarios/starts.ts';
 import { Cluster } from '../engine/cluster.ts';
-import { startNamed } from '../scenarios/starts.ts';
 import { electionOf } from '../ui/features/inspector/elections.ts';
 import { updateOf } from '../ui/features/inspector/updates.ts';
 import { readDecision } from '../ui/narration/read-decision.ts';

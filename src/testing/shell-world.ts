@@ -1,12 +1,13 @@
 /** A swarm for tests that is used as a person would: commands typed on its hosts, one after the other, and what they print. */
-import { CancelSource } from '../cli/shell/cancel.ts';
-import { completeLine } from '../cli/shell/completion.ts';
-import { Screen } from '../cli/shell/screen.ts';
-import { HOME } from '../cli/shell/shell.ts';
-import { nowhere, TextInput } from '../cli/shell/streams.ts';
-import { TerminalSession } from '../cli/shell/terminal-session.ts';
+
 import { Cluster } from '../engine/cluster.ts';
 import type { Fault } from '../protocol/faults.ts';
+import { CancelSource } from '../shell/cancel.ts';
+import { completeLine } from '../shell/completion.ts';
+import { Screen } from '../shell/screen.ts';
+import { HOME } from '../shell/shell.ts';
+import { nowhere, TextInput } from '../shell/streams.ts';
+import { TerminalSession } from '../shell/terminal-session.ts';
 import { CommandRunner, completers } from '../worker/command-runner.ts';
 import { WorldDriver } from '../worker/world-driver.ts';
 

@@ -1,8 +1,8 @@
 /** A swarm that is described by its own inspect output and stands up again: the same hosts, services, networks, constraints. */
 import { describe, expect, it } from 'vitest';
+import { startFromDocker } from '../content/scenarios/start-from-docker.ts';
 import { Cluster } from '../engine/cluster.ts';
 import type { Start } from '../protocol/start.ts';
-import { startFromDocker } from '../scenarios/start-from-docker.ts';
 import { ShellWorld } from './shell-world.ts';
 
 const inspect = async (world: ShellWorld, command: string) => JSON.parse(await world.run('node1', command)) as unknown;

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { archiveOfText, tarText } from '../protocol/tar-text.ts';
+import { archiveOfText, tarText } from '../lib/tar-text.ts';
 
 const archive = {
   entries: [

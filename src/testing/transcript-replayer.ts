@@ -3,10 +3,10 @@
  * recording. The result is the same document with what was seen here.
  */
 
-import { HOME } from '../cli/shell/shell.ts';
 import type { FaultKind } from '../protocol/faults.ts';
 import type { Start } from '../protocol/start.ts';
 import type { Transcript, TranscriptStep } from '../protocol/transcript.ts';
+import { HOME } from '../shell/shell.ts';
 import { CommandRunner } from '../worker/command-runner.ts';
 import type { World } from '../worker/world.ts';
 import { WorldDriver } from '../worker/world-driver.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { startNamed } from '../content/scenarios/starts.ts';
 import { Cluster } from '../engine/cluster.ts';
-import { startNamed } from '../scenarios/starts.ts';
 
 test('the voting app opens with every service running and no failed task', () => {
   const { services, tasks, machines } = Cluster.create(startNamed('voting-app')!).snapshot();

@@ -1,9 +1,9 @@
 /** Checks the inspector's Why answers against the events of real runs. */
 
 import { describe, expect, test } from 'vitest';
+import { startNamed } from '../content/scenarios/starts.ts';
 import { Cluster } from '../engine/cluster.ts';
 import type { TraceEvent } from '../protocol/events.ts';
-import { startNamed } from '../scenarios/starts.ts';
 import { faultBehind } from '../ui/features/inspector/conditions.ts';
 import { type Question, questionsOf, requestQuestion } from '../ui/features/inspector/questions.ts';
 import { inspect, objectsOf } from '../ui/features/inspector/subject.ts';

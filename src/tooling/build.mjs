@@ -5,7 +5,7 @@ import { basename, join } from 'node:path';
 import { ensurePackages, root } from './ensure.mjs';
 
 ensurePackages();
-const catalogs = readdirSync(join(root, 'src/languages')).filter((name) => name.endsWith('.po'));
+const catalogs = readdirSync(join(root, 'src/content/locales')).filter((name) => name.endsWith('.po'));
 // English first: it empties the folder.
 for (const language of ['en', ...catalogs.map((name) => basename(name, '.po'))]) {
   const vite = join(root, 'node_modules/vite/bin/vite.js');

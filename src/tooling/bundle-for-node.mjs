@@ -7,10 +7,10 @@ import { englishMacros } from './english-macros.mjs';
 import { root } from './ensure.mjs';
 
 const ENTRIES = {
-  page: 'src/server/page-main.ts',
-  serve: 'src/server/main.ts',
-  watch: 'src/watch/main.ts',
-  library: 'src/node/index.ts',
+  page: 'src/node/serve/page-main.ts',
+  serve: 'src/node/serve/main.ts',
+  watch: 'src/node/watch/main.ts',
+  library: 'src/node/library/index.ts',
 };
 
 /** The folders of `src` that the library's public types refer to. */
@@ -40,7 +40,7 @@ export async function bundleForNode(folder) {
 function writeDeclarations(folder) {
   const tsc = join(root, 'node_modules/@typescript/native/bin/tsc');
   const emit = ['--noEmit', 'false', '--declaration', '--emitDeclarationOnly', '--noCheck'];
-  execFileSync(process.execPath, [tsc, '-p', 'src/node', ...emit, '--rootDir', 'src', '--outDir', folder], {
+  execFileSync(process.execPath, [tsc, '-p', 'src/node/library', ...emit, '--rootDir', 'src', '--outDir', folder], {
     cwd: root,
     stdio: 'inherit',
   });

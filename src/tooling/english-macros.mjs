@@ -1,7 +1,7 @@
 // A Rolldown plugin for programs that Node.js runs: Lingui's macros become plain English functions.
 import { fileURLToPath } from 'node:url';
 
-const english = fileURLToPath(new URL('../languages/english.ts', import.meta.url));
+const english = fileURLToPath(new URL('../content/locales/english.ts', import.meta.url));
 
 /** @type {import('rolldown').Plugin} */
 export const englishMacros = {

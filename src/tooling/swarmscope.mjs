@@ -2,7 +2,11 @@
 // What `npx swarmscope` runs. The package has the built page and each command in one file (`bundle-for-node.mjs`).
 import { fileURLToPath } from 'node:url';
 
-const sources = { page: 'src/server/page-main.ts', serve: 'src/server/main.ts', watch: 'src/watch/main.ts' };
+const sources = {
+  page: 'src/node/serve/page-main.ts',
+  serve: 'src/node/serve/main.ts',
+  watch: 'src/node/watch/main.ts',
+};
 const name = ['serve', 'watch'].includes(process.argv[2]) ? process.argv.splice(2, 1)[0] : 'page';
 // As in a checkout, commands find the page from the path of their source.
 process.argv[1] = fileURLToPath(new URL(`../${sources[name]}`, import.meta.url));

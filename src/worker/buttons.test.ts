@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Screen } from '../cli/shell/screen.ts';
+import { startNamed } from '../content/scenarios/starts.ts';
 import type { Checkpoint } from '../engine/checkpoint.ts';
 import { Cluster } from '../engine/cluster.ts';
 import type { ButtonRequest } from '../protocol/buttons.ts';
@@ -7,7 +7,7 @@ import { ambientOrder } from '../protocol/network-call.ts';
 import type { LoadView } from '../protocol/network-view.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../protocol/worker-messages.ts';
-import { startNamed } from '../scenarios/starts.ts';
+import { Screen } from '../shell/screen.ts';
 import { countUserInputs } from './ambient-clients.ts';
 import * as commands from './commands.ts';
 import { createMessageTurn } from './message-turn.ts';

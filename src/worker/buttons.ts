@@ -4,10 +4,10 @@
  */
 
 import { t } from '@lingui/core/macro';
-import { CancelSource } from '../cli/shell/cancel.ts';
-import { Capture, TextInput } from '../cli/shell/streams.ts';
 import type { ButtonRequest, ButtonResult } from '../protocol/buttons.ts';
 import type { MachineView } from '../protocol/snapshot.ts';
+import { CancelSource } from '../shell/cancel.ts';
+import { Capture, TextInput } from '../shell/streams.ts';
 import type { CommandRunner } from './command-runner.ts';
 import type { TerminalSessions } from './terminal-sessions.ts';
 

@@ -3,11 +3,15 @@
  * command the way a person would: in a terminal of so many columns, looking at the screen when it has ended.
  */
 
-import { DAEMON_JSON } from '../cli/daemon-json.ts';
 import { completeDocker, completeDockerCompose, docker, dockerCompose } from '../cli/docker/docker.ts';
 import { hostTools } from '../cli/host/host-tools.ts';
 import { completeDockerMachine, dockerMachine } from '../cli/machine/docker-machine.ts';
 import { netTools } from '../cli/net/net-tools.ts';
+import type { Fault } from '../protocol/faults.ts';
+import { type Snapshot, usualLink } from '../protocol/snapshot.ts';
+import { CancelSource } from '../shell/cancel.ts';
+import { DAEMON_JSON } from '../shell/daemon-json.ts';
+import { createHostFiles, MemoryFiles, type MemoryFilesData } from '../shell/memory-files.ts';
 import type {
   Completer,
   FileSystem,
@@ -17,15 +21,11 @@ import type {
   MachineOrder,
   OutputStream,
   Program,
-} from '../cli/process.ts';
-import { CancelSource } from '../cli/shell/cancel.ts';
-import { createHostFiles, MemoryFiles, type MemoryFilesData } from '../cli/shell/memory-files.ts';
-import { Screen } from '../cli/shell/screen.ts';
-import { HOME, Shell } from '../cli/shell/shell.ts';
-import { TextInput } from '../cli/shell/streams.ts';
-import { TerminalSession } from '../cli/shell/terminal-session.ts';
-import type { Fault } from '../protocol/faults.ts';
-import { type Snapshot, usualLink } from '../protocol/snapshot.ts';
+} from '../shell/process.ts';
+import { Screen } from '../shell/screen.ts';
+import { HOME, Shell } from '../shell/shell.ts';
+import { TextInput } from '../shell/streams.ts';
+import { TerminalSession } from '../shell/terminal-session.ts';
 import { help } from './help-command.ts';
 import type { WorldDriver } from './world-driver.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { defaultStart, startNamed } from '../content/scenarios/starts.ts';
 import { Cluster } from '../engine/cluster.ts';
 import { unpackEvents } from '../protocol/first-world.ts';
 import { ambientOrder, DEFAULT_CLIENT_RATE } from '../protocol/network-call.ts';
-import { defaultStart, startNamed } from '../scenarios/starts.ts';
 import { makeFirstWorld } from './first-world.ts';
 
 test('the first picture, as the page carries it, is that of the world that the engine makes of the usual start', async () => {

@@ -2,9 +2,10 @@
  * What the page draws before it has the engine: the usual world at its first moment, asked of a session as any page asks. The engine is
  * deterministic, so the worker begins in the browser at the very moment that was drawn.
  */
+
+import { defaultStart, startNamed } from '../content/scenarios/starts.ts';
 import { Cluster } from '../engine/cluster.ts';
 import { type FirstWorld, packEvents } from '../protocol/first-world.ts';
-import { defaultStart, startNamed } from '../scenarios/starts.ts';
 import { Session } from './session.ts';
 
 /** Called when the page is built. */

@@ -1,6 +1,6 @@
 /** `help`: a short guide to the commands that the terminal takes. It fits the terminal at its working height. */
 import { t } from '@lingui/core/macro';
-import type { Program } from '../cli/process.ts';
+import type { Program } from '../shell/process.ts';
 
 export const help: Program = async ({ args, stdin, stdout, stderr, run, signal }) => {
   const topic = args.filter((word) => /^[\w-]+$/.test(word)).join(' ');

@@ -4,12 +4,12 @@
  */
 import { t } from '@lingui/core/macro';
 import { isDestructive } from '../cli/docker/destructive.ts';
-import type { InputStream } from '../cli/process.ts';
-import { whyNotWritable } from '../cli/shell/memory-files.ts';
-import { resolvePath } from '../cli/shell/paths.ts';
-import type { Shell } from '../cli/shell/shell.ts';
-import { noteLine, promptOf, TerminalSession, terminalLines } from '../cli/shell/terminal-session.ts';
-import { utf8Bytes } from '../protocol/base64.ts';
+import { utf8Bytes } from '../lib/base64.ts';
+import { whyNotWritable } from '../shell/memory-files.ts';
+import { resolvePath } from '../shell/paths.ts';
+import type { InputStream } from '../shell/process.ts';
+import type { Shell } from '../shell/shell.ts';
+import { noteLine, promptOf, TerminalSession, terminalLines } from '../shell/terminal-session.ts';
 import { type CommandRunner, completers } from './command-runner.ts';
 
 export interface TerminalSize {

@@ -2,9 +2,10 @@
  * Texts that are open in editors of pages: the programs that opened them wait here, and answer what the pages ask about them. A world's
  * terminals are shared by all pages that look at it, and so are its editors: each page shows them, and whoever closes one closes it.
  */
-import type { EditedText } from '../cli/process.ts';
+
 import type { CancelSignal } from '../protocol/api.ts';
 import type { EditorAnswer, EditorDocument, EditorQuestion } from '../protocol/editor.ts';
+import type { EditedText } from '../shell/process.ts';
 
 /** What a program ends with that was interrupted. */
 const INTERRUPTED = 130;

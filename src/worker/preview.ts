@@ -3,12 +3,12 @@
  * is said in words and as tasks that would go and come. The world itself, its dice and its recording are not touched.
  */
 
-import type { InputStream } from '../cli/process.ts';
-import { CancelSource } from '../cli/shell/cancel.ts';
-import { Screen } from '../cli/shell/screen.ts';
-import type { Shell } from '../cli/shell/shell.ts';
 import type { Preview } from '../protocol/preview.ts';
 import type { Snapshot, TaskView } from '../protocol/snapshot.ts';
+import { CancelSource } from '../shell/cancel.ts';
+import type { InputStream } from '../shell/process.ts';
+import { Screen } from '../shell/screen.ts';
+import type { Shell } from '../shell/shell.ts';
 import type { CommandRunner } from './command-runner.ts';
 import { failureVerdict, verdictsOf } from './preview-verdicts.ts';
 import type { World, WorldCheckpoint } from './world.ts';

@@ -5,11 +5,11 @@
  * What comes from outside is read with mistrust: sizes are bounded, and whatever is not as expected is refused in words.
  */
 import { t } from '@lingui/core/macro';
-import type { MemoryFilesData } from '../cli/shell/memory-files.ts';
 import type { Micros } from '../protocol/events.ts';
 import type { Mark } from '../protocol/kept.ts';
 import { type Decisions, MAX_DECISIONS, MAX_DRAW_POSITION, type Outcome } from '../protocol/replay.ts';
 import type { Start } from '../protocol/start.ts';
+import type { MemoryFilesData } from '../shell/memory-files.ts';
 import { shortened } from './outcome.ts';
 import type { Position, RecordedInput } from './recording.ts';
 

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { Screen } from '../cli/shell/screen.ts';
 import type { Checkpoint } from '../engine/checkpoint.ts';
 import { Cluster } from '../engine/cluster.ts';
 import { applyDelta } from '../protocol/apply-delta.ts';
@@ -7,6 +6,7 @@ import type { NetworkView } from '../protocol/network-view.ts';
 import { type NetworkTable, networkKeys, type Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../protocol/worker-messages.ts';
+import { Screen } from '../shell/screen.ts';
 import * as commands from './commands.ts';
 import { diffSnapshots } from './delta.ts';
 import { createMessageTurn } from './message-turn.ts';

@@ -1,11 +1,11 @@
 /** Two worlds beside one another: one transport drives both, each goes its own course, and what is done to one is done to both. */
 import { describe, expect, test } from 'vitest';
+import { hostsNamed } from '../content/scenarios/starts.ts';
 import type { Checkpoint } from '../engine/checkpoint.ts';
 import { Cluster } from '../engine/cluster.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../protocol/worker-messages.ts';
-import { hostsNamed } from '../scenarios/starts.ts';
 import * as commands from './commands.ts';
 import { createMessageTurn } from './message-turn.ts';
 import { type PageLink, Session } from './session.ts';

@@ -3,9 +3,9 @@
  * thousand lines is a few messages; while the page is behind with drawing, only the end of a flood is kept.
  */
 import { t } from '@lingui/core/macro';
-import type { EditedText } from '../cli/process.ts';
-import { noteLine } from '../cli/shell/terminal-session.ts';
 import type { CancelSignal } from '../protocol/api.ts';
+import type { EditedText } from '../shell/process.ts';
+import { noteLine } from '../shell/terminal-session.ts';
 import type { CommandRunner } from './command-runner.ts';
 import { HostTerminal, type TerminalSize } from './host-terminal.ts';
 import type { TypedCommand } from './preview.ts';

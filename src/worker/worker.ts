@@ -1,12 +1,13 @@
 /**
  * The worker's entry: puts a session on the platform. The only file that knows a real clock and a real timer.
  */
+
+import { startNamed } from '../content/scenarios/starts.ts';
 import type { Checkpoint } from '../engine/checkpoint.ts';
 import { Cluster } from '../engine/cluster.ts';
+import { retrying } from '../lib/retrying.ts';
 import type { BesideMessage, PageMessage, PingMessage } from '../protocol/worker-messages.ts';
-import { startNamed } from '../scenarios/starts.ts';
 import { createMessageTurn } from './message-turn.ts';
-import { retrying } from './retrying.ts';
 import { Session } from './session.ts';
 
 const loadCommands = () => retrying(() => import('./commands.ts'));

@@ -1,5 +1,5 @@
 /** What a service mounts, as the engine wants it. Source: `cli: cli/compose/convert/volume.go`. */
-import { ownValue } from '../../go-template/own-value.ts';
+import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { Mount, MountType } from '../../protocol/engine-api.ts';
 import { withoutEmpty } from '../docker/service/without-empty.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';

@@ -3,7 +3,7 @@
  * wants such. Source: `cli: cli/compose/interpolation/interpolation.go`, `cli/compose/loader/interpolate.go`.
  */
 
-import { parseFloat64, quote } from '../../go-template/go-strconv.ts';
+import { parseFloat64, quote } from '../../lib/go-template/go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { parseDecimalInt } from '../opts/go-number.ts';
 import { type Lookup, substitute } from './substitute.ts';

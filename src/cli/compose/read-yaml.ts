@@ -16,8 +16,8 @@ import {
   type Scalar,
   type YAMLMap,
 } from 'yaml';
-import { quote } from '../../go-template/go-strconv.ts';
-import { decodeBase64Text } from '../../protocol/base64.ts';
+import { decodeBase64Text } from '../../lib/base64.ts';
+import { quote } from '../../lib/go-template/go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { deepestNesting } from './nesting.ts';
 import { resolveScalar } from './resolve-scalar.ts';

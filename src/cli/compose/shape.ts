@@ -4,7 +4,7 @@
  * Source: `go-viper/mapstructure` (reading and its errors), `dario.cat/mergo` (merging), `gopkg.in/yaml.v3: encode.go`.
  */
 
-import { formatDuration } from '../../go-template/go-duration.ts';
+import { formatDuration } from '../../lib/go-template/go-duration.ts';
 import { type ParseResult, parsed } from '../flags/flag.ts';
 import { floatText, goText, goTypeName, isMapping, isTimestamp, type Mapping, type Value } from './value.ts';
 import { bare, compareKeys, type Output } from './write-yaml.ts';

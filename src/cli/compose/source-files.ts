@@ -1,11 +1,11 @@
 /** Reads the stack files a command names: paths, or `-` for standard input. Source: `cli: cli/command/stack/loader/loader.go`. */
 
-import { quote } from '../../go-template/go-strconv.ts';
+import { quote } from '../../lib/go-template/go-strconv.ts';
+import { formatDate } from '../../shell/date-format.ts';
+import { parentOf, resolvePath } from '../../shell/paths.ts';
+import type { Process } from '../../shell/process.ts';
 import { readTextFile, readToEnd } from '../docker/secret/content.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
-import type { Process } from '../process.ts';
-import { formatDate } from '../shell/date-format.ts';
-import { parentOf, resolvePath } from '../shell/paths.ts';
 import type { LoadContext, SourceFile } from './load-context.ts';
 import { readYaml } from './read-yaml.ts';
 import { isMapping } from './value.ts';

@@ -3,9 +3,9 @@
  * values of every property, objects, variables, env files, several files in one. Those it answers by chance are left out.
  */
 import { describe, expect, it } from 'vitest';
+import type { FileSystem } from '../../shell/process.ts';
 import { runGroup } from '../docker/root.ts';
 import { stackGroup } from '../docker/stack/stack-group.ts';
-import type { FileSystem } from '../process.ts';
 import files from './testdata/files.cases.json';
 import values from './testdata/values.cases.json';
 import yaml from './testdata/yaml.cases.json';

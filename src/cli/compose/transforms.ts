@@ -3,7 +3,7 @@
  * Source: `cli: cli/compose/loader/loader.go` (`transform*`).
  */
 
-import { parseDuration } from '../../go-template/go-duration.ts';
+import { parseDuration } from '../../lib/go-template/go-duration.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { cut } from '../opts/cut.ts';
 import { parseMemoryBytes } from '../opts/memory-bytes.ts';

@@ -1,9 +1,9 @@
 /** Archives that commands write to files and read from them: `save -o`, `export > x.tar`, `load -i`. Source: `cli: cli/command/utils.go`. */
-import { type Archive, isArchive } from '../../protocol/archive.ts';
-import { archiveOfText, tarText } from '../../protocol/tar-text.ts';
+import { type Archive, isArchive } from '../../lib/archive.ts';
+import { archiveOfText, tarText } from '../../lib/tar-text.ts';
+import { whyNotWritable } from '../../shell/memory-files.ts';
+import { parentOf, resolvePath } from '../../shell/paths.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
-import { whyNotWritable } from '../shell/memory-files.ts';
-import { parentOf, resolvePath } from '../shell/paths.ts';
 import type { CommandContext } from './command.ts';
 import { readTextFile, readToEnd } from './secret/content.ts';
 

@@ -2,8 +2,9 @@
  * Which daemon a command line means: `--host`, `--context`, `DOCKER_HOST`, `DOCKER_CONTEXT`, the context in use, or this host's own.
  * Source: `cli: cli/command/cli.go` (`resolveContextName`, `resolveDockerEndpoint`).
  */
+
+import type { Process } from '../../shell/process.ts';
 import type { ParsedFlags } from '../flags/flag-set.ts';
-import type { Process } from '../process.ts';
 import { currentContext, DEFAULT_CONTEXT, findContext, notFound } from './context/context-store.ts';
 import { hostAt } from './endpoint.ts';
 import { contextFlag, hostFlag, tlsCaFlag, tlsFlag, tlsVerifyFlag } from './root-flags.ts';

@@ -3,9 +3,10 @@
  * A command is a constant; `root.ts` finds it, reads its flags, checks its arguments and runs it.
  * Source: `spf13/cobra: command.go`, `docker/cli: cli/required.go`.
  */
+
+import type { HostContext, Process } from '../../shell/process.ts';
 import type { Flag } from '../flags/flag.ts';
 import type { ParsedFlags } from '../flags/flag-set.ts';
-import type { HostContext, Process } from '../process.ts';
 import type { DockerClient } from './client.ts';
 
 /** What a running command has. It returns its exit status; `ApiError` and `ConnectionError` may pass through it. */

@@ -2,11 +2,12 @@
  * What Tab offers on a docker command line: commands, then flags after a dash, values of flags, names of objects of the daemon that the
  * line means (`-H`, `DOCKER_HOST`, a context), files. Candidates that do not begin with what is typed are dropped by the shell.
  */
+
+import { fileNames } from '../../shell/file-names.ts';
+import type { HostContext, Process, ShellPlace } from '../../shell/process.ts';
+import { nowhere, TextInput } from '../../shell/streams.ts';
 import type { Flag } from '../flags/flag.ts';
 import { parseCommandLine } from '../flags/flag-set.ts';
-import type { HostContext, Process, ShellPlace } from '../process.ts';
-import { fileNames } from '../shell/file-names.ts';
-import { nowhere, TextInput } from '../shell/streams.ts';
 import { withDaemon } from './chosen-daemon.ts';
 import { DockerClient } from './client.ts';
 import type { Command, CommandGroup, CompletionContext } from './command.ts';

@@ -2,7 +2,7 @@
  * Values of flags that Tab offers: what a flag may be, names of live objects, conditions and their keys, files. By the flag's name, because
  * flags of one name mean the same wherever they stand; what `--filter` takes is the command's own.
  */
-import { ownValue } from '../../go-template/own-value.ts';
+import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { Node, Service } from '../../protocol/engine-api.ts';
 import type { Flag } from '../flags/flag.ts';
 import type { CompleteWord, CompletionContext } from './command.ts';

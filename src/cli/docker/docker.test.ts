@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from 'vitest';
 import { type ApiClient, type ApiResponse, type CancelSignal, ConnectionError } from '../../protocol/api.ts';
+import type { HostContext, OutputStream } from '../../shell/process.ts';
 import { TestNetwork } from '../net/testing-network.ts';
-import type { HostContext, OutputStream } from '../process.ts';
 import { completeDocker, docker, dockerCommands } from './docker.ts';
 import { findCommand } from './root.ts';
 import { commandHelp, groupHelp } from './usage.ts';

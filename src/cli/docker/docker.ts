@@ -3,9 +3,9 @@
  * Source: `docker/cli: cmd/docker/docker.go, cli/command/commands`.
  */
 
+import type { Completer, Process, Program } from '../../shell/process.ts';
 import { type CommandLine, parseCommandLine } from '../flags/flag-set.ts';
 import { flagUsages } from '../flags/flag-usages.ts';
-import type { Completer, Process, Program } from '../process.ts';
 import { withDaemon } from './chosen-daemon.ts';
 import type { Command, CommandContext, CommandGroup } from './command.ts';
 import { completeCommandLine } from './complete-command-line.ts';

@@ -5,7 +5,7 @@
  * Source: `docker/cli: opts/hosts.go` (`ParseHost`), docker-machine's provisioning.
  */
 import { type ApiClient, ConnectionError } from '../../protocol/api.ts';
-import type { HostContext, Machine } from '../process.ts';
+import type { HostContext, Machine } from '../../shell/process.ts';
 
 const TLS_PORT = '2376';
 const PLAIN_PORT = '2375';

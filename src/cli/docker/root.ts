@@ -5,8 +5,8 @@
  */
 
 import { ConnectionError } from '../../protocol/api.ts';
+import type { Process } from '../../shell/process.ts';
 import { type CommandLine, type ParsedFlags, parseCommandLine } from '../flags/flag-set.ts';
-import type { Process } from '../process.ts';
 import { DockerClient, describeError, Interrupted } from './client.ts';
 import type { Command, CommandContext, CommandGroup } from './command.ts';
 import {

@@ -2,7 +2,7 @@
  * Flags written as the help shows them, for commands that take them and do nothing with them: `-f, --force   Do not ask (default true)`.
  * Their values are checked as those of the real ones are.
  */
-import { parseDuration } from '../../go-template/go-duration.ts';
+import { parseDuration } from '../../lib/go-template/go-duration.ts';
 import { parseMemoryBytes, parseMemorySwap } from '../opts/memory-bytes.ts';
 import { parseUlimit } from '../opts/ulimit.ts';
 import { type Flag, listFlag, parsed, valueFlag } from './flag.ts';

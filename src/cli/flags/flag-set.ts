@@ -5,7 +5,7 @@
  * Source: `spf13/pflag: flag.go` (`parseArgs`, `parseLongArg`, `parseSingleShortArg`).
  */
 
-import { quote } from '../../go-template/go-strconv.ts';
+import { quote } from '../../lib/go-template/go-strconv.ts';
 import type { Flag } from './flag.ts';
 
 /** What one command line said. */

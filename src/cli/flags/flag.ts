@@ -3,7 +3,7 @@
  * Flags are constants beside their command; what was given on one command line is in `ParsedFlags`.
  * Source: `spf13/pflag: flag.go` (`Flag`, `Value`).
  */
-import { type ParseResult, parsed, unparsable } from '../../go-template/parse-result.ts';
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 
 /** A flag's value made from text; what is wrong with it follows `invalid argument "x" for "--flag" flag: `. */
 export { type ParseResult, parsed, unparsable };

@@ -5,9 +5,9 @@
  * Simplified: a rule that drops nothing is taken and forgotten; `REJECT` drops.
  */
 import type { Fault } from '../../protocol/faults.ts';
-import type { Machine, Process, Program } from '../process.ts';
-import { fail } from '../shell/tools/tool-input.ts';
-import { machineAt, thisMachine } from './this-machine.ts';
+import type { Machine, Process, Program } from '../../shell/process.ts';
+import { machineAt, thisMachine } from '../../shell/this-machine.ts';
+import { fail } from '../../shell/tools/tool-input.ts';
 
 type Chain = 'INPUT' | 'OUTPUT';
 

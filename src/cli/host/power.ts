@@ -1,9 +1,9 @@
 /** `poweroff`, `halt`, `shutdown`, `reboot`: the daemon ends in good order before the machine does. */
 
+import type { Machine, Process, Program } from '../../shell/process.ts';
+import { thisMachine } from '../../shell/this-machine.ts';
+import { fail } from '../../shell/tools/tool-input.ts';
 import { endDaemon } from '../machine/power.ts';
-import type { Machine, Process, Program } from '../process.ts';
-import { fail } from '../shell/tools/tool-input.ts';
-import { thisMachine } from './this-machine.ts';
 
 /** From the end of everything to the first process. */
 const BOOT_MS = 5000;

@@ -2,10 +2,11 @@
  * `ssh [USER@]HOST [COMMAND...]`: a command in a shell of its own on that machine, or a terminal there. `docker-machine ssh` goes the same way.
  * Simplified: the way there is there or it is not; a connection that stands outlives a cable that is cut. Nobody asks for a password.
  */
-import type { Machine, Process, Program } from '../process.ts';
-import { parseOptions } from '../shell/options.ts';
-import { fail } from '../shell/tools/tool-input.ts';
-import { machineAt } from './this-machine.ts';
+
+import { parseOptions } from '../../shell/options.ts';
+import type { Machine, Process, Program } from '../../shell/process.ts';
+import { machineAt } from '../../shell/this-machine.ts';
+import { fail } from '../../shell/tools/tool-input.ts';
 
 /** What ssh ends with when it does not get there. */
 const NO_WAY = 255;

@@ -5,10 +5,10 @@
  */
 
 import { usualLink } from '../../protocol/snapshot.ts';
+import type { Machine, Process, Program } from '../../shell/process.ts';
+import { thisMachine } from '../../shell/this-machine.ts';
+import { fail } from '../../shell/tools/tool-input.ts';
 import { machinesOf } from '../machine/machine-call.ts';
-import type { Machine, Process, Program } from '../process.ts';
-import { fail } from '../shell/tools/tool-input.ts';
-import { thisMachine } from './this-machine.ts';
 
 interface Quality {
   delayMs: number;

@@ -4,9 +4,9 @@
  * of the engine's its labels and generic resources.
  * Source: `docker/machine: commands/create.go`, `drivers/virtualbox/virtualbox.go`, `libmachine/provision/boot2docker.go`.
  */
-import { type ParseResult, parsed } from '../../go-template/parse-result.ts';
-import { readDaemonJson } from '../daemon-json.ts';
-import type { MachineOrder } from '../process.ts';
+import { type ParseResult, parsed } from '../../lib/go-template/parse-result.ts';
+import { readDaemonJson } from '../../shell/daemon-json.ts';
+import type { MachineOrder } from '../../shell/process.ts';
 import { findMachine, type MachineCall } from './machine-call.ts';
 
 /** Hypervisors on one's own computer: here they all make the same. */

@@ -4,9 +4,10 @@
  * Simplified: the machines' driver is called virtualbox.
  * Source: `docker/machine: commands/`, version 0.16.
  */
+
+import { parseOptions } from '../../shell/options.ts';
+import type { Completer, Process, Program } from '../../shell/process.ts';
 import { completeDocker } from '../docker/docker.ts';
-import type { Completer, Process, Program } from '../process.ts';
-import { parseOptions } from '../shell/options.ts';
 import { create, withoutDriverFlags } from './create.ts';
 import { environment } from './environment.ts';
 import { inspect } from './inspect.ts';

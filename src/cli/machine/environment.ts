@@ -1,6 +1,6 @@
 /** `docker-machine env`: the commands that turn `docker` in this shell to a machine, or back. Source: `docker/machine: commands/env.go`. */
-import { ownValue } from '../../go-template/own-value.ts';
-import type { Machine } from '../process.ts';
+import { ownValue } from '../../lib/go-template/own-value.ts';
+import type { Machine } from '../../shell/process.ts';
 import { describeMissing, findMachine, type MachineCall, urlOf } from './machine-call.ts';
 
 /** How a kind of shell sets and unsets a variable, and runs what a command prints. */

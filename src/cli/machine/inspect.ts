@@ -1,7 +1,7 @@
 /** `docker-machine inspect`: what docker-machine keeps of a machine, as JSON or through a template. */
-import { fromJson } from '../../go-template/go-value.ts';
-import { createTemplate } from '../../go-template/template.ts';
-import type { Machine } from '../process.ts';
+import { fromJson } from '../../lib/go-template/go-value.ts';
+import { createTemplate } from '../../lib/go-template/template.ts';
+import type { Machine } from '../../shell/process.ts';
 import { describeMissing, findMachine, type MachineCall } from './machine-call.ts';
 
 export async function inspect(call: MachineCall): Promise<number> {

@@ -1,7 +1,7 @@
 /** `docker-machine ls`. Source: `docker/machine: commands/ls.go`. */
-import { fromJson } from '../../go-template/go-value.ts';
-import { createTemplate } from '../../go-template/template.ts';
-import type { Machine, Process } from '../process.ts';
+import { fromJson } from '../../lib/go-template/go-value.ts';
+import { createTemplate } from '../../lib/go-template/template.ts';
+import type { Machine, Process } from '../../shell/process.ts';
 import { alignTabs } from '../table/tab-writer.ts';
 import { type MachineCall, machinesOf, urlOf } from './machine-call.ts';
 

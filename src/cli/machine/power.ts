@@ -2,7 +2,7 @@
  * `docker-machine start`, `stop`, `kill`, `restart`: a machine's power. `stop` lets the daemon end first, as a shutdown does; `kill` is
  * the power cut. Source: `docker/machine: libmachine/host/host.go`.
  */
-import type { Machine, Process } from '../process.ts';
+import type { Machine, Process } from '../../shell/process.ts';
 import { describeMissing, findMachine, type MachineCall } from './machine-call.ts';
 
 /** How often a shutdown is looked at, and for how long at most, before the power is taken. */

@@ -1,6 +1,6 @@
 /** Clients of the network in a host's shell: what they ask, print, and end with. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { ShellFixture } from '../shell/shell-fixture.ts';
+import { ShellFixture } from '../../shell/shell-fixture.ts';
 import { netTools } from './net-tools.ts';
 import { failure, page } from './testing-network.ts';
 

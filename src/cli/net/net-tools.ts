@@ -1,6 +1,6 @@
 /** Programs of a host's shell that use or show the network, by name. */
-import { clientNamed, clientNames } from '../../clients/catalogue.ts';
-import type { Program } from '../process.ts';
+import { clientNamed, clientNames } from '../../lib/clients/catalogue.ts';
+import type { Program } from '../../shell/process.ts';
 import { ip } from './ip.ts';
 import { programOf } from './run-client.ts';
 import { netstat, ss } from './sockets.ts';

@@ -1,10 +1,10 @@
 /**
- * Runs a client of the network (`src/clients`) as a program of a host's shell: its connections go through the host's network, its
+ * Runs a client of the network (`src/lib/clients`) as a program of a host's shell: its connections go through the host's network, its
  * pauses are virtual time, Ctrl-C ends it.
  */
-import type { Client, ClientIo } from '../../clients/client.ts';
-import type { Process, Program } from '../process.ts';
-import { resolvePath } from '../shell/paths.ts';
+import type { Client, ClientIo } from '../../lib/clients/client.ts';
+import { resolvePath } from '../../shell/paths.ts';
+import type { Process, Program } from '../../shell/process.ts';
 
 /** Exit status after Ctrl-C. */
 const INTERRUPTED = 130;

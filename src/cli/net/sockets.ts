@@ -1,6 +1,6 @@
 /** `ss` and `netstat`: which ports of the host are open. Simplified: only listening sockets. Layout: iproute2, net-tools. */
 import type { HostNetworkFacts } from '../../protocol/network-call.ts';
-import type { Process, Program } from '../process.ts';
+import type { Process, Program } from '../../shell/process.ts';
 
 type Socket = HostNetworkFacts['listening'][number];
 

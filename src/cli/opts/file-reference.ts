@@ -3,7 +3,7 @@
  * Source: `cli: opts/swarmopts/secret.go`, `config.go`; errors checked against the real client.
  */
 
-import { parseUint } from '../../go-template/go-strconv.ts';
+import { parseUint } from '../../lib/go-template/go-strconv.ts';
 import type { FileTarget } from '../../protocol/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { parseCsv } from './csv.ts';

@@ -4,7 +4,7 @@
  * Source: Go `strconv`: `ParseUint`, `ParseInt`, `ParseFloat`; checked against the real client.
  */
 
-import { parseFloat64, quote } from '../../go-template/go-strconv.ts';
+import { parseFloat64, quote } from '../../lib/go-template/go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 
 /** Why Go refuses a number. */

@@ -3,8 +3,8 @@
  * Source: `cli: opts/mount.go`; errors checked against the real client.
  */
 
-import { parseBool } from '../../go-template/go-strconv.ts';
-import { ownValue } from '../../go-template/own-value.ts';
+import { parseBool } from '../../lib/go-template/go-strconv.ts';
+import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { Mount, MountType } from '../../protocol/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { parseCsv } from './csv.ts';

@@ -3,8 +3,8 @@
  * Simplified: no versions of operating systems; what is left out is that of a linux/amd64 client.
  */
 
-import { quote } from '../../go-template/go-strconv.ts';
-import { ownValue } from '../../go-template/own-value.ts';
+import { quote } from '../../lib/go-template/go-strconv.ts';
+import { ownValue } from '../../lib/go-template/own-value.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 
 const SYSTEMS = new Set(

@@ -4,8 +4,8 @@
  * Source: `moby: api/types/time/timestamp.go` (`GetTimestamp`).
  */
 
-import { parseDuration } from '../../go-template/go-duration.ts';
-import { quote } from '../../go-template/go-strconv.ts';
+import { parseDuration } from '../../lib/go-template/go-duration.ts';
+import { quote } from '../../lib/go-template/go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { epochMilliseconds } from './human-duration.ts';
 

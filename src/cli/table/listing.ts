@@ -4,7 +4,7 @@
  * Source: `docker/cli: cli/command/formatter/formatter.go, reflect.go`.
  */
 
-import { jsonString } from '../../go-template/go-json.ts';
+import { jsonString } from '../../lib/go-template/go-json.ts';
 import {
   boolValue,
   type GoMethod,
@@ -14,8 +14,8 @@ import {
   goString,
   intValue,
   stringValue,
-} from '../../go-template/go-value.ts';
-import { createTemplate } from '../../go-template/template.ts';
+} from '../../lib/go-template/go-value.ts';
+import { createTemplate } from '../../lib/go-template/template.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { alignTabs } from './tab-writer.ts';
 

@@ -2,9 +2,10 @@
  * The daemon of one host: answers Docker's Engine API. It does nothing by itself but keep requests until what they wait
  * for has come; what each request does stands in `routes/`, which one it is in `route-table.ts`.
  */
-import { type Decoded, decode } from '../../go-types/decode.ts';
+
+import { isArchive } from '../../lib/archive.ts';
+import { type Decoded, decode } from '../../lib/go-types/decode.ts';
 import type { ApiRequest } from '../../protocol/api.ts';
-import { isArchive } from '../../protocol/archive.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
 import type { ControlRequest, ControlResult } from '../manager/controlapi/control-request.ts';

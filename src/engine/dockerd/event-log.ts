@@ -1,5 +1,5 @@
 /** The daemon's event log: what `docker events` shows. `moby: daemon/events/events.go`, `filter.go` */
-import { ownValue } from '../../go-template/own-value.ts';
+import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { EventMessage } from '../../protocol/engine-api.ts';
 import type { Filters } from '../manager/controlapi/control-request.ts';
 import type { Container } from '../runtime/container.ts';

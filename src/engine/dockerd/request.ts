@@ -1,5 +1,5 @@
 /** Reading requests: bodies, and what a query parameter says. */
-import { parseBool } from '../../go-template/go-strconv.ts';
+import { parseBool } from '../../lib/go-template/go-strconv.ts';
 import type { ApiRequest } from '../../protocol/api.ts';
 
 /** The body as an object; anything else counts as empty, as an absent body does. */

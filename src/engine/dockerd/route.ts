@@ -1,5 +1,5 @@
 /** What a row of the route table does: starts, and goes on with each answer that it asked for. */
-import type { GoType } from '../../go-template/go-value.ts';
+import type { GoType } from '../../lib/go-template/go-value.ts';
 import type { Dockerd } from './dockerd.ts';
 import type { Failure } from './errors.ts';
 import type { Call } from './state.ts';

@@ -1,5 +1,5 @@
 /** Health checks: a command run in a container again and again, and what its results make of the container's health. `moby: daemon/health.go` */
-import { formatDuration } from '../../go-template/go-duration.ts';
+import { formatDuration } from '../../lib/go-template/go-duration.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { hexId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';

@@ -8,8 +8,8 @@
  * finds it after a crash of the host).
  */
 
-import type { ParseResult } from '../../go-template/parse-result.ts';
-import type { ArchiveEntry } from '../../protocol/archive.ts';
+import type { ArchiveEntry } from '../../lib/archive.ts';
+import type { ParseResult } from '../../lib/go-template/parse-result.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { extended } from '../kernel/extended.ts';
 import { hexId } from '../kernel/ids.ts';

@@ -5,7 +5,7 @@
  * has no swarm network.
  */
 
-import { type ParseResult, parsed, unparsable } from '../../go-template/parse-result.ts';
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import type * as api from '../../protocol/engine-api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Agent } from '../agent/agent.ts';

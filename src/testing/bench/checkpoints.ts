@@ -1,7 +1,8 @@
 /** Keeping a world and going back to it: what scrubbing and branching cost. */
+
+import { defaultStart, startNamed, startOfSize } from '../../content/scenarios/starts.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Start } from '../../protocol/start.ts';
-import { defaultStart, startNamed, startOfSize } from '../../scenarios/starts.ts';
 import { type Measurement, milliseconds, repeat, type Section } from './measurement.ts';
 
 const RUNS = 7;

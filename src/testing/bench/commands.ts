@@ -3,10 +3,10 @@
  * engine, shell and client together. The virtual time that passes meanwhile is named beside it: it is real time at speed 1.
  */
 
-import { CancelSource } from '../../cli/shell/cancel.ts';
-import { Capture, TextInput } from '../../cli/shell/streams.ts';
+import { startOfSize } from '../../content/scenarios/starts.ts';
 import { Cluster } from '../../engine/cluster.ts';
-import { startOfSize } from '../../scenarios/starts.ts';
+import { CancelSource } from '../../shell/cancel.ts';
+import { Capture, TextInput } from '../../shell/streams.ts';
 import { CommandRunner } from '../../worker/command-runner.ts';
 import { WorldDriver } from '../../worker/world-driver.ts';
 import { aims } from './figures.ts';

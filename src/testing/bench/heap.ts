@@ -4,10 +4,10 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
+import { defaultStart, startNamed } from '../../content/scenarios/starts.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { TRACE_CAPACITY } from '../../engine/kernel/trace.ts';
 import type { Start } from '../../protocol/start.ts';
-import { defaultStart, startNamed } from '../../scenarios/starts.ts';
 import { applyInput, type TimedInput } from '../timed-inputs.ts';
 import { others } from './figures.ts';
 import type { Measurement, Section } from './measurement.ts';

@@ -1,7 +1,8 @@
 /** A swarm of the size that people complain about: what it takes to form it, to show it whole, and to show what has changed. */
+
+import { startOfSize } from '../../content/scenarios/starts.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { startOfSize } from '../../scenarios/starts.ts';
 import { others } from './figures.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';
 

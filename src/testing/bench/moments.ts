@@ -1,8 +1,9 @@
 /** Going back: how soon any moment of the last hour, and of the last day, is there. */
+
+import { defaultStart, startNamed } from '../../content/scenarios/starts.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
-import { defaultStart, startNamed } from '../../scenarios/starts.ts';
 import { TimeTravel } from '../../worker/time-travel.ts';
 import { type Measurement, milliseconds, type Section } from './measurement.ts';
 

@@ -1,7 +1,8 @@
 /** What a picture of the world costs, and how much of it is the very same objects as in the one before. */
+
+import { startOfSize } from '../../content/scenarios/starts.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { startOfSize } from '../../scenarios/starts.ts';
 import { others } from './figures.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';
 

@@ -1,6 +1,7 @@
 /** The network at work: requests through doors, balancers and tunnels of 50 machines, by the engine alone. */
+
+import { startOfSize } from '../../content/scenarios/starts.ts';
 import { Cluster } from '../../engine/cluster.ts';
-import { startOfSize } from '../../scenarios/starts.ts';
 import { aims } from './figures.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';
 

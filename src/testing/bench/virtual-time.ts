@@ -1,7 +1,8 @@
 /** How much faster than real time a world runs, with every invariant looked at after every event and without. */
+
+import { defaultStart, startNamed, startOfSize } from '../../content/scenarios/starts.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Start } from '../../protocol/start.ts';
-import { defaultStart, startNamed, startOfSize } from '../../scenarios/starts.ts';
 import { Invariants } from '../checkers/invariants.ts';
 import { optionsOfSeed, simulate } from '../simulation.ts';
 import { aims, others } from './figures.ts';

@@ -2,12 +2,13 @@
  * A user in front of a simulated swarm's terminals, for tests that read like a session: types commands on hosts, makes things go
  * wrong, waits, and looks at the screen. Everything goes through the command line, as it does for people.
  */
-import { HOME } from '../../cli/shell/shell.ts';
+
 import { Cluster } from '../../engine/cluster.ts';
 import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { Start } from '../../protocol/start.ts';
+import { HOME } from '../../shell/shell.ts';
 import { CommandRunner } from '../../worker/command-runner.ts';
 import { WorldDriver } from '../../worker/world-driver.ts';
 

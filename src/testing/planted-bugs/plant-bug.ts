@@ -32,7 +32,7 @@ export async function bundleWith(bug: Place | null, root: string): Promise<strin
     input: join(root, 'src/testing/simulation.ts'),
     platform: 'node',
     external: [/^node:/],
-    resolve: { alias: { '@lingui/core/macro': join(root, 'src/languages/english.ts') } },
+    resolve: { alias: { '@lingui/core/macro': join(root, 'src/content/locales/english.ts') } },
     logLevel: 'warn',
     plugins: [
       {

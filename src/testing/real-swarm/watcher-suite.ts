@@ -2,9 +2,10 @@
  * The watcher on a real swarm: after each step its picture must come to say what `docker node ls`, `docker service ls` and `docker service ps` say, and in
  * the end its events must have told of every task once.
  */
+
+import { type WatchedSwarm, wall, watchSwarm } from '../../node/watch/watch-swarm.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { type WatchedSwarm, wall, watchSwarm } from '../../watch/watch-swarm.ts';
 import { docker as dockerOn, endSwarm, powerOff, powerOn, raiseSwarm, socketOf } from './real-hosts.ts';
 
 /** So long the picture may take to agree (seconds). */

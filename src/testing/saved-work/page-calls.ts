@@ -1,8 +1,9 @@
 /** A session without a page or a wall clock, driven by the page's calls. */
+
+import { startNamed } from '../../content/scenarios/starts.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { PageCall, PageCallResult } from '../../protocol/worker-messages.ts';
-import { startNamed } from '../../scenarios/starts.ts';
 import * as commands from '../../worker/commands.ts';
 import { createMessageTurn } from '../../worker/message-turn.ts';
 import { Session } from '../../worker/session.ts';

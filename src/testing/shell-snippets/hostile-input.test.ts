@@ -4,8 +4,8 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { quoteForReading } from '../../cli/shell/quoting.ts';
-import { ShellFixture } from '../../cli/shell/shell-fixture.ts';
+import { quoteForReading } from '../../shell/quoting.ts';
+import { ShellFixture } from '../../shell/shell-fixture.ts';
 import { isWithin } from '../bench/yardstick.ts';
 
 const LONGEST_MS = 1000;

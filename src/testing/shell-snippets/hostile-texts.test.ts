@@ -22,9 +22,9 @@ import {
   stringFlag,
   stringListFlag,
 } from '../../cli/flags/flag-types.ts';
-import { ShellFixture } from '../../cli/shell/shell-fixture.ts';
-import { fromJson } from '../../go-template/go-value.ts';
-import { createTemplate } from '../../go-template/template.ts';
+import { fromJson } from '../../lib/go-template/go-value.ts';
+import { createTemplate } from '../../lib/go-template/template.ts';
+import { ShellFixture } from '../../shell/shell-fixture.ts';
 import { isWithin } from '../bench/yardstick.ts';
 
 const LONGEST_MS = 1000;

@@ -4,9 +4,9 @@
  */
 
 import { t } from '@lingui/core/macro';
+import { retrying } from '../../lib/retrying.ts';
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { retrying } from '../../worker/retrying.ts';
 import { firstPicture } from '../state/first-picture.ts';
 import { usePanels } from '../state/panels.ts';
 import { clearPreview } from '../state/preview-state.ts';

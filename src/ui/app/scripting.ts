@@ -3,8 +3,8 @@
  * docs/scripting.md.
  */
 
+import { startNamed } from '../../content/scenarios/starts.ts';
 import type { Start } from '../../protocol/start.ts';
-import { startNamed } from '../../scenarios/starts.ts';
 import { createScripting, type Scripting } from '../../scripting/scripting.ts';
 import { type Shared, shareMoment } from '../actions/shared-session.ts';
 import { clampSpeed, lookAt, showBranch, stopAt } from '../actions/time-control.ts';

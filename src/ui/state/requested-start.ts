@@ -1,7 +1,7 @@
 /** The start that the page's address asks for. */
 import { t } from '@lingui/core/macro';
+import { defaultStart, startNamed } from '../../content/scenarios/starts.ts';
 import type { Start } from '../../protocol/start.ts';
-import { defaultStart, startNamed } from '../../scenarios/starts.ts';
 
 /** Under this name the tab keeps the start that a watched swarm was made into. */
 export const TAKEN_HOME = 'swarmscope-taken-home';

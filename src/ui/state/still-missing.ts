@@ -1,6 +1,6 @@
 /** What the step of a lesson still lacks, for every lens to draw as ghosts. Empty: nothing, or no lesson is taken. */
 import { create } from 'zustand';
-import type { Missing } from '../../scenarios/lessons/missing-words.ts';
+import type { Missing } from '../../content/lessons/missing-words.ts';
 
 export const useMissing = create<{ missing: readonly Missing[] }>()(() => ({ missing: [] }));
 

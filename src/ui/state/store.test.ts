@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { startNamed } from '../../content/scenarios/starts.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { TimeState } from '../../protocol/worker-messages.ts';
-import { startNamed } from '../../scenarios/starts.ts';
 import { appendEvents, createEventLog, EVENT_CAP, eventWithId, firstEventAt, prependEvents } from './event-log.ts';
 import { everyPace, extrapolate } from './virtual-now.ts';
 import { useWorld, wantedTime } from './world.ts';

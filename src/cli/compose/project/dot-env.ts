@@ -2,7 +2,7 @@
  * `.env` files: a variable a line, with quotes, comments and variables of lines above. Source: `compose-go: dotenv/parser.go`.
  * Simplified: of escapes between double quotes `\n`, `\r`, `\t`, `\"`, `\\` and `\$` are known.
  */
-import { quote } from '../../../go-template/go-strconv.ts';
+import { quote } from '../../../lib/go-template/go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import type { Lookup } from '../substitute.ts';
 import { fillIn } from './variables.ts';

@@ -2,9 +2,10 @@
  * Which files make a project, and where it is: those named, those of `COMPOSE_FILE`, or `compose.yaml` and its like here or in the nearest folder
  * above, with its override file. Source: `compose-go: cli/options.go`.
  */
+
+import { parentOf, resolvePath } from '../../../shell/paths.ts';
+import type { Process } from '../../../shell/process.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
-import type { Process } from '../../process.ts';
-import { parentOf, resolvePath } from '../../shell/paths.ts';
 import type { Lookup } from '../substitute.ts';
 import { parseDotEnv } from './dot-env.ts';
 

@@ -3,10 +3,11 @@
  * Source: `compose-go: loader/loader.go, normalize.go, extends.go, paths.go`.
  * Simplified: `include`, and the tags `!reset` and `!override`, are not modelled.
  */
+
+import { nameOf, parentOf } from '../../../shell/paths.ts';
+import type { Process } from '../../../shell/process.ts';
 import { readTextFile, readToEnd } from '../../docker/secret/content.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
-import type { Process } from '../../process.ts';
-import { nameOf, parentOf } from '../../shell/paths.ts';
 import { interpolate } from '../interpolate.ts';
 import { extrasOf } from '../load-context.ts';
 import { absolutePath } from '../paths.ts';

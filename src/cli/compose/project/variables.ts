@@ -3,7 +3,7 @@
  * (`${A:-${B}}`), `${A:+text}` and `${A+text}` stand for a text where there is a value, and one that is missing is warned of.
  * Source: `compose-go: template/template.go, interpolation/interpolation.go, loader/interpolate.go`.
  */
-import { quote } from '../../../go-template/go-strconv.ts';
+import { quote } from '../../../lib/go-template/go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { type Interpolation, toBoolean, toFloat, toInt } from '../interpolate.ts';
 import type { Lookup } from '../substitute.ts';

@@ -3,7 +3,7 @@
  * `NAME.yml` (or `NAME.a.yml` and `NAME.b.yml`) with `NAME.expected.yml`, `NAME.stderr`, `NAME.deploy.json` and
  * `NAME.deploy.stderr`, the environment in `NAME.env`; `NAME.invalid.yml` with `NAME.expected.txt`. The folder was `/stack`.
  */
-import type { FileSystem, Process } from '../../process.ts';
+import type { FileSystem, Process } from '../../../shell/process.ts';
 
 declare global {
   interface ImportMeta {

@@ -1,7 +1,8 @@
 /** `docker compose config`: what the files come to. Source: `compose: cmd/compose/config.go`. */
+
+import { resolvePath } from '../../../shell/paths.ts';
 import { printProject, projectJson } from '../../compose/project/print-project.ts';
 import { imageOf, type Project } from '../../compose/project/project.ts';
-import { resolvePath } from '../../shell/paths.ts';
 import type { CommandContext } from '../command.ts';
 import { serviceHash } from './container-request.ts';
 import { configFlags } from './flags.ts';

@@ -1,5 +1,5 @@
 /** Secrets and configs of a service, put into its container as files. Source: `compose: pkg/compose/secrets.go, create.go` (`buildContainerSecretMounts`). */
-import { ARCHIVE_TYPE, type Archive, type ArchiveEntry } from '../../../protocol/archive.ts';
+import { ARCHIVE_TYPE, type Archive, type ArchiveEntry } from '../../../lib/archive.ts';
 import type { FileObjectConfig, ServiceConfig } from '../../compose/project/project.ts';
 import { ComposeError, type Work } from './work.ts';
 

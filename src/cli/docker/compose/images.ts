@@ -3,10 +3,10 @@
  * Simplified: images are built as with `DOCKER_BUILDKIT=0`, for the daemon here has that builder alone.
  */
 import { type ApiChunk, StreamError } from '../../../protocol/api.ts';
+import { resolvePath } from '../../../shell/paths.ts';
 import { imageOf, type Project, type ServiceConfig } from '../../compose/project/project.ts';
 import { inDependencyOrder } from '../../compose/project/selection.ts';
 import { parseImageReference, withDefaultTag } from '../../opts/image-reference.ts';
-import { resolvePath } from '../../shell/paths.ts';
 import { ApiError, isNotFound } from '../client.ts';
 import { pairsQuery, readBuildContext, sendBuild, sendingLine } from '../image/send-build.ts';
 import { authHeader } from '../registry/credentials.ts';

@@ -2,7 +2,7 @@
  * `docker compose ps`, `ls`, `images`, `top`, `port`, `version`. Source: `compose: cmd/compose/ps.go, list.go, images.go, top.go, port.go,
  * version.go`, `cmd/formatter/container.go`.
  */
-import { jsonString } from '../../../go-template/go-json.ts';
+import { jsonString } from '../../../lib/go-template/go-json.ts';
 import type { ContainerInspect, ContainerSummary } from '../../../protocol/engine-api.ts';
 import { familiarString, parseImageReference, withDefaultTag } from '../../opts/image-reference.ts';
 import { formatDecimalSize } from '../../opts/memory-bytes.ts';

@@ -2,7 +2,7 @@
  * Lines of several containers on one terminal, each behind its container's name in its own colour.
  * Source: `compose: cmd/formatter/logs.go, colors.go`.
  */
-import type { OutputStream } from '../../process.ts';
+import type { OutputStream } from '../../../shell/process.ts';
 
 /** Cyan, yellow, green, magenta, blue; then the same in bold. */
 const COLORS = ['36', '33', '32', '35', '34', '36;1', '33;1', '32;1', '35;1', '34;1'];

@@ -3,8 +3,9 @@
  * Source: `compose: pkg/compose/create.go` (`ensureNetwork`, `ensureVolume`), `down.go`.
  * Simplified: a volume that is there stays as it is, whatever the files say of it now; the original offers to make it anew.
  */
+
+import { sha256 } from '../../../lib/sha256.ts';
 import type { Info, Network, Volume } from '../../../protocol/engine-api.ts';
-import { sha256 } from '../../../protocol/sha256.ts';
 import { jsonOf } from '../../compose/project/print-project.ts';
 import type { NetworkConfig, VolumeConfig } from '../../compose/project/project.ts';
 import { networksShape, volumesShape } from '../../compose/project/project.ts';

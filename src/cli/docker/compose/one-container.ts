@@ -2,7 +2,7 @@
  * Commands about one container of a service: `run`, `exec`, `attach`, `cp`, and `stats` for all. They find the container and leave the
  * rest to the commands of `docker container`. Source: `compose: pkg/compose/run.go, exec.go, cp.go`, `cmd/compose/run.go`.
  */
-import { sha256 } from '../../../protocol/sha256.ts';
+import { sha256 } from '../../../lib/sha256.ts';
 import type { Project, ServiceConfig } from '../../compose/project/project.ts';
 import { serviceShape } from '../../compose/project/project.ts';
 import { withSelected } from '../../compose/project/selection.ts';

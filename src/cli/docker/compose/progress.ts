@@ -3,8 +3,8 @@
  * elsewhere. Source: `compose: pkg/progress/writer.go, event.go, tty.go, plain.go`.
  */
 import type { CancelSignal, VirtualClock } from '../../../protocol/api.ts';
-import type { OutputStream } from '../../process.ts';
-import { CancelSource } from '../../shell/cancel.ts';
+import { CancelSource } from '../../../shell/cancel.ts';
+import type { OutputStream } from '../../../shell/process.ts';
 import { displayWidth } from '../../table/display-width.ts';
 
 export type ProgressStatus = 'working' | 'done' | 'warning' | 'error';

@@ -2,13 +2,13 @@
  * What the steps of a `docker compose` command share, and the way a command reports: its progress, warnings, and the first thing that went wrong.
  * Source: `compose: cmd/compose/compose.go`, `pkg/progress/writer.go` (`RunWithTitle`), `sirupsen/logrus: text_formatter.go`.
  */
-import { quote } from '../../../go-template/go-strconv.ts';
+import { quote } from '../../../lib/go-template/go-strconv.ts';
+import { formatDate } from '../../../shell/date-format.ts';
+import type { Process } from '../../../shell/process.ts';
 import { loadProject } from '../../compose/project/load-project.ts';
 import type { Project } from '../../compose/project/project.ts';
 import { withoutUnused, withSelected } from '../../compose/project/selection.ts';
 import type { ParseResult } from '../../flags/flag.ts';
-import type { Process } from '../../process.ts';
-import { formatDate } from '../../shell/date-format.ts';
 import { type DockerClient, FailedStep } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { createProgress, type Progress, type ProgressMode } from './progress.ts';

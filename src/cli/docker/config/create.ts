@@ -1,6 +1,6 @@
 /** `docker config create`. Source: `cli: cli/command/config/create.go`. */
 
-import { quote } from '../../../go-template/go-strconv.ts';
+import { quote } from '../../../lib/go-template/go-strconv.ts';
 import type { ConfigSpec } from '../../../protocol/engine-api.ts';
 import { listFlag } from '../../flags/flag.ts';
 import { stringFlag } from '../../flags/flag-types.ts';

@@ -1,8 +1,8 @@
 /** `docker config inspect`. Source: `cli: cli/command/config/inspect.go, formatter.go`. */
 
-import { configType } from '../../../go-types/swarm.ts';
-import { printTime } from '../../../go-types/time.ts';
-import { decodeBase64Text } from '../../../protocol/base64.ts';
+import { decodeBase64Text } from '../../../lib/base64.ts';
+import { configType } from '../../../lib/go-types/swarm.ts';
+import { printTime } from '../../../lib/go-types/time.ts';
 import type { Config } from '../../../protocol/engine-api.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
 import { capitalize } from '../capitalize.ts';

@@ -3,8 +3,9 @@
  * Source: `cli: cli/command/container/opts.go` (`addFlags`, `parse`).
  */
 
-import { parseDuration } from '../../../go-template/go-duration.ts';
+import { parseDuration } from '../../../lib/go-template/go-duration.ts';
 import type { Mount, NetworkAttachmentConfig } from '../../../protocol/engine-api.ts';
+import type { Process } from '../../../shell/process.ts';
 import { type Flag, listFlag, type ParseResult, parsed, unparsable, valueFlag } from '../../flags/flag.ts';
 import { boolFlag, intFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
 import { canonicalCapabilities } from '../../opts/capability.ts';
@@ -15,7 +16,6 @@ import { parseMount, withAbsoluteSource } from '../../opts/mount.ts';
 import { parseNanoCpus } from '../../opts/nano-cpus.ts';
 import { parseNetworkAttachment } from '../../opts/network-attachment.ts';
 import { parseExposed, parsePortBindings } from '../../opts/port-binding.ts';
-import type { Process } from '../../process.ts';
 import type { CommandContext } from '../command.ts';
 import { readTextFile } from '../secret/content.ts';
 import { readVariables } from '../service/environment.ts';

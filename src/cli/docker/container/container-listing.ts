@@ -1,7 +1,7 @@
 /** The table of `docker ps`. Source: `cli: cli/command/formatter/container.go`. */
 
-import { quote } from '../../../go-template/go-strconv.ts';
-import { ownValue } from '../../../go-template/own-value.ts';
+import { quote } from '../../../lib/go-template/go-strconv.ts';
+import { ownValue } from '../../../lib/go-template/own-value.ts';
 import type { ContainerPort, ContainerSummary } from '../../../protocol/engine-api.ts';
 import { utcText } from '../../opts/calendar.ts';
 import { ellipsis } from '../../opts/ellipsis.ts';

@@ -9,8 +9,8 @@ import {
   FOLDER_BIT,
   PATH_STAT_HEADER,
   type PathStat,
-} from '../../../protocol/archive.ts';
-import { decodeBase64Text, utf8Bytes } from '../../../protocol/base64.ts';
+} from '../../../lib/archive.ts';
+import { decodeBase64Text, utf8Bytes } from '../../../lib/base64.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
 import { formatDecimalSize } from '../../opts/memory-bytes.ts';
 import { readArchive, writeArchive } from '../archive-file.ts';

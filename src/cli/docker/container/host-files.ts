@@ -3,8 +3,8 @@
  * container is made.
  * Simplified: what changes on the host afterwards is not seen in the container, nor the other way round; folders of more than a megabyte stay empty.
  */
-import type { ArchiveEntry, HostFiles } from '../../../protocol/archive.ts';
-import type { FileSystem } from '../../process.ts';
+import type { ArchiveEntry, HostFiles } from '../../../lib/archive.ts';
+import type { FileSystem } from '../../../shell/process.ts';
 
 const MOST_CHARACTERS = 1_000_000;
 

@@ -3,11 +3,11 @@
  * Source: `cli: cli/command/container/logs.go`, `moby: client/container_logs.go`, `pkg/stdcopy`.
  */
 import { type ApiChunk, StreamError } from '../../../protocol/api.ts';
+import type { OutputStream } from '../../../shell/process.ts';
 import type { Flag } from '../../flags/flag.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
 import { parseSince } from '../../opts/since.ts';
-import type { OutputStream } from '../../process.ts';
 import type { CommandContext } from '../command.ts';
 import { interruptedStatus } from '../root.ts';
 

@@ -5,8 +5,9 @@
  * seconds, and then docker leaves the container to itself.
  * Source: `cli: cli/command/container/run.go, create.go`.
  */
+
+import { whenAborted } from '../../../shell/cancel.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
-import { whenAborted } from '../../shell/cancel.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { interruptedStatus } from '../root.ts';
 import { type AttachedStreams, attachStreams, resizeTerminal } from './attached-streams.ts';

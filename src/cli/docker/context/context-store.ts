@@ -2,8 +2,8 @@
  * Contexts: names for daemons, kept as files under `~/.docker/contexts/meta/<sha256 of the name>/meta.json`.
  * Source: `cli: cli/context/store/metadatastore.go, store.go`, `cli/command/defaultcontextstore.go`.
  */
-import { sha256 } from '../../../protocol/sha256.ts';
-import type { Process } from '../../process.ts';
+import { sha256 } from '../../../lib/sha256.ts';
+import type { Process } from '../../../shell/process.ts';
 import { readSettings, settingsFolder } from '../registry/credentials.ts';
 
 /** The daemon of this host, unless `DOCKER_HOST` names another. */

@@ -1,6 +1,6 @@
 /** `docker context create`, `docker context update`. Source: `cli: cli/command/context/create.go, update.go, options.go`. */
 
-import { parseBool } from '../../../go-template/go-strconv.ts';
+import { parseBool } from '../../../lib/go-template/go-strconv.ts';
 import { type Flag, parsed, unparsable } from '../../flags/flag.ts';
 import { stringFlag } from '../../flags/flag-types.ts';
 import { toRecord } from '../../opts/key-value.ts';

@@ -1,5 +1,5 @@
 /** `docker context inspect`. Source: `cli: cli/command/context/inspect.go`. */
-import { sha256 } from '../../../protocol/sha256.ts';
+import { sha256 } from '../../../lib/sha256.ts';
 import { anyArgs, type Command } from '../command.ts';
 import { inspectFormatFlag } from '../format-flag.ts';
 import { inspectObjects } from '../inspect.ts';

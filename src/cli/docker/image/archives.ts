@@ -1,6 +1,7 @@
 /** `docker save`, `load`, `import`. Source: `cli: cli/command/image/save.go, load.go, import.go`. */
+
+import { ARCHIVE_TYPE } from '../../../lib/archive.ts';
 import { StreamError } from '../../../protocol/api.ts';
-import { ARCHIVE_TYPE } from '../../../protocol/archive.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { boolFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
 import { complaintAboutImage } from '../../opts/image-reference.ts';

@@ -2,12 +2,13 @@
  * `docker build`, as the client does it that has no buildx: it sends the folder and shows what the daemon does with it.
  * Source: `cli: cli/command/image/build.go`.
  */
+
+import { resolvePath } from '../../../shell/paths.ts';
 import { listFlag } from '../../flags/flag.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { boolFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
 import { complaintAboutImage } from '../../opts/image-reference.ts';
 import { parseLabel, toRecord } from '../../opts/key-value.ts';
-import { resolvePath } from '../../shell/paths.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { pairsQuery, readBuildContext, sendBuild, sendingLine } from './send-build.ts';
 

@@ -1,5 +1,5 @@
 /** `docker image`: the images of this node; and those of its commands that `docker` has itself. */
-import { imageType } from '../../../go-types/image.ts';
+import { imageType } from '../../../lib/go-types/image.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { type Command, type CommandGroup, requiresMinArgs } from '../command.ts';
 import { completeImages } from '../completion.ts';

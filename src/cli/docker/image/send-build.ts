@@ -2,13 +2,14 @@
  * A folder on its way to the daemon that makes an image of it. Source: `cli: cli/command/image/build.go`, `cli/command/image/build/context.go`.
  * Simplified: the context is a folder of this host; all its files are sent, but for what `.dockerignore` names as it stands there.
  */
+
+import { ARCHIVE_TYPE, type Archive, type ArchiveEntry } from '../../../lib/archive.ts';
+import { utf8Bytes } from '../../../lib/base64.ts';
 import { type ApiChunk, type CancelSignal, StreamError } from '../../../protocol/api.ts';
-import { ARCHIVE_TYPE, type Archive, type ArchiveEntry } from '../../../protocol/archive.ts';
-import { utf8Bytes } from '../../../protocol/base64.ts';
+import { resolvePath } from '../../../shell/paths.ts';
+import type { FileSystem, OutputStream, Process } from '../../../shell/process.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { formatDecimalSize } from '../../opts/memory-bytes.ts';
-import type { FileSystem, OutputStream, Process } from '../../process.ts';
-import { resolvePath } from '../../shell/paths.ts';
 import { type DockerClient, Interrupted } from '../client.ts';
 import { jsonMessages } from '../progress/json-messages.ts';
 

@@ -1,6 +1,6 @@
 /** `docker node inspect`. Source: `docker/cli: cli/command/node/inspect.go`. */
 
-import { nodeType } from '../../../go-types/swarm.ts';
+import { nodeType } from '../../../lib/go-types/swarm.ts';
 import type { Node } from '../../../protocol/engine-api.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';

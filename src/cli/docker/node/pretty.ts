@@ -1,6 +1,6 @@
 /** A node for people: `docker node inspect --pretty`. Source: `docker/cli: cli/command/node/formatter.go` (the pretty template). */
 
-import { printTime } from '../../../go-types/time.ts';
+import { printTime } from '../../../lib/go-types/time.ts';
 import type { Node } from '../../../protocol/engine-api.ts';
 import { formatBinarySize } from '../../opts/memory-bytes.ts';
 import { capitalize } from '../capitalize.ts';

@@ -3,7 +3,7 @@
  * Source: `moby: pkg/jsonmessage/jsonmessage.go` (`DisplayJSONMessagesStream`).
  */
 import type { ApiChunk } from '../../../protocol/api.ts';
-import type { OutputStream } from '../../process.ts';
+import type { OutputStream } from '../../../shell/process.ts';
 import { createProgressLines } from './progress-lines.ts';
 
 interface JsonMessage {

@@ -3,7 +3,7 @@
  * On a terminal with ANSI cursor movements; elsewhere every change is a line of its own, and bars are left out.
  * Source: `moby: pkg/jsonmessage/jsonmessage.go` (`DisplayJSONMessagesStream`), `pkg/streamformatter`.
  */
-import type { OutputStream } from '../../process.ts';
+import type { OutputStream } from '../../../shell/process.ts';
 
 /** How much of something is done; with `units` the numbers stand behind the bar. */
 export interface Bar {

@@ -2,8 +2,8 @@
  * Who is logged in where: `~/.docker/config.json`, as docker keeps it without a credential helper. Source: `cli: cli/config/configfile/file.go`,
  * `cli/config/credentials/file_store.go`.
  */
-import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../../protocol/base64.ts';
-import type { Process } from '../../process.ts';
+import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../../lib/base64.ts';
+import type { Process } from '../../../shell/process.ts';
 
 /** Docker Hub, as its credentials are filed. */
 export const HUB = 'https://index.docker.io/v1/';

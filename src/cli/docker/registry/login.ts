@@ -1,6 +1,7 @@
 /** `docker login`, `docker logout`. Source: `cli: cli/command/registry/login.go, logout.go`. */
+
+import type { Process } from '../../../shell/process.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
-import type { Process } from '../../process.ts';
 import { type Command, type CommandContext, requiresMaxArgs } from '../command.ts';
 import { readToEnd } from '../secret/content.ts';
 import {

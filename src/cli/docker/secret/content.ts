@@ -3,10 +3,10 @@
  * Source: `cli: cli/command/secret/create.go` (`readSecretData`), `cli/command/config/create.go` (`readConfigData`).
  */
 
-import { encodeBase64, utf8Bytes } from '../../../protocol/base64.ts';
+import { encodeBase64, utf8Bytes } from '../../../lib/base64.ts';
+import { resolvePath } from '../../../shell/paths.ts';
+import type { Process } from '../../../shell/process.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
-import type { Process } from '../../process.ts';
-import { resolvePath } from '../../shell/paths.ts';
 
 /** The most that is read: twice what the manager takes, in bytes. */
 const mostBytes = { secret: 2 * 500 * 1024, config: 2 * 1000 * 1024 };

@@ -1,7 +1,7 @@
 /** `docker secret inspect`. Source: `cli: cli/command/secret/inspect.go, formatter.go`. */
 
-import { secretType } from '../../../go-types/swarm.ts';
-import { printTime } from '../../../go-types/time.ts';
+import { secretType } from '../../../lib/go-types/swarm.ts';
+import { printTime } from '../../../lib/go-types/time.ts';
 import type { Secret } from '../../../protocol/engine-api.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
 import { capitalize } from '../capitalize.ts';

@@ -1,5 +1,5 @@
 /** `docker secret ls`. Source: `cli: cli/command/secret/ls.go, formatter.go`. */
-import { ownValue } from '../../../go-template/own-value.ts';
+import { ownValue } from '../../../lib/go-template/own-value.ts';
 import type { Secret } from '../../../protocol/engine-api.ts';
 import { filterFlag } from '../../flags/flag-types.ts';
 import { ageMilliseconds, humanDuration } from '../../opts/human-duration.ts';

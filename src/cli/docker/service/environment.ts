@@ -2,10 +2,11 @@
  * Environment variables of a container: files first, then `--env`, later ones replacing earlier ones of the same name.
  * Source: `cli: cli/command/service/opts.go` (`makeEnv`), `opts/parse.go`.
  */
+
+import type { Process } from '../../../shell/process.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { cut } from '../../opts/cut.ts';
 import { parseEnvFile, withInheritedValue } from '../../opts/key-value.ts';
-import type { Process } from '../../process.ts';
 
 /** All variables of a new service, none twice. */
 export function readEnvironment(

@@ -1,6 +1,6 @@
 /** `docker service inspect`. Source: `cli: cli/command/service/inspect.go`. */
 
-import { serviceType } from '../../../go-types/swarm.ts';
+import { serviceType } from '../../../lib/go-types/swarm.ts';
 import type { Network, Service } from '../../../protocol/engine-api.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
 import { ApiError, type DockerClient, describeError, isNotFound } from '../client.ts';

@@ -3,7 +3,7 @@
  * Source: `cli: cli/command/service/formatter.go` (`serviceInspectPrettyTemplate`).
  */
 
-import { formatDuration } from '../../../go-template/go-duration.ts';
+import { formatDuration } from '../../../lib/go-template/go-duration.ts';
 import type {
   HealthConfig,
   ResourceRequirements,

@@ -4,7 +4,7 @@
  * Source: `cli: cli/command/service/opts.go` (`addServiceFlags`), `create.go`, `update.go`.
  */
 
-import { parseDuration, parsePositiveDuration } from '../../../go-template/go-duration.ts';
+import { parseDuration, parsePositiveDuration } from '../../../lib/go-template/go-duration.ts';
 import { type Flag, type FlagOptions, listFlag, type Parse, parsed, valueFlag } from '../../flags/flag.ts';
 import { boolFlag, intFlag, optionalUintFlag, stringFlag, stringListFlag, uintFlag } from '../../flags/flag-types.ts';
 import { parseCredentialSpec } from '../../opts/credential-spec.ts';

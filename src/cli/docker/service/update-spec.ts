@@ -13,6 +13,7 @@ import type {
   ServiceSpec,
   TaskSpec,
 } from '../../../protocol/engine-api.ts';
+import type { Process } from '../../../shell/process.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import type { ParsedFlags } from '../../flags/flag-set.ts';
 import { updatedCapabilities } from '../../opts/capability.ts';
@@ -22,7 +23,6 @@ import { toHostsLine } from '../../opts/host-entry.ts';
 import { sortedRecord, toRecord, withInheritedValue } from '../../opts/key-value.ts';
 import { withAbsoluteSource } from '../../opts/mount.ts';
 import { portKey } from '../../opts/port.ts';
-import type { Process } from '../../process.ts';
 import { logDriverOf, restartPolicyOf, updateConfigOf } from './create-spec.ts';
 import { updateOnly as only, shared } from './service-flags.ts';
 import { sentHealthConfig } from './spec-parts.ts';

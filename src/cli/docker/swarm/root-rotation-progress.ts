@@ -2,8 +2,9 @@
  * Shows how a new root certificate reaches the nodes, until all have it: looks at the cluster every 200 ms.
  * Source: `cli: cli/command/swarm/progress/root_rotation.go`.
  */
+
+import { sha256 } from '../../../lib/sha256.ts';
 import type { Node, Swarm } from '../../../protocol/engine-api.ts';
-import { sha256 } from '../../../protocol/sha256.ts';
 import type { ProgressOutput } from '../progress/progress-lines.ts';
 import type { Waiting } from '../progress/service-progress.ts';
 

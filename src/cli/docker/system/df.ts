@@ -2,9 +2,9 @@
  * `docker system df`. Source: `cli: cli/command/system/df.go, formatter/disk_usage.go`.
  * Simplified: images here share no layers, and nothing is built.
  */
-import { type GoStruct, sliceOf } from '../../../go-template/go-value.ts';
-import { createTemplate } from '../../../go-template/template.ts';
-import { struct } from '../../../go-types/struct.ts';
+import { type GoStruct, sliceOf } from '../../../lib/go-template/go-value.ts';
+import { createTemplate } from '../../../lib/go-template/template.ts';
+import { struct } from '../../../lib/go-types/struct.ts';
 import type { ContainerSummary, ImageSummary, Volume } from '../../../protocol/engine-api.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
 import { formatDecimalSize } from '../../opts/memory-bytes.ts';

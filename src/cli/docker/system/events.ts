@@ -3,8 +3,8 @@
  * Source: `cli: cli/command/system/events.go`.
  */
 
-import { createTemplate, type Template } from '../../../go-template/template.ts';
-import { eventType } from '../../../go-types/events.ts';
+import { createTemplate, type Template } from '../../../lib/go-template/template.ts';
+import { eventType } from '../../../lib/go-types/events.ts';
 import { type ApiChunk, StreamError } from '../../../protocol/api.ts';
 import type { EventMessage } from '../../../protocol/engine-api.ts';
 import { filterFlag, stringFlag } from '../../flags/flag-types.ts';

@@ -3,10 +3,10 @@
  * Source: `docker/cli: cli/command/system/inspect.go`.
  */
 
-import { quote } from '../../../go-template/go-strconv.ts';
-import type { GoType } from '../../../go-template/go-value.ts';
-import { containerType } from '../../../go-types/container.ts';
-import { imageType } from '../../../go-types/image.ts';
+import { quote } from '../../../lib/go-template/go-strconv.ts';
+import type { GoType } from '../../../lib/go-template/go-value.ts';
+import { containerType } from '../../../lib/go-types/container.ts';
+import { imageType } from '../../../lib/go-types/image.ts';
 import {
   configType,
   networkType,
@@ -15,7 +15,7 @@ import {
   serviceType,
   taskType,
   volumeType,
-} from '../../../go-types/swarm.ts';
+} from '../../../lib/go-types/swarm.ts';
 import type { Info } from '../../../protocol/engine-api.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
 import { ApiError, type DockerClient, describeError, isNotFound } from '../client.ts';

@@ -1,7 +1,7 @@
 /** `docker version`. Source: `docker/cli: cli/command/system/version.go`. */
 
-import { createTemplate } from '../../../go-template/template.ts';
-import { versionType } from '../../../go-types/system.ts';
+import { createTemplate } from '../../../lib/go-template/template.ts';
+import { versionType } from '../../../lib/go-types/system.ts';
 import { ConnectionError } from '../../../protocol/api.ts';
 import type { VersionInfo } from '../../../protocol/engine-api.ts';
 import { alignTabs } from '../../table/tab-writer.ts';

@@ -1,5 +1,5 @@
 /** A row of `docker volume ls`. Source: `cli: cli/command/formatter/volume.go`. */
-import { ownValue } from '../../../go-template/own-value.ts';
+import { ownValue } from '../../../lib/go-template/own-value.ts';
 import type { Volume } from '../../../protocol/engine-api.ts';
 import { formatDecimalSize } from '../../opts/memory-bytes.ts';
 import type { Listing } from '../../table/listing.ts';

@@ -1,5 +1,5 @@
 /** From `POST /containers/create` to what the runtime runs. `moby: api/types/container`. What the engine does not act on is dropped. */
-import type { HostFiles } from '../../../protocol/archive.ts';
+import type { HostFiles } from '../../../lib/archive.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import { seconds } from '../../kernel/time.ts';
 import { parseImageReference } from '../../manager/controlapi/image-reference.ts';

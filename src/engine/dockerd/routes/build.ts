@@ -3,7 +3,7 @@
  * Simplified: a build keeps what the Dockerfile says of the image (commands, ports, variables, folder, labels, volumes) and the files that it copies.
  * `RUN` takes its time and prints nothing; what was built once stays in the cache.
  */
-import { type ArchiveEntry, isArchive } from '../../../protocol/archive.ts';
+import { type ArchiveEntry, isArchive } from '../../../lib/archive.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { milliseconds } from '../../kernel/time.ts';
 import { familiarString, parseImageReference } from '../../manager/controlapi/image-reference.ts';

@@ -3,8 +3,8 @@
  * Simplified: of what images bring little is there, so an export holds little more than what was written.
  */
 
-import { ARCHIVE_TYPE, type ArchiveEntry, FOLDER_BIT, isArchive, PATH_STAT_HEADER } from '../../../protocol/archive.ts';
-import { encodeBase64, utf8Bytes } from '../../../protocol/base64.ts';
+import { ARCHIVE_TYPE, type ArchiveEntry, FOLDER_BIT, isArchive, PATH_STAT_HEADER } from '../../../lib/archive.ts';
+import { encodeBase64, utf8Bytes } from '../../../lib/base64.ts';
 import type { Container } from '../../runtime/container.ts';
 import type { ContainerFiles } from '../../runtime/container-files.ts';
 import type { Dockerd } from '../dockerd.ts';

@@ -1,7 +1,7 @@
 /** `/containers`. `moby: daemon/server/router/container`, `daemon/list.go`, `stop.go`, `kill.go`, `delete.go`, `rename.go` */
 
-import { containerCreateRequest, containerUpdateRequest } from '../../../go-types/requests.ts';
-import { isArchive } from '../../../protocol/archive.ts';
+import { isArchive } from '../../../lib/archive.ts';
+import { containerCreateRequest, containerUpdateRequest } from '../../../lib/go-types/requests.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
 import { type Container, type ContainerConfig, isUp } from '../../runtime/container.ts';

@@ -1,5 +1,5 @@
 /** What `COPY` and `ADD` put into an image. `moby: builder/dockerfile/copy.go`. Simplified: `ADD` fetches and unpacks nothing. */
-import type { ArchiveEntry } from '../../../protocol/archive.ts';
+import type { ArchiveEntry } from '../../../lib/archive.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Image } from '../../runtime/container.ts';
 import { ContainerFiles, type FileTree } from '../../runtime/container-files.ts';

@@ -1,6 +1,6 @@
 /** Commands in running containers. `moby: daemon/exec.go`. Simplified: they end with their client. */
 
-import { execCreateRequest, execStartRequest } from '../../../go-types/requests.ts';
+import { execCreateRequest, execStartRequest } from '../../../lib/go-types/requests.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { execAction } from '../../runtime/container.ts';

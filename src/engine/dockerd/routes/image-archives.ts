@@ -3,7 +3,7 @@
  * Source: `moby: image/tarexport/save.go, load.go`, `daemon/commit.go`, `daemon/images/image_import.go`.
  * Simplified: an archive holds an image's description and what was written in containers it was made of; what images bring is not there.
  */
-import { ARCHIVE_TYPE, type Archive, isArchive } from '../../../protocol/archive.ts';
+import { ARCHIVE_TYPE, type Archive, isArchive } from '../../../lib/archive.ts';
 import { familiarString, parseImageReference } from '../../manager/controlapi/image-reference.ts';
 import type { Image } from '../../runtime/container.ts';
 import type { FileNode } from '../../runtime/container-files.ts';

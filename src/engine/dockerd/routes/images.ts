@@ -1,7 +1,7 @@
 /** `/images` and `/distribution`. `moby: daemon/server/router/image`, `daemon/server/router/distribution` */
 
-import { authRequest } from '../../../go-types/requests.ts';
-import { decodeBase64Text } from '../../../protocol/base64.ts';
+import { decodeBase64Text } from '../../../lib/base64.ts';
+import { authRequest } from '../../../lib/go-types/requests.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { milliseconds } from '../../kernel/time.ts';
 import type { Filters } from '../../manager/controlapi/control-request.ts';

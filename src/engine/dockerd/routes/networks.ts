@@ -3,7 +3,11 @@
  * `moby: daemon/server/router/network/network_routes.go`, `daemon/network.go`, `daemon/cluster/networks.go`
  */
 
-import { networkConnectRequest, networkCreateRequest, networkDisconnectRequest } from '../../../go-types/requests.ts';
+import {
+  networkConnectRequest,
+  networkCreateRequest,
+  networkDisconnectRequest,
+} from '../../../lib/go-types/requests.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { overlaps, parseSubnet, type Subnet } from '../../manager/allocator/address-book.ts';

@@ -1,5 +1,5 @@
 /** `/nodes`. `moby: daemon/cluster/nodes.go` */
-import { nodeSpec } from '../../../go-types/swarm.ts';
+import { nodeSpec } from '../../../lib/go-types/swarm.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import type { NodeWithStatus } from '../../manager/controlapi/control-request.ts';
 import { nodeJson, nodeSpecFrom } from '../convert/node.ts';

@@ -1,5 +1,5 @@
 /** `/services`. `moby: daemon/cluster/services.go`. Names of networks become ids before the spec is read, as there. */
-import { serviceSpec } from '../../../go-types/swarm.ts';
+import { serviceSpec } from '../../../lib/go-types/swarm.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import type { ServiceWithCounts } from '../../manager/controlapi/control-request.ts';
 import type { Network } from '../../store/objects.ts';

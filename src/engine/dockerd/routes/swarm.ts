@@ -1,6 +1,6 @@
 /** `/swarm`. `moby: daemon/cluster/swarm.go` */
-import { initRequest, joinRequest, unlockRequest } from '../../../go-types/requests.ts';
-import { swarmSpec } from '../../../go-types/swarm.ts';
+import { initRequest, joinRequest, unlockRequest } from '../../../lib/go-types/requests.ts';
+import { swarmSpec } from '../../../lib/go-types/swarm.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import { isUnlockKey } from '../../manager/ca/unlock-key.ts';
 import type { NodeWithStatus } from '../../manager/controlapi/control-request.ts';

@@ -1,6 +1,6 @@
 /** `/volumes`. `moby: daemon/server/router/volume`, `volume/service` */
 
-import { volumeCreateRequest } from '../../../go-types/requests.ts';
+import { volumeCreateRequest } from '../../../lib/go-types/requests.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { hasLabels } from '../../manager/controlapi/list-filters.ts';
 import type { Container } from '../../runtime/container.ts';

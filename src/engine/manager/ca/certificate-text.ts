@@ -4,7 +4,7 @@
  *
  * Simplified: the signature at the end is made of chance, and nobody checks one.
  */
-import { decodeBase64, encodeBase64 } from '../../../protocol/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 
 /** What the swarm looks at in a certificate. */
 export interface ReadCertificate {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { sha256 } from '../../../protocol/sha256.ts';
+import { sha256 } from '../../../lib/sha256.ts';
 import { Random, seedStream } from '../../kernel/random.ts';
 import { normalizePem, readCertificates } from './certificate-text.ts';
 import { newJoinToken, newRootCertificate, tokenDigestHex } from './root-certificate.ts';

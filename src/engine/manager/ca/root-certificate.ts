@@ -4,7 +4,7 @@
  *
  * Simplified: there are no private keys; a certificate has the form, the names and the dates of a real one.
  */
-import { sha256 } from '../../../protocol/sha256.ts';
+import { sha256 } from '../../../lib/sha256.ts';
 import { letters } from '../../kernel/ids.ts';
 import type { Random } from '../../kernel/random.ts';
 import type { RootCertificate } from '../../store/objects.ts';

@@ -2,7 +2,7 @@
  * Placement constraints: `key == value` and `key != value`, all of which a node must satisfy.
  * Source: `swarmkit: manager/constraint/constraint.go`. Values compare ignoring case; label keys do not.
  */
-import { ownValue } from '../../../go-template/own-value.ts';
+import { ownValue } from '../../../lib/go-template/own-value.ts';
 import type { Node } from '../../store/objects.ts';
 
 export interface Constraint {

@@ -2,7 +2,7 @@
  * Docker's list filters: prefixes, and labels as `key` or `key=value`. Values of one key are alternatives, labels must
  * all match, keys must all match. Source: `swarmkit: manager/controlapi/common.go`, `moby: daemon/cluster/filters.go`.
  */
-import { ownValue } from '../../../go-template/own-value.ts';
+import { ownValue } from '../../../lib/go-template/own-value.ts';
 import type { Labels } from '../../store/objects.ts';
 import type { Filters } from './control-request.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { encodeBase64, utf8Bytes } from '../../../protocol/base64.ts';
+import { encodeBase64, utf8Bytes } from '../../../lib/base64.ts';
 import type { Config, ContainerSpec, Secret, Task } from '../../store/objects.ts';
 import { emptyContainerSpec } from '../controlapi/defaults.ts';
 import { testService, testTask } from '../testing-objects.ts';

@@ -3,9 +3,9 @@
  * Expanded where the task runs; the control API tries the first kind with made-up values. `swarmkit: template/expand.go`
  */
 
-import { quote } from '../../../go-template/go-strconv.ts';
-import { type ParseResult, parsed, unparsable } from '../../../go-template/parse-result.ts';
-import { decodeBase64Text } from '../../../protocol/base64.ts';
+import { decodeBase64Text } from '../../../lib/base64.ts';
+import { quote } from '../../../lib/go-template/go-strconv.ts';
+import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import type { Config, ContainerSpec, FileReference, Mount, Secret, Task } from '../../store/objects.ts';
 import { expandTemplate, type NodeFacts, templateContext, textFunction } from './template-context.ts';

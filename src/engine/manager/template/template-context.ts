@@ -3,11 +3,18 @@
  * Source: `swarmkit: template/context.go, template.go`.
  */
 
-import { executeTemplate } from '../../../go-template/execute.ts';
-import { builtins, type TemplateFunctions } from '../../../go-template/functions.ts';
-import { type GoStruct, type GoValue, goString, mapOf, pointerTo, stringValue } from '../../../go-template/go-value.ts';
-import { type ParseResult, parsed, unparsable } from '../../../go-template/parse-result.ts';
-import { parseTemplate } from '../../../go-template/parser.ts';
+import { executeTemplate } from '../../../lib/go-template/execute.ts';
+import { builtins, type TemplateFunctions } from '../../../lib/go-template/functions.ts';
+import {
+  type GoStruct,
+  type GoValue,
+  goString,
+  mapOf,
+  pointerTo,
+  stringValue,
+} from '../../../lib/go-template/go-value.ts';
+import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
+import { parseTemplate } from '../../../lib/go-template/parser.ts';
 import type { NodeDescription, Task } from '../../store/objects.ts';
 import { taskName } from '../controlapi/task-name.ts';
 

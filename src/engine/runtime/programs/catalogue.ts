@@ -1,6 +1,6 @@
 /** Which program an image runs when nothing else is asked for, and which one a command line is. */
 
-import { ownValue } from '../../../go-template/own-value.ts';
+import { ownValue } from '../../../lib/go-template/own-value.ts';
 import { runcFailed } from '../config-trouble.ts';
 import type { Image } from '../container.ts';
 import { factsOf, isPlainServer, repositoryOf } from '../image-facts.ts';

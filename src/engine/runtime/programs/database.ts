@@ -3,7 +3,7 @@
  * the container on the same machine and are not there on another.
  * A request is a line `startup user=U database=D password=P` and SQL; the answer is JSON (`SqlAnswer`).
  */
-import type { SqlAnswer } from '../../../clients/psql.ts';
+import type { SqlAnswer } from '../../../lib/clients/psql.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { milliseconds } from '../../kernel/time.ts';
 import { endsOnSignal, imageParts, jsonObject, secretVariable, variable } from './http-server.ts';

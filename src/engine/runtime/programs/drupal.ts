@@ -2,7 +2,7 @@
  * Drupal before and after its installation: the installer wants a database and goes on only when it has reached one. What it has
  * learned lies in `sites`; where that is no volume, the next container begins anew.
  */
-import { ownValue } from '../../../go-template/own-value.ts';
+import { ownValue } from '../../../lib/go-template/own-value.ts';
 import { seconds } from '../../kernel/time.ts';
 import { sqlAnswerOf, sqlRequest } from './database.ts';
 import { endsOnSignal, escapeHtml, formFields, html, imageParts, pathOf, served, withoutBody } from './http-server.ts';

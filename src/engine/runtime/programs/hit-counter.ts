@@ -3,7 +3,7 @@
  * its words, its port, its redis. Source: `docs.docker.com`, "Deploy a stack to a swarm" and "Docker Compose Quickstart".
  * Simplified: nothing interprets Python. A Flask app that calls `incr` is one of these; of its text the `return` with a number in it counts.
  */
-import { parseResp } from '../../../clients/redis-cli.ts';
+import { parseResp } from '../../../lib/clients/redis-cli.ts';
 import { seconds } from '../../kernel/time.ts';
 import type { Image } from '../container.ts';
 import { endsOnSignal, html, logDate, pathOf, served, variable, withoutBody } from './http-server.ts';

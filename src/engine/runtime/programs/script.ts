@@ -8,8 +8,8 @@
  * Simplified: what is not known is `not found` (127).
  */
 
-import { clientNamed } from '../../../clients/catalogue.ts';
-import type { Client, ClientIo } from '../../../clients/client.ts';
+import { clientNamed } from '../../../lib/clients/catalogue.ts';
+import type { Client, ClientIo } from '../../../lib/clients/client.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
 import { evaluateArithmetic } from './arithmetic.ts';
 import { callRequestOf, callResultOf, lookUpResultOf } from './client-calls.ts';

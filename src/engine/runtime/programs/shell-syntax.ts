@@ -4,7 +4,7 @@
  *
  * Simplified: no functions, `case` or here-documents; in the background only `sleep` goes on by itself.
  */
-import { ownValue } from '../../../go-template/own-value.ts';
+import { ownValue } from '../../../lib/go-template/own-value.ts';
 
 /** A piece of a word; `expand`: `$` is meant. `split`: blanks in what it expands to separate words. */
 export interface WordPart {

@@ -4,7 +4,7 @@
  *
  * Simplified: no joins, types, transactions or indexes; a `WHERE` is one comparison for equality.
  */
-import type { SqlAnswer } from '../../../clients/psql.ts';
+import type { SqlAnswer } from '../../../lib/clients/psql.ts';
 
 export interface Table {
   columns: string[];

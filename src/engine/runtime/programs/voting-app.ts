@@ -7,7 +7,7 @@
  * pushes are JSON objects, and `data-field="x"` is where field `x` goes (`data-width` takes it as a width in percent).
  */
 
-import { parseResp } from '../../../clients/redis-cli.ts';
+import { parseResp } from '../../../lib/clients/redis-cli.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { seconds } from '../../kernel/time.ts';
 import { sqlAnswerOf, sqlRequest } from './database.ts';

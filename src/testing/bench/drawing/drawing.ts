@@ -57,7 +57,7 @@ async function withPage(
   await build({
     root,
     configFile: false,
-    resolve: { alias: { '@lingui/core/macro': join(root, 'src/languages/english.ts') } },
+    resolve: { alias: { '@lingui/core/macro': join(root, 'src/content/locales/english.ts') } },
     logLevel: 'error',
     build: {
       outDir: workerDir,

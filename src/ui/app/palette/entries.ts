@@ -1,8 +1,8 @@
 /** The entries of the search palette: objects, actions, commands, moments, breakpoints, views and scenarios. */
 import { t } from '@lingui/core/macro';
+import { starts } from '../../../content/scenarios/starts.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { starts } from '../../../scenarios/starts.ts';
 import { actionsFor, subjectOf } from '../../actions/actions.ts';
 import { addBookmark, bookmarksOf, goToBookmark, useBookmarks } from '../../actions/bookmarks.ts';
 import { carryOut, commandHost } from '../../actions/effects.ts';

@@ -2,10 +2,10 @@
 import { plural, t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { type FormEvent, type JSX, useId, useState } from 'react';
+import { MAX_PASTED, readDockerOutput } from '../../../content/scenarios/read-docker-output.ts';
+import { deployCommand, startFromCompose } from '../../../content/scenarios/start-from-compose.ts';
+import { startFromDocker } from '../../../content/scenarios/start-from-docker.ts';
 import type { Start } from '../../../protocol/start.ts';
-import { MAX_PASTED, readDockerOutput } from '../../../scenarios/read-docker-output.ts';
-import { deployCommand, startFromCompose } from '../../../scenarios/start-from-compose.ts';
-import { startFromDocker } from '../../../scenarios/start-from-docker.ts';
 import { Button } from '../../components/button.tsx';
 
 const COMMANDS = [

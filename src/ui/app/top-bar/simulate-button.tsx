@@ -1,7 +1,7 @@
 /** Turns the current state of a watched swarm into a scenario and opens it in the simulator, where failures can be tried safely. */
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
-import { startFromDocker } from '../../../scenarios/start-from-docker.ts';
+import { startFromDocker } from '../../../content/scenarios/start-from-docker.ts';
 import { Button } from '../../components/button.tsx';
 import { TAKEN_HOME } from '../../state/requested-start.ts';
 import { call } from '../../state/worker-client.ts';

@@ -1,8 +1,8 @@
 /** Creates a cluster with any number of nodes, managers and tasks. */
 import { t } from '@lingui/core/macro';
 import { type FormEvent, type JSX, useId, useState } from 'react';
+import { managersFor, maxMachines, startOfSize } from '../../../content/scenarios/starts.ts';
 import type { Start } from '../../../protocol/start.ts';
-import { managersFor, maxMachines, startOfSize } from '../../../scenarios/starts.ts';
 import { Button } from '../../components/button.tsx';
 
 const MAX_MANAGERS = 9;

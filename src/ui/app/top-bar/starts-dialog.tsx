@@ -1,8 +1,8 @@
 /** The "New cluster" dialog: a named scenario, a custom size, a copy of a real swarm, or an autosaved cluster. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
+import { starts } from '../../../content/scenarios/starts.ts';
 import type { Start } from '../../../protocol/start.ts';
-import { starts } from '../../../scenarios/starts.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import KeptList from '../../features/sharing/autosave/kept-list.tsx';
 import { usePanels } from '../../state/panels.ts';

@@ -1,9 +1,9 @@
 /** Preset comparisons: two scenarios that differ in one respect, and the actions that reveal it. They are data, so that a test can run each. */
 
 import { plural, t } from '@lingui/core/macro';
+import { hostsNamed } from '../../../content/scenarios/starts.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Start, StartService } from '../../../protocol/start.ts';
-import { hostsNamed } from '../../../scenarios/starts.ts';
 import type { Comparison, Move } from '../../state/comparison-plan.ts';
 
 /** Both clusters run this long before they are shown. */

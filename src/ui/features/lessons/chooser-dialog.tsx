@@ -1,8 +1,8 @@
 /** Lists the chapters of the course and their lessons, and marks the completed ones. */
 import { t } from '@lingui/core/macro';
 import { Check } from 'lucide-react';
-import { chapters } from '../../../scenarios/lessons/course.ts';
-import { incidentOfDay } from '../../../scenarios/lessons/incidents.ts';
+import { chapters } from '../../../content/lessons/course.ts';
+import { incidentOfDay } from '../../../content/lessons/incidents.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { usePanels } from '../../state/panels.ts';

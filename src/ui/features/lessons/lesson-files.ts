@@ -1,8 +1,8 @@
 /** Exports and imports lesson files. */
 
 import { t } from '@lingui/core/macro';
-import type { Lesson } from '../../../scenarios/lessons/lesson.ts';
-import { BadLesson, MAX_LESSON, readLesson, writeLesson } from '../../../scenarios/lessons/lesson-file.ts';
+import type { Lesson } from '../../../content/lessons/lesson.ts';
+import { BadLesson, MAX_LESSON, readLesson, writeLesson } from '../../../content/lessons/lesson-file.ts';
 import { downloadText } from '../../components/download.ts';
 import { keepOwn, newId, tidied, useOwnLessons } from './own-lessons.ts';
 

@@ -2,7 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { Pencil, X } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';
-import type { Lesson } from '../../../scenarios/lessons/lesson.ts';
+import type { Lesson } from '../../../content/lessons/lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { usePanels } from '../../state/panels.ts';
 import { LessonEditor } from './lesson-editor.tsx';

@@ -5,15 +5,15 @@
 
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
+import type { Check } from '../../../content/lessons/check.ts';
+import { inLesson, readFault, writeFault } from '../../../content/lessons/fault-text.ts';
+import { type Goal, joinTokens, type Lesson, type Step } from '../../../content/lessons/lesson.ts';
+import { MAX_LESSON } from '../../../content/lessons/lesson-file.ts';
+import { proposeGoals } from '../../../content/lessons/propose-goals.ts';
+import { starts } from '../../../content/scenarios/starts.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Start } from '../../../protocol/start.ts';
-import type { Check } from '../../../scenarios/lessons/check.ts';
-import { inLesson, readFault, writeFault } from '../../../scenarios/lessons/fault-text.ts';
-import { type Goal, joinTokens, type Lesson, type Step } from '../../../scenarios/lessons/lesson.ts';
-import { MAX_LESSON } from '../../../scenarios/lessons/lesson-file.ts';
-import { proposeGoals } from '../../../scenarios/lessons/propose-goals.ts';
-import { starts } from '../../../scenarios/starts.ts';
 import { marksNow } from '../../actions/bookmarks.ts';
 import { eventsAfter } from '../../state/event-log.ts';
 import { usePanels } from '../../state/panels.ts';

@@ -3,9 +3,8 @@
  * the rest of the page draws.
  */
 import { create } from 'zustand';
-import type { TraceEvent } from '../../../protocol/events.ts';
-import { chapters } from '../../../scenarios/lessons/course.ts';
-import { inWorld } from '../../../scenarios/lessons/fault-text.ts';
+import { chapters } from '../../../content/lessons/course.ts';
+import { inWorld } from '../../../content/lessons/fault-text.ts';
 import {
   INCIDENTS,
   incident,
@@ -13,17 +12,11 @@ import {
   incidentOf,
   levelOf,
   pointsFor,
-} from '../../../scenarios/lessons/incidents.ts';
-import {
-  joinTokens,
-  type Lesson,
-  type Move,
-  moveOf,
-  type Step,
-  solutionOf,
-} from '../../../scenarios/lessons/lesson.ts';
-import { missingFor, withoutPlaces } from '../../../scenarios/lessons/missing.ts';
-import { type StepState, StepWatch } from '../../../scenarios/lessons/watch.ts';
+} from '../../../content/lessons/incidents.ts';
+import { joinTokens, type Lesson, type Move, moveOf, type Step, solutionOf } from '../../../content/lessons/lesson.ts';
+import { missingFor, withoutPlaces } from '../../../content/lessons/missing.ts';
+import { type StepState, StepWatch } from '../../../content/lessons/watch.ts';
+import type { TraceEvent } from '../../../protocol/events.ts';
 import { openSession } from '../../actions/shared-session.ts';
 import { lookAt, setPlaying } from '../../actions/time-control.ts';
 import { chooseEvent } from '../../narration/headline.ts';

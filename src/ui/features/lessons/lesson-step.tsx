@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { ArrowLeft, Circle, CircleCheck, CircleX, RotateCcw } from 'lucide-react';
 import { type ComponentType, Fragment, type JSX, useEffect, useId, useRef } from 'react';
+import { type Goal, type Prediction, piecesOf, type Step } from '../../../content/lessons/lesson.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
-import { type Goal, type Prediction, piecesOf, type Step } from '../../../scenarios/lessons/lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { call } from '../../state/worker-client.ts';
 import { answerWith, beginStepAgain, enterStep, goOn, showSolution, useLesson } from './lesson-state.ts';

@@ -2,7 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { Clock3, CornerDownLeft, Zap } from 'lucide-react';
 import { Fragment, type JSX } from 'react';
-import { type Move, piecesOf } from '../../../scenarios/lessons/lesson.ts';
+import { type Move, piecesOf } from '../../../content/lessons/lesson.ts';
 import { perform } from './lesson-state.ts';
 
 export function LessonText({ paragraph }: { paragraph: string }): JSX.Element {

@@ -1,8 +1,8 @@
 /** Lessons that were kept in the browser are believed as far as they are lessons. */
 import { describe, expect, it } from 'vitest';
-import type { Lesson } from '../../../scenarios/lessons/lesson.ts';
-import { writeLesson } from '../../../scenarios/lessons/lesson-file.ts';
-import { starts } from '../../../scenarios/starts.ts';
+import type { Lesson } from '../../../content/lessons/lesson.ts';
+import { writeLesson } from '../../../content/lessons/lesson-file.ts';
+import { starts } from '../../../content/scenarios/starts.ts';
 import { readKept, tidied, unreadable, whatLacks } from './own-lessons.ts';
 
 const lesson: Lesson = {

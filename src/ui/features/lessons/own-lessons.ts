@@ -1,8 +1,8 @@
 /** Stores the lessons that the user made or opened in the browser, in the lesson file format. */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
-import type { Lesson, Step } from '../../../scenarios/lessons/lesson.ts';
-import { BadLesson, readLesson, unreadableButton, writeLesson } from '../../../scenarios/lessons/lesson-file.ts';
+import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
+import { BadLesson, readLesson, unreadableButton, writeLesson } from '../../../content/lessons/lesson-file.ts';
 import { readSetting } from '../../state/panels.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
 

@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { Download, Pencil, Trash2 } from 'lucide-react';
 import { type ChangeEvent, type FormEvent, useId, useState } from 'react';
-import type { Lesson } from '../../../scenarios/lessons/lesson.ts';
-import { starts } from '../../../scenarios/starts.ts';
+import type { Lesson } from '../../../content/lessons/lesson.ts';
+import { starts } from '../../../content/scenarios/starts.ts';
 import { Button } from '../../components/button.tsx';
 import { openLessonFile, saveAsFile } from './lesson-files.ts';
 import { editOwn, recordLesson } from './lesson-recorder.ts';

@@ -1,7 +1,7 @@
 /** Writes the docker commands that recreate the cluster on real hosts, from what the leader's Engine API reports. */
 import { t } from '@lingui/core/macro';
-import { wholeScript } from '../../../scenarios/described/swarm-commands.ts';
-import { addInspected, noFacts } from '../../../scenarios/described/swarm-facts.ts';
+import { wholeScript } from '../../../content/scenarios/described/swarm-commands.ts';
+import { addInspected, noFacts } from '../../../content/scenarios/described/swarm-facts.ts';
 import { call } from '../../state/worker-client.ts';
 import { useWorld } from '../../state/world.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { startNamed } from '../../../content/scenarios/starts.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import { ambientOrder } from '../../../protocol/network-call.ts';
-import { startNamed } from '../../../scenarios/starts.ts';
 import { waitedFor } from '../../../worker/waiting.ts';
 import { describePhase } from './phase-text.ts';
 import { describeRecap } from './recap-text.ts';

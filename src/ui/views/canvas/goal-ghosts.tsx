@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { type Missing, missingWords } from '../../../scenarios/lessons/missing-words.ts';
+import { type Missing, missingWords } from '../../../content/lessons/missing-words.ts';
 import { serviceIdentity } from '../../look/identity.ts';
 import { useMissing } from '../../state/still-missing.ts';
 import { useWorld } from '../../state/world.ts';

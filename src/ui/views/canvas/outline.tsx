@@ -4,8 +4,8 @@
  */
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, memo, useEffect, useMemo, useRef, useState } from 'react';
+import { type Missing, missingWords } from '../../../content/lessons/missing-words.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import { type Missing, missingWords } from '../../../scenarios/lessons/missing-words.ts';
 import { countWords } from '../../state/service-count.ts';
 import { useMissing } from '../../state/still-missing.ts';
 import { useWorld } from '../../state/world.ts';

@@ -4,8 +4,8 @@
  */
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, Suspense, useEffect, useMemo, useRef, useState } from 'react';
+import { retrying } from '../../../lib/retrying.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import { retrying } from '../../../worker/retrying.ts';
 import { part } from '../../components/part.tsx';
 import { ownSize } from '../../state/element-scale.ts';
 import { filterSnapshot, useFilter } from '../../state/filter.ts';

@@ -12,8 +12,8 @@ import type {
   CancelSignal,
   VirtualClock,
 } from '../../../../protocol/api.ts';
+import type { OutputStream, Process } from '../../../../shell/process.ts';
 import { TestNetwork } from '../../../net/testing-network.ts';
-import type { OutputStream, Process } from '../../../process.ts';
 import type { CommandGroup } from '../../command.ts';
 import { runGroup } from '../../root.ts';
 

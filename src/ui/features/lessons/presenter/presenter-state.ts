@@ -1,6 +1,6 @@
 /** The presenter's state: the current scene and step, the blank screen and the spotlight. The clicker keys and the notes window share it. */
 import { create } from 'zustand';
-import { type Show, type ShowMove, shows } from '../../../../scenarios/shows.ts';
+import { type Show, type ShowMove, shows } from '../../../../content/scenarios/shows.ts';
 import { lookAt } from '../../../actions/time-control.ts';
 import { usePanels } from '../../../state/panels.ts';
 import { typeCommand } from '../../../state/terminal-sessions.ts';

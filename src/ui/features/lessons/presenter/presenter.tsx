@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { shows } from '../../../../scenarios/shows.ts';
+import { shows } from '../../../../content/scenarios/shows.ts';
 import { Button } from '../../../components/button.tsx';
 import { Menu } from '../../../components/menu.tsx';
 import { ownSize } from '../../../state/element-scale.ts';

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import { useEffect } from 'react';
-import { defaultStart } from '../../../../scenarios/starts.ts';
+import { defaultStart } from '../../../../content/scenarios/starts.ts';
 import { openSession } from '../../../actions/shared-session.ts';
 import { Button } from '../../../components/button.tsx';
 import { timeText } from '../../../narration/time-text.ts';

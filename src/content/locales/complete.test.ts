@@ -1,0 +1,41 @@
+/** Every message in the source has a translation that fills in the same values. `npm run texts` adds new messages to the catalogues. */
+import { join } from 'node:path';
+import { getCatalogs } from '@lingui/cli/api';
+import { getConfig } from '@lingui/conf';
+import { compileMessageOrThrow } from '@lingui/message-utils/compileMessage';
+import { describe, expect, test } from 'vitest';
+import { languages, readTranslations } from './catalog.ts';
+
+const root = join(import.meta.dirname, '../../..');
+const [catalog] = await getCatalogs(getConfig({ cwd: root }));
+const messages = Object.entries(await catalog.collect());
+
+/** The placeholders and markup tags of compiled message tokens, including those inside plural forms. */
+function placeholders(tokens) {
+  return tokens.flatMap((token) => {
+    if (typeof token === 'string') return token.match(/<\d+\/?>/g) ?? [];
+    const [name, , forms = {}] = token;
+    return [name, ...Object.values(forms).filter(Array.isArray).flatMap(placeholders)];
+  });
+}
+
+const signature = (message) => [...new Set(placeholders(compileMessageOrThrow(message)))].sort().join();
+
+test('the messages of the page are found', () => {
+  expect(messages.map(([, { message }]) => message)).toContain('Kill the leader');
+});
+
+describe.each(languages)('the catalogue "%s"', (language) => {
+  const translations = readTranslations(root, language);
+
+  test('translates every message', () => {
+    expect(messages.filter(([id]) => !translations.has(id)).map(([, { message }]) => message)).toEqual([]);
+  });
+
+  test('keeps the placeholders of every message', () => {
+    const differing = messages.filter(
+      ([id, { message }]) => translations.has(id) && signature(translations.get(id)) !== signature(message),
+    );
+    expect(differing.map(([, { message }]) => message)).toEqual([]);
+  });
+});

@@ -1,0 +1,56 @@
+/** The Vite plugin that builds the page in one language. Compiled files are cached, because Babel takes longer than the rest of the build. */
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { generateMessageId } from '@lingui/message-utils/generateMessageId';
+import type { Plugin } from 'vite';
+import { type Language, readTranslations, type Translations } from './catalog.ts';
+
+/** The title, description and no-script notice of `index.html`; `html-texts.ts` lists them for extraction. */
+export const HTML_TEXT = /(?<=<title>|name="description"\s+content="|<noscript>)[^<"]+/g;
+
+const digest = (text: string): string => createHash('sha256').update(text).digest('hex');
+
+/** `root` is the project's folder. */
+export function inLanguage(language: Language | 'en', root: string): Plugin {
+  const translations: Translations = language === 'en' ? new Map() : readTranslations(root, language);
+  const compiler = ['package-lock.json', 'src/content/locales/compile.ts'].map((file) =>
+    readFileSync(join(root, file)),
+  );
+  const version = digest(JSON.stringify([compiler.join(), [...translations]]));
+  const cache = join(root, 'node_modules/.cache/swarmscope-messages');
+  mkdirSync(cache, { recursive: true });
+
+  async function compiled(code: string, file: string): Promise<string> {
+    const cached = join(cache, digest(version + code));
+    if (existsSync(cached)) return readFileSync(cached, 'utf8');
+    const { compileMessages } = await import('./compile.ts');
+    const result = await compileMessages(code, file, translations);
+    // Renamed into place, so that a parallel build never reads half a file.
+    writeFileSync(`${cached}.${process.pid}`, result);
+    renameSync(`${cached}.${process.pid}`, cached);
+    return result;
+  }
+
+  return {
+    name: 'in-language',
+    enforce: 'pre',
+    transform: {
+      filter: { id: /\/src\/.*\.tsx?(\?|$)/, code: /^import .* from '@lingui\/(core|core\/macro|react\/macro)';$/m },
+      async handler(code, id) {
+        const file = id.replace(/\?.*$/, '');
+        if (file.endsWith('src/content/locales/i18n.ts'))
+          return { code: code.replace("language = 'en'", `language = '${language}'`), map: null };
+        // Lines are retained, so stack traces stay right without a source map.
+        return { code: await compiled(code, file), map: null };
+      },
+    },
+    transformIndexHtml: {
+      order: 'pre',
+      handler: (html) =>
+        html
+          .replace('<html lang="en"', `<html lang="${language}"`)
+          .replace(HTML_TEXT, (text) => translations.get(generateMessageId(text)) ?? text),
+    },
+  };
+}

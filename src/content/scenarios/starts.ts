@@ -1,0 +1,126 @@
+/**
+ * The scenarios that a cluster can start from: the named ones of the "New cluster" dialog, and any size by number
+ * (`50x1000` is 50 nodes with 1,000 tasks; `5+5` is 5 managers and 5 workers).
+ */
+import { plural, t } from '@lingui/core/macro';
+import type { Start, StartRequest, StartService } from '../../protocol/start.ts';
+import { votingAppRequests } from './voting-app-requests.ts';
+
+/** The scenario that the page opens with. */
+export const defaultStart = 'first-swarm';
+
+/** The most nodes in the dialog's custom size and in a `MANAGERS+WORKERS` name. */
+export const maxMachines = 50;
+/** The most tasks in a `NODESxTASKS` name. */
+export const maxTasks = 50_000;
+
+/** `node1`, `node2`, ... on one network, as in the recordings: 192.168.99.101 upwards. */
+export function hostsNamed(count: number): Start['hosts'] {
+  return Array.from({ length: count }, (_, index) => ({ name: `node${index + 1}`, address: addressOf(index) }));
+}
+
+/** Beyond about 150 hosts, addresses continue in the next /24. */
+function addressOf(index: number): string {
+  const last = index + 101;
+  return `192.168.${99 + Math.floor(last / 250)}.${last < 250 ? last : (last % 250) + 1}`;
+}
+
+interface Shape {
+  name: string;
+  title: string;
+  managers: number;
+  workers: number;
+  /** Further hosts that are not in the swarm. */
+  blank?: number;
+  seed?: number;
+  services?: StartService[];
+  requests?: readonly StartRequest[];
+}
+
+function createStart(shape: Shape): Start {
+  return {
+    name: shape.name,
+    title: shape.title,
+    seed: shape.seed ?? 41,
+    profile: 'docker',
+    hosts: hostsNamed(shape.managers + shape.workers + (shape.blank ?? 0)),
+    managers: shape.managers,
+    workers: shape.workers,
+    services: shape.services ?? [],
+    ...(shape.requests && { requests: shape.requests }),
+  };
+}
+
+/** The named scenarios, in the order of the dialog. */
+export const starts: readonly Start[] = [
+  createStart({
+    name: 'first-swarm',
+    title: t`A first swarm`,
+    managers: 3,
+    workers: 2,
+    services: [
+      {
+        name: 'web',
+        image: 'nginx:1.26',
+        replicas: 6,
+        mode: 'replicated',
+        publish: [{ published: 80, target: 80 }],
+      },
+    ],
+  }),
+  createStart({ name: 'voting-app', title: t`Voting app`, managers: 3, workers: 2, requests: votingAppRequests }),
+  createStart({ name: 'blank', title: t`Blank hosts`, managers: 0, workers: 0, blank: 5 }),
+  createStart({ name: '1+2', title: t`1 manager, 2 workers`, managers: 1, workers: 2 }),
+  createStart({ name: '3+2', title: t`3 managers, 2 workers`, managers: 3, workers: 2 }),
+  createStart({ name: '5+5', title: t`5 managers, 5 workers`, managers: 5, workers: 5 }),
+];
+
+/** Returns the default number of managers for a swarm of this size: 1, 3 or 5. */
+export function managersFor(machines: number): number {
+  if (machines < 3) return machines > 0 ? 1 : 0;
+  return machines < 10 ? 3 : 5;
+}
+
+/** A swarm of `machines` hosts, `managers` of them managers, with `tasks` tasks of one service `web`. */
+export function startOfSize(machines: number, tasks: number, managers = managersFor(machines)): Start {
+  const service: StartService = { name: 'web', image: 'nginx:1.26', replicas: tasks, mode: 'replicated' };
+  const workers = machines - managers;
+  return createStart({
+    name: `${machines}x${tasks}`,
+    title: titleOfSize(managers, workers, tasks),
+    managers,
+    workers,
+    services: tasks > 0 ? [service] : [],
+  });
+}
+
+/** The title is a list of two counts. */
+function titleOfSize(managers: number, workers: number, tasks: number): string {
+  const nodes = managers + workers;
+  const counts =
+    tasks > 0
+      ? [plural(nodes, { one: '# node', other: '# nodes' }), plural(tasks, { one: '# task', other: '# tasks' })]
+      : [
+          plural(managers, { one: '# manager', other: '# managers' }),
+          plural(workers, { one: '# worker', other: '# workers' }),
+        ];
+  return counts.join(', ');
+}
+
+/** Returns the scenario with this name or size (`50x1000`, `5+5`), or null if there is none. */
+export function startNamed(name: string): Start | null {
+  const named = starts.find((start) => start.name === name);
+  if (named) return named;
+  const size = /^(\d{1,4})x(\d{1,6})$/.exec(name);
+  if (size) return sizedWithin(Number(size[1]), Number(size[2]));
+  const split = /^(\d{1,2})\+(\d{1,3})$/.exec(name);
+  if (!split) return null;
+  const [managers, workers] = [Number(split[1]), Number(split[2])];
+  if (managers < 1 || managers + workers > maxMachines) return null;
+  return { ...startOfSize(managers + workers, 0, managers), name };
+}
+
+/** Benchmarks use sizes beyond the dialog's 50 nodes. */
+function sizedWithin(machines: number, tasks: number): Start | null {
+  return machines >= 1 && machines <= 1000 && tasks <= maxTasks ? startOfSize(machines, tasks) : null;
+}

@@ -1,0 +1,68 @@
+/** A session in this process, reached with the messages that the page sends to its worker. */
+
+import { startNamed } from '../../content/scenarios/starts.ts';
+import type { Checkpoint } from '../../engine/checkpoint.ts';
+import { Cluster } from '../../engine/cluster.ts';
+import type { Start } from '../../protocol/start.ts';
+import type { PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
+import { checkCall } from '../../scripting/call-schemas.ts';
+import type { ScriptingPort } from '../../scripting/scripting.ts';
+import { Session } from '../../worker/session.ts';
+import type { SessionPlatform } from '../../worker/session-platform.ts';
+
+interface Pending {
+  resolve(result: PageCallResult): void;
+  reject(error: Error): void;
+}
+
+/** Without `unixNow`, so that the hosts' clocks do not depend on the day of the run. */
+const platform: SessionPlatform = {
+  wallNow: () => performance.now(),
+  later: (callback, ms) => void setTimeout(callback, ms),
+  turn: () => new Promise((resolve) => void setImmediate(resolve)),
+  createWorld: (start, onFormed) => Cluster.create(start, onFormed),
+  restoreWorld: (checkpoint) => Cluster.restore(checkpoint as Checkpoint),
+  startNamed,
+  loadCommands: () => import('../../worker/commands.ts'),
+};
+
+/** Loads `start` with time paused. Calls and results are copied, as they are for a worker, so scripts share no state with the engine. */
+export async function openLocalSession(start: Start): Promise<ScriptingPort> {
+  const session = new Session(platform);
+  const pending = new Map<number, Pending>();
+  let lastId = 0;
+
+  // Pictures are never confirmed as drawn, so the session stops computing them.
+  const link = session.attach((message: WorkerMessage) => {
+    if (message.type === 'result') pending.get(message.id)?.resolve(structuredClone(message.result));
+    else if (message.type === 'failed') pending.get(message.id)?.reject(new Error(message.message));
+    else if (message.type === 'crashed') for (const { reject } of pending.values()) reject(new Error(message.message));
+  });
+
+  const call: ScriptingPort['call'] = (request) => {
+    const checked = checkCall(request);
+    if (!checked.ok) return Promise.reject(new TypeError(checked.message));
+    const id = ++lastId;
+    return new Promise<PageCallResult>((resolve, reject) => {
+      pending.set(id, { resolve, reject });
+      link.receive({ type: 'call', id, call: structuredClone(checked.call) });
+    }).finally(() => pending.delete(id)) as Promise<never>;
+  };
+
+  await call<'load'>({ call: 'load', start, paused: true });
+  // Nobody watches, so playing time need not slow down for elections.
+  link.receive({ type: 'time', autoSlow: false });
+  return {
+    call,
+    causeFault: async (fault) => (await call<'fault'>({ call: 'fault', fault })).result,
+    virtualNow: () => session.now,
+    async setTime(change) {
+      if ('speed' in change && !Number.isFinite(change.speed)) throw new TypeError('The speed must be a number.');
+      link.receive({ type: 'time', ...change });
+    },
+    lookAt: async (target) => (await call<'look'>({ call: 'look', target })).at,
+    async stopAt(conditions) {
+      await call<'stop-at'>({ call: 'stop-at', conditions });
+    },
+  };
+}

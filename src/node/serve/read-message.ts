@@ -1,0 +1,55 @@
+/** Reads a message from a page's WebSocket. The session trusts its messages, and an error in it stops the simulation for everyone. */
+import * as v from 'valibot';
+import type { PageMessage } from '../../protocol/worker-messages.ts';
+import { checkCall, finite, flag, tagged, terminalSize, text, view, whole } from '../../scripting/call-schemas.ts';
+
+/** Other pages wait while time is advanced, and nobody can cancel it. */
+const MAX_ADVANCE_SECONDS = 86_400;
+
+const sized = { host: text, columns: terminalSize, rows: terminalSize };
+const toggle = v.optional(flag);
+
+const MESSAGES: Readonly<Record<PageMessage['type'], v.ObjectEntries>> = {
+  call: { id: finite, call: v.unknown() },
+  'terminal-open': sized,
+  'terminal-resize': sized,
+  'terminal-input': { host: text, data: text },
+  'terminal-type': { host: text, command: text },
+  'terminal-note': { host: text, text, isCommand: toggle },
+  'terminal-drop': { host: text, files: v.array(v.object({ name: text, text })) },
+  'terminal-move': { host: text, from: text, note: text },
+  'editor-close': { editor: whole(), exit: whole() },
+  'channel-close': { channel: whole() },
+  time: {
+    playing: toggle,
+    speed: v.optional(finite),
+    autoSlow: toggle,
+    pace: v.optional(v.record(text, flag)),
+    watchPackets: toggle,
+    stepByStep: toggle,
+  },
+  view: { view },
+  'open-stop': {},
+  drawn: { sequence: whole() },
+};
+
+const anyMessage = v.pipe(v.string(), v.parseJson(), tagged('type', MESSAGES));
+
+export type Reading =
+  | { is: 'message'; message: PageMessage }
+  /** A script in the page can make a call with wrong arguments; it gets an answer. */
+  | { is: 'wrong-call'; id: number; reason: string }
+  | { is: 'malformed' };
+
+export function readMessage(json: string): Reading {
+  const result = v.safeParse(anyMessage, json, { abortEarly: true });
+  if (!result.success) return { is: 'malformed' };
+  const message = result.output as PageMessage;
+  if (message.type !== 'call') return { is: 'message', message };
+  const { id } = message;
+  const checked = checkCall(message.call);
+  if (!checked.ok) return { is: 'wrong-call', id, reason: checked.message };
+  if (checked.call.call === 'advance' && checked.call.seconds > MAX_ADVANCE_SECONDS)
+    return { is: 'wrong-call', id, reason: `a served cluster advances at most ${MAX_ADVANCE_SECONDS} s at a time` };
+  return { is: 'message', message: { type: 'call', id, call: checked.call } };
+}

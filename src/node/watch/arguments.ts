@@ -1,0 +1,62 @@
+/** What `npm run watch -- ...` was asked for. */
+import { isIP } from 'node:net';
+import { isLoopbackName } from '../serve/gate.ts';
+import { type Endpoint, parseEndpoint } from './daemon.ts';
+
+export interface WatchArguments {
+  endpoint: Endpoint;
+  /** As it was given, for people. */
+  address: string;
+  port: number;
+  host: string;
+  /** Asked of everybody, unless only loopback is listened on. */
+  token: string | null;
+  allowWrite: boolean;
+}
+
+export type ReadArguments = { ok: true; options: WatchArguments } | { ok: false; message: string };
+
+export const USAGE = `usage: swarmscope watch [--docker ADDRESS] [--tls FOLDER] [--port 8080] [--allow-write] [--host H --token T]
+
+  --docker A      a manager's daemon: unix:///var/run/docker.sock (default), tcp://HOST:2376
+  --tls FOLDER    with ca.pem, cert.pem and key.pem for a daemon over TLS
+  --port P        the page is at this port (default 8080)
+  --allow-write   commands in the page may change the swarm; each asks first
+  --host H        listen on this address instead of loopback; a token is then asked
+  --token T       the token; made up and printed when missing
+  --help, --version
+
+In a checkout: npm run watch -- [OPTION...]`;
+
+const VALUED = ['docker', 'tls', 'port', 'host', 'token'];
+
+/** `randomToken` is asked when a token is needed and none was given. */
+export function readArguments(argv: readonly string[], randomToken: () => string): ReadArguments {
+  const given = new Map<string, string>();
+  let allowWrite = false;
+  for (let i = 0; i < argv.length; i++) {
+    if (argv[i] === '--allow-write') {
+      allowWrite = true;
+      continue;
+    }
+    const match = /^--([a-z-]+)(?:=(.*))?$/s.exec(argv[i]!);
+    const name = match?.[1] ?? '';
+    if (!VALUED.includes(name)) return wrong(`unknown argument: ${argv[i]}`);
+    const value = match?.[2] ?? argv[++i];
+    if (value === undefined || value === '') return wrong(`--${name} needs a value`);
+    given.set(name, value);
+  }
+  const address = given.get('docker') ?? 'unix:///var/run/docker.sock';
+  const endpoint = parseEndpoint(address, given.get('tls') ?? null);
+  if (typeof endpoint === 'string') return wrong(endpoint);
+  const port = given.get('port') ?? '8080';
+  if (!/^\d{1,5}$/.test(port) || Number(port) < 1 || Number(port) > 65_535) return wrong(`--port must be 1 to 65535`);
+  const host = given.get('host') ?? '127.0.0.1';
+  if (host !== 'localhost' && isIP(host) === 0) return wrong(`--host must be an IP address: ${host}`);
+  const token = given.get('token') ?? (isLoopbackName(host) ? null : randomToken());
+  return { ok: true, options: { endpoint, address, port: Number(port), host, token, allowWrite } };
+}
+
+function wrong(message: string): ReadArguments {
+  return { ok: false, message: `${message}\n\n${USAGE}` };
+}

@@ -1,0 +1,198 @@
+/**
+ * A manager's Engine API as the watcher uses it: requests with answers of bounded size and time, and the stream of events. Over a Unix socket, TCP, or
+ * TCP with TLS files as `docker --tlsverify` has them. Nothing the daemon sends can hold the watcher up: what is too long or too slow is an error.
+ */
+import { readFileSync } from 'node:fs';
+import http from 'node:http';
+import https from 'node:https';
+import { join } from 'node:path';
+import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
+import { type BytesReader, jsonLines, parseJson } from './stream-chunks.ts';
+
+/** Where a daemon listens. */
+export type Endpoint =
+  | { kind: 'unix'; path: string }
+  | { kind: 'tcp'; host: string; port: number; tls: { folder: string } | null };
+
+export interface Daemon {
+  /** The parsed body of a GET. Rejects with `DaemonFailure`. */
+  get(path: string, query?: Readonly<Record<string, string>>): Promise<unknown>;
+  /** Any request, for commands. Rejects with `DaemonFailure` when no answer comes. */
+  request(request: ApiRequest): Promise<ApiResponse>;
+  /** A request whose answer goes on for as long as it likes; `read` gets its bytes. */
+  stream(request: ApiRequest, read: BytesReader): DaemonStream;
+  /** Calls for each line of `/events`, already parsed. `ended` resolves with the reason. */
+  events(
+    query: Readonly<Record<string, string>>,
+    onEvent: (event: unknown) => void,
+  ): { ended: Promise<string>; close(): void };
+}
+
+/** An answer in pieces. */
+export interface DaemonStream {
+  /** Its head; of a refusal the whole of it. Rejects with `DaemonFailure` when no answer comes. */
+  response: Promise<ApiResponse>;
+  /** Resolves when everything has come, or after `close`. Rejects when the connection breaks, or with what the reader has thrown. */
+  done: Promise<void>;
+  close(): void;
+}
+
+/** The daemon did not answer, or not with what was asked for. `status` is null when no answer came. */
+export class DaemonFailure extends Error {
+  override name = 'DaemonFailure';
+  readonly status: number | null;
+
+  constructor(message: string, status: number | null = null) {
+    super(message);
+    this.status = status;
+  }
+}
+
+/** An answer longer than this is an error: 100,000 tasks are about 200 MB. */
+const MAX_ANSWER_BYTES = 256 * 1024 * 1024;
+const ANSWER_MS = 30_000;
+const CONNECTIONS = 8;
+
+/** Reads `unix:///var/run/docker.sock`, `tcp://host:2376`; a text is what is wrong with it. `tlsFolder`: ca.pem, cert.pem and key.pem are there. */
+export function parseEndpoint(address: string, tlsFolder: string | null): Endpoint | string {
+  const unix = /^unix:\/\/(\/.+)$/.exec(address);
+  if (unix) return { kind: 'unix', path: unix[1]! };
+  const tcp = /^(?:tcp|https?):\/\/(\[[0-9a-f:]+\]|[^/:@]+):(\d+)\/?$/i.exec(address);
+  if (!tcp || Number(tcp[2]) > 65_535)
+    return `not an address of a daemon: ${address} (unix:///PATH or tcp://HOST:PORT)`;
+  const host = tcp[1]!.replace(/^\[|\]$/g, '');
+  return { kind: 'tcp', host, port: Number(tcp[2]), tls: tlsFolder === null ? null : { folder: tlsFolder } };
+}
+
+export function connectDaemon(endpoint: Endpoint): Daemon {
+  const tls = endpoint.kind === 'tcp' ? endpoint.tls : null;
+  const { request: open, Agent } = tls ? https : http;
+  const agent = new Agent({ keepAlive: true, maxSockets: CONNECTIONS });
+  const where = endpoint.kind === 'unix' ? { socketPath: endpoint.path } : { host: endpoint.host, port: endpoint.port };
+  // Behind a socket's path there is no name to ask for.
+  const host: Record<string, string> = endpoint.kind === 'unix' ? { Host: 'docker' } : {};
+  const files = tls && {
+    ca: readFileSync(join(tls.folder, 'ca.pem')),
+    cert: readFileSync(join(tls.folder, 'cert.pem')),
+    key: readFileSync(join(tls.folder, 'key.pem')),
+  };
+
+  const send = (method: string, path: string, query: Readonly<Record<string, string>>, more: http.RequestOptions) => {
+    const text = new URLSearchParams(query).toString();
+    return open({ ...where, ...files, agent, method, path: `${path}${text && '?'}${text}`, ...more });
+  };
+
+  const request = ({ method, path, query = {}, headers = {}, body }: ApiRequest): Promise<ApiResponse> =>
+    new Promise((resolve, reject) => {
+      const bytes = body === undefined ? null : Buffer.from(JSON.stringify(body));
+      const sent = send(method, path, query, {
+        headers: {
+          ...host,
+          ...headers,
+          ...(bytes && { 'Content-Type': 'application/json', 'Content-Length': String(bytes.length) }),
+        },
+        timeout: ANSWER_MS,
+      });
+      sent.once('error', (error) => reject(new DaemonFailure(error.message)));
+      sent.once('timeout', () => sent.destroy(new Error(`no answer for ${ANSWER_MS / 1000} s`)));
+      sent.once('response', (answer) => {
+        const isText = /json/.test(answer.headers['content-type'] ?? '');
+        readAll(answer, isText ? 'utf8' : 'latin1').then(
+          (text) => resolve(responseOf(answer, text)),
+          (error: Error) => reject(new DaemonFailure(error.message)),
+        );
+      });
+      sent.end(bytes ?? undefined);
+    });
+
+  const stream = ({ method, path, query = {} }: ApiRequest, read: BytesReader): DaemonStream => {
+    // A connection of its own, without a limit of time: pieces may be hours apart.
+    const sent = send(method, path, query, { agent: false, headers: host });
+    let isClosed = false;
+    const answered = new Promise<http.IncomingMessage>((resolve, reject) => {
+      sent.on('error', (error) => reject(new DaemonFailure(error.message)));
+      sent.once('response', resolve);
+    });
+    sent.end();
+    const response = answered.then(async (answer) =>
+      answer.statusCode === 200
+        ? { ...responseOf(answer, ''), streaming: true }
+        : responseOf(answer, await readAll(answer, 'utf8')),
+    );
+    const done = answered
+      .then((answer) => (answer.statusCode === 200 ? readOn(answer, read) : undefined))
+      .catch((error: unknown) => {
+        if (!isClosed) throw error;
+      });
+    // Whoever only looks at the head hears of a failure there, and the other way round.
+    response.catch(() => undefined);
+    done.catch(() => undefined);
+    const close = () => {
+      isClosed = true;
+      sent.destroy();
+    };
+    return { response, done, close };
+  };
+
+  return {
+    request,
+    async get(path, query = {}) {
+      const { status, body } = await request({ method: 'GET', path, query });
+      if (status !== 200) throw new DaemonFailure(messageOf(body) || `${path}: ${status}`, status);
+      if (typeof body !== 'object') throw new DaemonFailure(`${path}: the answer is no JSON`, status);
+      return body;
+    },
+    stream,
+    events(query, onEvent) {
+      const { response, done, close } = stream({ method: 'GET', path: '/events', query }, jsonLines(onEvent));
+      const ended = response
+        .then(({ status }) => (status === 200 ? done : Promise.reject(new DaemonFailure(`/events: ${status}`, status))))
+        .then(
+          () => 'the stream of events ended',
+          (error: Error) => error.message,
+        );
+      return { ended, close };
+    },
+  };
+}
+
+/** Gives the reader an answer's bytes as they come. */
+async function readOn(answer: http.IncomingMessage, read: BytesReader): Promise<void> {
+  for await (const part of answer as AsyncIterable<Buffer>) read(part);
+}
+
+/** The whole answer; bytes that are no text come as `latin1`, one character each. */
+async function readAll(answer: http.IncomingMessage, encoding: 'utf8' | 'latin1'): Promise<string> {
+  const parts: Buffer[] = [];
+  let bytes = 0;
+  const timer = setTimeout(
+    () => answer.destroy(new Error(`the answer was not over after ${ANSWER_MS / 1000} s`)),
+    ANSWER_MS,
+  );
+  try {
+    for await (const part of answer as AsyncIterable<Buffer>) {
+      bytes += part.length;
+      if (bytes > MAX_ANSWER_BYTES) throw new Error('the answer is too long');
+      parts.push(part);
+    }
+  } finally {
+    clearTimeout(timer);
+  }
+  return Buffer.concat(parts).toString(encoding);
+}
+
+function responseOf(answer: http.IncomingMessage, text: string): ApiResponse {
+  const headers: Record<string, string> = {};
+  for (const [name, value] of Object.entries(answer.headers)) headers[name] = String(value);
+  const isJson = /^application\/json\b/.test(headers['content-type'] ?? '');
+  const parsed = isJson && text !== '' ? parseJson(text) : undefined;
+  // A stream of JSON that has been read to its end comes as text.
+  if (isJson && text !== '' && parsed === undefined && !/\}\r?\n\s*(\{|$)/.test(text))
+    return { status: 502, headers, body: { message: 'the daemon answered with broken JSON' } };
+  return { status: answer.statusCode ?? 0, headers, body: parsed ?? (text === '' ? null : text) };
+}
+
+function messageOf(body: unknown): string {
+  const message = typeof body === 'object' && body !== null && 'message' in body ? body.message : body;
+  return typeof message === 'string' ? message.slice(0, 400) : '';
+}

@@ -1,0 +1,350 @@
+/**
+ * Keeps a picture of a real swarm: one full reading, then what events name, and what no event tells: the tasks of services in which something still
+ * moves, and whom the managers reach and follow. When the daemon goes away the last picture stays, marked stale, and after a growing pause it is read anew.
+ * Source: Engine API 1.41, `/events` (scope swarm: node, service) and the list endpoints.
+ */
+
+import { fieldsOf, idOf, inner, text } from '../../protocol/untrusted.ts';
+import { type Daemon, DaemonFailure } from './daemon.ts';
+import type { SwarmPicture } from './swarm-picture.ts';
+import { readNetworks, readNode, readService, readTask, versionOf } from './swarm-rows.ts';
+
+/** The wall. */
+export interface Wall {
+  /** Unix milliseconds. */
+  now(): number;
+  /** Calls back after so many milliseconds; returns the way to forget it. */
+  later(callback: () => void, ms: number): () => void;
+}
+
+/** Tasks of a service in which something moves are read again after this, others after that. */
+const RESTLESS_MS = 400;
+const QUIET_MS = 10_000;
+/** Managers are read again after this while what they say of each other does not fit the states of their nodes. */
+const RESTLESS_MANAGERS_MS = 1000;
+/** After an event something may begin to move that does not yet. */
+const WATCHFUL_MS = 4_000;
+/** Where much moves at once, each service is read so much less often that all of them together are read this often (per second). */
+const READS_PER_SECOND = 100;
+/** What is hard to believe is asked again after this. */
+const DOUBT_MS = 1000;
+/** Requests at once. */
+const AT_ONCE = 6;
+/** Events and answers of so long are one reason to look for work. */
+const WAKE_MS = 5;
+const FIRST_PAUSE_MS = 500;
+const LONGEST_PAUSE_MS = 30_000;
+
+export class Follower {
+  readonly #daemon: Daemon;
+  readonly #picture: SwarmPicture;
+  readonly #wall: Wall;
+  /** Told whenever the picture may have changed. */
+  onChange: () => void = () => {};
+  /** When the tasks of each service are to be read again (Unix ms); 0: now. */
+  readonly #due = new Map<string, number>();
+  /** When the managers are (Unix ms). */
+  #managersDue = 0;
+  /** Until when a service is read as if something moved (Unix ms): an event has just told of it. */
+  readonly #watchful = new Map<string, number>();
+  /** Services of which it was said that they have no tasks any more. */
+  readonly #doubted = new Set<string>();
+  /** What events have named and nobody has read yet. */
+  readonly #nodes = new Set<string>();
+  readonly #services = new Set<string>();
+  readonly #working = new Set<string>();
+  #pause = FIRST_PAUSE_MS;
+  /** Counts connections: what an earlier one answers is not heard any more. */
+  #connection = 0;
+  #stream: { close(): void } | null = null;
+  #forgetTimer: () => void = () => {};
+  /** Services that are read often. */
+  readonly #restless = new Set<string>();
+  #networksDue = false;
+  #wakes = false;
+  /** Everything has been read on this connection; before that and after its end there is no work but the next one. */
+  #isConnected = false;
+  #isOver = false;
+
+  constructor(daemon: Daemon, picture: SwarmPicture, wall: Wall) {
+    this.#daemon = daemon;
+    this.#picture = picture;
+    this.#wall = wall;
+  }
+
+  /** Begins to follow; resolves after the first full reading, or the first failure. */
+  async start(): Promise<void> {
+    await this.#connect();
+  }
+
+  close(): void {
+    this.#isOver = true;
+    this.#connection += 1;
+    this.#stream?.close();
+    this.#forgetTimer();
+  }
+
+  async #connect(): Promise<void> {
+    const connection = ++this.#connection;
+    this.#nodes.clear();
+    this.#services.clear();
+    this.#working.clear();
+    try {
+      // Events first: what changes while everything is read is read once more.
+      const stream = this.#daemon.events(
+        { filters: JSON.stringify({ type: ['node', 'service', 'container', 'network'] }) },
+        (event) => {
+          if (connection === this.#connection) this.#hear(event);
+        },
+      );
+      this.#stream = stream;
+      void stream.ended.then((reason) => this.#lost(connection, reason));
+      await this.#readAll(connection);
+    } catch (error) {
+      if (!(error instanceof DaemonFailure)) throw error;
+      this.#lost(connection, error.message);
+    }
+  }
+
+  async #readAll(connection: number): Promise<void> {
+    const [info, nodes, services, tasks, networks] = await Promise.all([
+      this.#getOrGone('/info'),
+      this.#daemon.get('/nodes'),
+      this.#daemon.get('/services'),
+      this.#daemon.get('/tasks'),
+      this.#daemon.get('/networks'),
+    ]);
+    if (connection !== this.#connection) return;
+    const picture = this.#picture;
+    picture.setTime(this.#wall.now());
+    picture.setHere(idOf(inner(fieldsOf(info), 'Swarm'), 'NodeID'));
+    picture.setNodes(rowsOf(nodes, readNode));
+    this.#planManagers();
+    picture.setNetworks(readNetworks(networks));
+    picture.setServices(rowsOf(services, readService));
+    const byService = new Map<string, unknown[]>(picture.serviceIds().map((id) => [id, []]));
+    byService.set('', []);
+    for (const task of Array.isArray(tasks) ? tasks : []) {
+      const service = idOf(fieldsOf(task), 'ServiceID') ?? '';
+      // A task of a service that has just been removed goes with it.
+      byService.get(service)?.push(task);
+    }
+    for (const [id, those] of byService) this.#take(id, those);
+    picture.setStale(null);
+    picture.firstReadingDone();
+    this.#pause = FIRST_PAUSE_MS;
+    this.#isConnected = true;
+    this.onChange();
+    this.#work();
+  }
+
+  #hear(event: unknown): void {
+    const fields = fieldsOf(event);
+    const actor = inner(fields, 'Actor');
+    const id = idOf(actor);
+    const kind = text(fields, 'Type');
+    if (kind === 'service' && id !== null) {
+      this.#services.add(id);
+      this.#hasten(id, 0);
+    } else if (kind === 'node' && id !== null) {
+      this.#nodes.add(id);
+      // Its tasks may be given up, or moved, at once.
+      for (const service of this.#picture.serviceIds()) this.#hasten(service, 200);
+    } else if (kind === 'network') {
+      // Every container that starts or stops connects or disconnects; only the swarm's own events change the list.
+      if (text(fields, 'scope') !== 'swarm') return;
+      this.#networksDue = true;
+    } else if (kind === 'container') {
+      const service = idOf(inner(actor, 'Attributes'), 'com.docker.swarm.service.id');
+      if (service === null) return;
+      this.#hasten(service, 20);
+    }
+    this.#wake();
+  }
+
+  /** The tasks of a service are read in `ms` at the latest. */
+  #hasten(service: string, ms: number): void {
+    const soon = this.#wall.now() + ms;
+    this.#watchful.set(service, soon + WATCHFUL_MS);
+    if ((this.#due.get(service) ?? Number.POSITIVE_INFINITY) > soon) this.#due.set(service, soon);
+  }
+
+  /** Looks for work soon: what comes in a moment is looked for once. */
+  #wake(): void {
+    if (this.#wakes) return;
+    this.#wakes = true;
+    this.#wall.later(() => {
+      this.#wakes = false;
+      this.#work();
+    }, WAKE_MS);
+  }
+
+  /** Begins as many requests as may run at once, the most urgent first, and comes back when the next is due. */
+  #work(): void {
+    if (this.#isOver || !this.#isConnected) return;
+    this.#forgetTimer();
+    const connection = this.#connection;
+    const now = this.#wall.now();
+    for (const id of this.#nodes) {
+      if (this.#working.has(`node ${id}`)) continue;
+      if (!this.#begin(connection, `node ${id}`, () => this.#readNode(connection, id))) return;
+      this.#nodes.delete(id);
+    }
+    for (const id of this.#services) {
+      if (this.#working.has(`service ${id}`)) continue;
+      if (!this.#begin(connection, `service ${id}`, () => this.#readService(connection, id))) return;
+      this.#services.delete(id);
+    }
+    if (this.#networksDue && !this.#working.has('networks')) {
+      if (!this.#begin(connection, 'networks', () => this.#readNetworks(connection))) return;
+      this.#networksDue = false;
+    }
+    if (this.#managersDue <= now && !this.#working.has('managers')) {
+      if (!this.#begin(connection, 'managers', () => this.#readManagers(connection))) return;
+      this.#managersDue = now + QUIET_MS;
+    }
+    let next = Math.max(now, this.#managersDue);
+    for (const [id, due] of this.#due) {
+      if (due > now) next = Math.min(next, due);
+      else if (!this.#working.has(`tasks ${id}`)) {
+        // Behind all others from now on, so that none of them waits for ever.
+        this.#due.delete(id);
+        this.#due.set(id, now + QUIET_MS);
+        if (!this.#begin(connection, `tasks ${id}`, () => this.#readTasks(connection, id))) {
+          this.#due.set(id, due);
+          return;
+        }
+      }
+    }
+    this.#forgetTimer = this.#wall.later(() => this.#work(), Math.max(10, next - now));
+  }
+
+  /** False: enough is being asked already; whoever is done comes back here. */
+  #begin(connection: number, name: string, ask: () => Promise<void>): boolean {
+    if (this.#working.size >= AT_ONCE) return false;
+    this.#working.add(name);
+    ask()
+      .catch((error: unknown) => {
+        if (!(error instanceof DaemonFailure)) throw error;
+        this.#lost(connection, error.message);
+      })
+      .finally(() => {
+        if (connection !== this.#connection) return;
+        this.#working.delete(name);
+        this.onChange();
+        this.#wake();
+      });
+    return true;
+  }
+
+  async #readNode(connection: number, id: string): Promise<void> {
+    const value = await this.#getOrGone(`/nodes/${id}`);
+    if (connection !== this.#connection) return;
+    this.#picture.setTime(this.#wall.now());
+    const row = value === null ? null : readNode(value);
+    if (row) this.#picture.putNode(row);
+    else this.#picture.removeNode(id);
+    this.#planManagers();
+  }
+
+  async #readManagers(connection: number): Promise<void> {
+    const nodes = await this.#daemon.get('/nodes', { filters: JSON.stringify({ id: this.#picture.managerIds() }) });
+    if (connection !== this.#connection) return;
+    this.#picture.setTime(this.#wall.now());
+    for (const row of rowsOf(nodes, readNode)) this.#picture.putNode(row);
+    this.#planManagers();
+  }
+
+  async #readNetworks(connection: number): Promise<void> {
+    const networks = await this.#daemon.get('/networks');
+    if (connection !== this.#connection) return;
+    this.#picture.setTime(this.#wall.now());
+    this.#picture.setNetworks(readNetworks(networks));
+  }
+
+  #planManagers(): void {
+    const pause = this.#picture.areManagersRestless() ? RESTLESS_MANAGERS_MS : QUIET_MS;
+    this.#managersDue = this.#wall.now() + pause;
+  }
+
+  async #readService(connection: number, id: string): Promise<void> {
+    const value = await this.#getOrGone(`/services/${id}`);
+    if (connection !== this.#connection) return;
+    this.#picture.setTime(this.#wall.now());
+    const row = value === null ? null : readService(value);
+    if (row) this.#picture.putService(row);
+    else {
+      this.#picture.removeService(id);
+      this.#due.delete(id);
+      this.#watchful.delete(id);
+      this.#doubted.delete(id);
+      this.#restless.delete(id);
+    }
+  }
+
+  async #readTasks(connection: number, id: string): Promise<void> {
+    const tasks = await this.#getOrGone('/tasks', { filters: JSON.stringify({ service: [id] }) });
+    if (connection !== this.#connection) return;
+    this.#picture.setTime(this.#wall.now());
+    // The service has just been removed: reading it says so, and takes its tasks along.
+    if (tasks === null) return void this.#services.add(id);
+    const those = Array.isArray(tasks) ? tasks : [];
+    if (this.#isDoubtful(id, those)) return void this.#due.set(id, this.#wall.now() + DOUBT_MS);
+    this.#take(id, those);
+    // Whether an update goes on is the service's to say, and no event tells how it ends.
+    if (this.#picture.isRestless(id)) this.#services.add(id);
+  }
+
+  /** A leader that is being stopped says for a moment that there are no tasks at all: that is believed when it is said again. */
+  #isDoubtful(id: string, tasks: readonly unknown[]): boolean {
+    const wasDoubted = this.#doubted.delete(id);
+    if (tasks.length > 0 || wasDoubted || !this.#picture.hasTasks(id)) return false;
+    this.#doubted.add(id);
+    return true;
+  }
+
+  /** The tasks of a service are as these say; when they are to be read again depends on whether anything moves. */
+  #take(id: string, values: readonly unknown[]): void {
+    const { epochMs } = this.#picture;
+    const read = (value: unknown) => {
+      const known = this.#picture.taskRow(id, idOf(fieldsOf(value)) ?? '');
+      // Of the tasks of a service few have changed.
+      return known && known.version !== '' && known.version === versionOf(value) ? known : readTask(value, epochMs);
+    };
+    this.#picture.setTasks(id, rowsOf(values, read));
+    if (id === '') return;
+    const now = this.#wall.now();
+    const moves = this.#picture.isRestless(id) || (this.#watchful.get(id) ?? 0) > now;
+    if (moves) this.#restless.add(id);
+    else this.#restless.delete(id);
+    const pause = Math.max(RESTLESS_MS, (this.#restless.size * 1000) / READS_PER_SECOND);
+    this.#due.set(id, now + (moves ? Math.min(pause, QUIET_MS) : QUIET_MS));
+  }
+
+  /** Null: there is no such thing any more. */
+  async #getOrGone(path: string, query?: Readonly<Record<string, string>>): Promise<unknown> {
+    try {
+      return await this.#daemon.get(path, query);
+    } catch (error) {
+      if (error instanceof DaemonFailure && error.status === 404) return null;
+      throw error;
+    }
+  }
+
+  #lost(connection: number, reason: string): void {
+    if (connection !== this.#connection || this.#isOver) return;
+    this.#connection += 1;
+    this.#isConnected = false;
+    this.#stream?.close();
+    this.#forgetTimer();
+    this.#picture.setTime(this.#wall.now());
+    this.#picture.setStale(reason);
+    this.onChange();
+    this.#forgetTimer = this.#wall.later(() => void this.#connect(), this.#pause);
+    this.#pause = Math.min(LONGEST_PAUSE_MS, this.#pause * 2);
+  }
+}
+
+function rowsOf<Row>(values: unknown, read: (value: unknown) => Row | null): Row[] {
+  return (Array.isArray(values) ? values : []).map(read).filter((row) => row !== null);
+}

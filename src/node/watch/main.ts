@@ -1,0 +1,46 @@
+/**
+ * `npm run watch`: the page on a real swarm. It reads a manager's Engine API and shows what that tells; it changes nothing unless it was told to.
+ */
+import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
+import { builtPage } from '../serve/built-page.ts';
+import { runCommand } from '../serve/command.ts';
+import { readArguments, USAGE, type WatchArguments } from './arguments.ts';
+import { watchSwarm } from './watch-swarm.ts';
+
+async function main(): Promise<void> {
+  const read = readArguments(process.argv.slice(2), () => randomBytes(12).toString('base64url'));
+  if (!read.ok) {
+    console.error(`watch: ${read.message}`);
+    process.exitCode = 2;
+    return;
+  }
+  // `run.mjs` is told the file as it stands in the project.
+  const dist = builtPage(join(process.argv[1] ?? '', '../../..'));
+  const running = await watchSwarm(read.options, dist);
+  const { nodes, services, tasks, stale } = running.picture.snapshot();
+  print(read.options);
+  if (stale) console.log(`  ${stale.reason}; the page shows the swarm as soon as the daemon answers.\n`);
+  else {
+    const counts = [counted(nodes, 'node'), counted(services, 'service'), counted(tasks, 'task')];
+    console.log(`  ${counts.join(', ')}. Stop it with Ctrl-C.\n`);
+  }
+  const stop = (): void => {
+    running.close();
+    process.exit(0);
+  };
+  process.on('SIGINT', stop);
+  process.on('SIGTERM', stop);
+}
+
+const counted = ({ length }: readonly unknown[], what: string): string => `${length} ${what}${length === 1 ? '' : 's'}`;
+
+function print({ address, host, port, token, allowWrite }: WatchArguments): void {
+  const name = host === '0.0.0.0' || host === '::' ? 'THIS-MACHINE' : host.includes(':') ? `[${host}]` : host;
+  console.log(
+    `\n  Watching the swarm behind ${address}${allowWrite ? '; commands in the page may change it' : ', read-only'}`,
+  );
+  console.log(`  the page: http://${name}:${port}/${token === null ? '' : `?token=${encodeURIComponent(token)}`}`);
+}
+
+await runCommand({ name: 'watch', usage: USAGE, portOption: '--port' }, main);

@@ -1,0 +1,590 @@
+/**
+ * What is known of a watched swarm, as the page's picture, and what changed in it, as events of the trace. Rows are replaced when what they say has
+ * changed and stay the same objects otherwise, so that differences are found by identity. A cause is named where swarm's rules leave no
+ * other: a task's next state follows from its last, a new task from the end of the one before it in its slot or from its service's change.
+ */
+
+import type { EventPayloads, SpecChanges, UpdateStateName } from '../../protocol/event-payloads.ts';
+import type { EventId, EventKind, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
+import type {
+  MachineView,
+  NodeView,
+  QuorumView,
+  ServiceView,
+  Snapshot,
+  SnapshotDelta,
+  SwarmNetworkView,
+  TaskStateName,
+  TaskView,
+} from '../../protocol/snapshot.ts';
+import { failedTaskOf } from '../../protocol/update-message.ts';
+import type { NodeRow, ServiceRow, TaskRow } from './swarm-rows.ts';
+
+/** Tasks that belong to no service (containers attached to networks) are kept under this name. */
+const NO_SERVICE = '';
+
+/** States in which a task does not run any more. */
+const ended: ReadonlySet<string> = new Set(['complete', 'shutdown', 'failed', 'rejected', 'remove', 'orphaned']);
+
+interface KnownNode {
+  row: NodeRow;
+  node: NodeView;
+  machine: MachineView;
+}
+
+interface KnownService {
+  row: ServiceRow;
+  view: ServiceView;
+  hueIndex: number;
+  /** What last happened to it: causes its tasks' changes. */
+  lastEvent: EventId;
+}
+
+interface KnownTask {
+  row: TaskRow;
+  view: TaskView;
+  lastEvent: EventId;
+}
+
+/** Rows of a table that are new or replaced, and keys of those that are gone, since somebody last asked. */
+class TableChanges<Row> {
+  #changed = new Map<string, Row>();
+  #removed = new Set<string>();
+
+  put(key: string, row: Row): void {
+    this.#changed.set(key, row);
+    this.#removed.delete(key);
+  }
+
+  remove(key: string): void {
+    this.#changed.delete(key);
+    this.#removed.add(key);
+  }
+
+  take(): { changed?: Row[]; removed?: string[] } {
+    const changed = [...this.#changed.values()];
+    const removed = [...this.#removed];
+    this.#changed.clear();
+    this.#removed.clear();
+    return { ...(changed.length > 0 && { changed }), ...(removed.length > 0 && { removed }) };
+  }
+}
+
+export class SwarmPicture {
+  readonly epochMs: number;
+  readonly #nodes = new Map<string, KnownNode>();
+  /** Which node has a host name for its own. */
+  readonly #names = new Map<string, string>();
+  readonly #services = new Map<string, KnownService>();
+  /** By service, then by id. */
+  readonly #tasks = new Map<string, Map<string, KnownTask>>();
+  readonly #changes = {
+    machines: new TableChanges<MachineView>(),
+    nodes: new TableChanges<NodeView>(),
+    services: new TableChanges<ServiceView>(),
+    tasks: new TableChanges<TaskView>(),
+  };
+  #networks: readonly SwarmNetworkView[] = [];
+  #networksChanged = false;
+  #quorumChanged = false;
+  #staleChanged = false;
+  #events: TraceEvent[] = [];
+  #lastId: EventId = 0;
+  #hues = 0;
+  /** Events are told from the second reading on: the first finds everything already there. */
+  #isFirst = true;
+  #now: Micros = 0;
+  #stale: Snapshot['stale'] = null;
+  /** Node of the daemon that tells all this. */
+  #here: string | null = null;
+
+  /** `epochMs`: the wall's time (Unix milliseconds) that is 0 in the picture. */
+  constructor(epochMs: number) {
+    this.epochMs = epochMs;
+  }
+
+  /** From now on this is the time of what is told. */
+  setTime(wallMs: number): void {
+    this.#now = Math.max(this.#now, Math.round((wallMs - this.epochMs) * 1000));
+  }
+
+  /** The daemon answers no more, for this reason; or answers again (null). */
+  setStale(reason: string | null): void {
+    if (this.#stale?.reason === reason || (this.#stale === null && reason === null)) return;
+    this.#staleChanged = true;
+    if (this.#stale && reason !== null) {
+      this.#stale = { ...this.#stale, reason };
+      return;
+    }
+    this.#stale = reason === null ? null : { since: this.#now, reason };
+    if (reason === null) this.#tell('watch.returned', [], 0, {});
+    else this.#tell('watch.lost', [], 0, { reason });
+  }
+
+  /** Everything has been read once; from now on changes are told as events. */
+  firstReadingDone(): void {
+    if (!this.#isFirst) return;
+    this.#isFirst = false;
+    this.#tell('watch.began', [], 0, { nodes: this.#nodes.size, services: this.#services.size });
+    // What is in trouble already says why: nothing else would until it changes.
+    for (const tasks of this.#tasks.values())
+      for (const known of tasks.values())
+        if (known.view.err !== '' && !ended.has(known.view.desiredState)) {
+          this.#tellState(known, known.view.state);
+          known.view = { ...known.view, lastEvent: known.lastEvent };
+          this.#changes.tasks.put(known.row.id, known.view);
+        }
+  }
+
+  /** Commands reach the swarm by this node. */
+  setHere(nodeId: string | null): void {
+    this.#here = nodeId;
+  }
+
+  /** Name of the machine whose daemon is asked; null: it has not answered yet. */
+  get here(): string | null {
+    return this.#nodes.get(this.#here ?? '')?.machine.name ?? null;
+  }
+
+  /** All nodes there are. */
+  setNodes(rows: readonly NodeRow[]): void {
+    const seen = new Set(rows.map(({ id }) => id));
+    for (const id of this.#nodes.keys()) if (!seen.has(id)) this.removeNode(id);
+    for (const row of rows.toSorted(byName)) this.putNode(row);
+  }
+
+  putNode(row: NodeRow): void {
+    const known = this.#nodes.get(row.id);
+    if (known && isSame(known.row, row)) return;
+    const name = this.#nameOf(row);
+    const next = { row, node: { ...row.node, machine: name }, machine: { name, ...row.machine } };
+    this.#nodes.set(row.id, next);
+    this.#changes.nodes.put(row.id, next.node);
+    if (known && known.machine.name !== name) this.#changes.machines.remove(known.machine.name);
+    this.#changes.machines.put(name, next.machine);
+    this.#quorumChanged = true;
+    this.#tellNode(known, next);
+    if (known?.machine.name !== name) this.#renameTasks(row.id, name);
+  }
+
+  removeNode(id: string): void {
+    const known = this.#nodes.get(id);
+    if (!known) return;
+    this.#nodes.delete(id);
+    this.#changes.nodes.remove(id);
+    this.#changes.machines.remove(known.machine.name);
+    if (this.#names.get(known.row.hostname) === id) this.#names.delete(known.row.hostname);
+    this.#quorumChanged = true;
+    this.#tell('node.removed', nodeRefs(known), 0, { hostname: known.machine.name });
+    this.#renameTasks(id, null);
+  }
+
+  /** Managers, and those that are to become one. */
+  managerIds(): string[] {
+    return this.#managers().map(({ row }) => row.id);
+  }
+
+  /** Do the managers not say of each other yet what the states of their nodes let expect? */
+  areManagersRestless(): boolean {
+    const managers = this.#managers().map(({ node }) => node);
+    return (
+      !managers.some(({ manager }) => manager?.leader) ||
+      managers.some(
+        ({ role, state, manager }) =>
+          (state === 'ready') !== (manager?.reachability === 'reachable') || (manager && role === 'worker'),
+      )
+    );
+  }
+
+  /** Replaces the list of the swarm's networks. */
+  setNetworks(networks: readonly SwarmNetworkView[]): void {
+    if (isSame(this.#networks, networks)) return;
+    this.#networks = networks;
+    this.#networksChanged = true;
+  }
+
+  /** All services there are. */
+  setServices(rows: readonly ServiceRow[]): void {
+    const seen = new Set(rows.map(({ id }) => id));
+    for (const id of this.#services.keys()) if (!seen.has(id)) this.removeService(id);
+    for (const row of rows.toSorted((a, b) => a.createdAt - b.createdAt)) this.putService(row);
+  }
+
+  putService(row: ServiceRow): void {
+    const known = this.#services.get(row.id);
+    if (known && isSame(known.row, row)) return;
+    const hueIndex = known?.hueIndex ?? this.#hues++;
+    const view = this.#serviceView(row, hueIndex);
+    const next: KnownService = { row, view, hueIndex, lastEvent: known?.lastEvent ?? 0 };
+    this.#services.set(row.id, next);
+    this.#changes.services.put(row.id, view);
+    this.#tellService(known, next);
+    if (known && known.view.name !== view.name) this.#putTasks(row.id, [...this.#tasksOf(row.id).values()].map(rowOf));
+  }
+
+  removeService(id: string): void {
+    const known = this.#services.get(id);
+    if (!known) return;
+    this.#services.delete(id);
+    this.#changes.services.remove(id);
+    known.lastEvent = this.#tell('service.removed', [`service:${id}`], 0, { name: known.view.name });
+    this.setTasks(id, []);
+  }
+
+  serviceIds(): string[] {
+    return [...this.#services.keys()];
+  }
+
+  hasTasks(serviceId: string): boolean {
+    return (this.#tasks.get(serviceId)?.size ?? 0) > 0;
+  }
+
+  /** A task as it was last read. */
+  taskRow(serviceId: string, id: string): TaskRow | undefined {
+    return this.#tasks.get(serviceId)?.get(id)?.row;
+  }
+
+  /** All tasks of a service (`''`: those of none). */
+  setTasks(serviceId: string | null, rows: readonly TaskRow[]): void {
+    const key = serviceId ?? NO_SERVICE;
+    const tasks = this.#tasksOf(key);
+    const seen = new Set(rows.map(({ id }) => id));
+    for (const [id, known] of tasks) {
+      if (seen.has(id)) continue;
+      tasks.delete(id);
+      this.#changes.tasks.remove(id);
+      const { serviceName, slot, machine } = known.view;
+      this.#tell('task.removed', taskRefs(known.view), known.lastEvent, {
+        service: serviceName,
+        slot,
+        hostname: machine,
+      });
+    }
+    this.#putTasks(key, rows);
+    if (tasks.size === 0) this.#tasks.delete(key);
+    this.#recountService(key);
+  }
+
+  /** Does something of the service still move: a task is not yet what it is wanted to be, or an update goes on? */
+  isRestless(serviceId: string): boolean {
+    const known = this.#services.get(serviceId);
+    const state = known?.view.updateStatus?.state;
+    if (known && !known.row.job && known.view.running < known.view.desired) return true;
+    if (state === 'updating' || state === 'rollback_started') return true;
+    for (const { view } of this.#tasksOf(serviceId).values()) {
+      if (!ended.has(view.state) && view.state !== view.desiredState) return true;
+    }
+    return false;
+  }
+
+  /** Events since they were last taken. */
+  takeEvents(): TraceEvent[] {
+    const events = this.#events;
+    this.#events = [];
+    return events;
+  }
+
+  /** What has changed since this was last asked for. */
+  takeDelta(): SnapshotDelta {
+    const { machines, nodes, services, tasks } = this.#changes;
+    const [machineRows, nodeRows, serviceRows, taskRows] = [
+      machines.take(),
+      nodes.take(),
+      services.take(),
+      tasks.take(),
+    ];
+    const delta: SnapshotDelta = {
+      now: this.#now,
+      eventCount: this.#lastId,
+      ...(machineRows.changed && { machines: machineRows.changed }),
+      ...(machineRows.removed && { removedMachines: machineRows.removed }),
+      ...(nodeRows.changed && { nodes: nodeRows.changed }),
+      ...(nodeRows.removed && { removedNodes: nodeRows.removed }),
+      ...(serviceRows.changed && { services: serviceRows.changed }),
+      ...(serviceRows.removed && { removedServices: serviceRows.removed }),
+      ...(taskRows.changed && { tasks: taskRows.changed }),
+      ...(taskRows.removed && { removedTasks: taskRows.removed }),
+      ...(this.#networksChanged && { networks: this.#networks }),
+      ...(this.#quorumChanged && { quorum: this.#quorum() }),
+      ...(this.#staleChanged && { stale: this.#stale ?? null }),
+    };
+    this.#networksChanged = false;
+    this.#quorumChanged = false;
+    this.#staleChanged = false;
+    return delta;
+  }
+
+  /** Everything. It takes as long as there are rows: ask for changes where they will do. */
+  snapshot(): Snapshot {
+    return {
+      now: this.#now,
+      epochMs: this.epochMs,
+      seed: 0,
+      networks: this.#networks,
+      eventCount: this.#lastId,
+      machines: [...this.#nodes.values()].map(({ machine }) => machine),
+      nodes: [...this.#nodes.values()].map(({ node }) => node),
+      services: [...this.#services.values()].map(({ view }) => view),
+      tasks: [...this.#tasks.values()].flatMap((tasks) => [...tasks.values()].map(({ view }) => view)),
+      quorum: this.#quorum(),
+      messages: [],
+      stale: this.#stale,
+      error: null,
+    };
+  }
+
+  // --- rows -----------------------------------------------------------------------------------------------------------------
+
+  /** The node's host name; one that another node has, too, with the beginning of the id. */
+  #nameOf(row: NodeRow): string {
+    const holder = this.#names.get(row.hostname) ?? row.id;
+    if (holder === row.id) this.#names.set(row.hostname, row.id);
+    return holder !== row.id ? `${row.hostname}-${row.id.slice(0, 5)}` : row.hostname;
+  }
+
+  #tasksOf(serviceId: string): Map<string, KnownTask> {
+    let tasks = this.#tasks.get(serviceId);
+    if (!tasks) {
+      tasks = new Map();
+      this.#tasks.set(serviceId, tasks);
+    }
+    return tasks;
+  }
+
+  #putTasks(key: string, rows: readonly TaskRow[]): void {
+    const tasks = this.#tasksOf(key);
+    const successors = successorsOf(rows);
+    const service = this.#services.get(key);
+    // The older first: the end of one is told before its successor begins.
+    for (const row of rows.toSorted((a, b) => a.view.createdAt - b.view.createdAt)) {
+      const known = tasks.get(row.id);
+      const serviceName = service?.view.name ?? '';
+      const machine = row.nodeId === null ? null : (this.#nodes.get(row.nodeId)?.machine.name ?? null);
+      const successor = successors.get(row.id) ?? null;
+      if (
+        known?.row === row &&
+        known.view.serviceName === serviceName &&
+        known.view.machine === machine &&
+        known.view.successor === successor
+      )
+        continue;
+      // Agents date a state anew when they report it once more.
+      const since = known?.view.state === row.view.state ? known.view.since : row.view.since;
+      const view: TaskView = { ...row.view, since, serviceName, machine, successor, lastEvent: known?.lastEvent ?? 0 };
+      if (known && isSame(known.view, view)) continue;
+      const next: KnownTask = { row, view, lastEvent: known?.lastEvent ?? 0 };
+      tasks.set(row.id, next);
+      this.#changes.tasks.put(row.id, view);
+      this.#tellTask(known, next, tasks, service);
+      next.view.lastEvent = next.lastEvent;
+    }
+  }
+
+  /** A node has another name (or none): its tasks say where they are. */
+  #renameTasks(nodeId: string, machine: string | null): void {
+    for (const tasks of this.#tasks.values()) {
+      for (const known of tasks.values()) {
+        if (known.row.nodeId !== nodeId || known.view.machine === machine) continue;
+        known.view = { ...known.view, machine };
+        this.#changes.tasks.put(known.row.id, known.view);
+      }
+    }
+  }
+
+  #recountService(id: string): void {
+    const known = this.#services.get(id);
+    if (!known) return;
+    const view = this.#serviceView(known.row, known.hueIndex);
+    if (isSame(view, known.view)) return;
+    known.view = view;
+    this.#changes.services.put(id, view);
+  }
+
+  #serviceView(row: ServiceRow, hueIndex: number): ServiceView {
+    const tasks = [...(this.#tasks.get(row.id)?.values() ?? [])].filter(
+      (task) => !row.job || task.row.iteration === row.iteration,
+    );
+    const wanted = tasks.filter(
+      ({ view }) => view.desiredState === 'running' || view.desiredState === 'complete',
+    ).length;
+    const left = slotsLeft(tasks);
+    return {
+      ...row.view,
+      ...(left > 0 && { left }),
+      desired: row.replicas ?? wanted,
+      // As docker counts them: those of nodes that are down, too, and those that are to end.
+      running: tasks.filter(({ view }) => view.state === 'running').length,
+      ...(row.job && { completed: tasks.filter(({ view }) => view.state === 'complete').length }),
+      hueIndex,
+    };
+  }
+
+  #managers(): KnownNode[] {
+    return [...this.#nodes.values()].filter(({ node }) => node.manager !== null || node.role === 'manager');
+  }
+
+  #quorum(): QuorumView | null {
+    const managers = this.#managers().filter(({ node }) => node.manager !== null);
+    if (managers.length === 0) return null;
+    const members = managers.map(({ node }) => ({
+      machine: node.machine,
+      reachable: node.manager?.reachability === 'reachable',
+      leader: node.manager?.leader ?? false,
+    }));
+    return {
+      members,
+      needed: Math.floor(members.length / 2) + 1,
+      leader: members.find(({ leader }) => leader)?.machine ?? null,
+      term: 0,
+      leaderlessSince: null,
+    };
+  }
+
+  // --- events ---------------------------------------------------------------------------------------------------------------
+
+  #tell<Kind extends EventKind>(kind: Kind, objects: ObjectRef[], cause: EventId, data: EventPayloads[Kind]): EventId {
+    if (this.#isFirst && !kind.startsWith('watch.')) return 0;
+    this.#lastId += 1;
+    this.#events.push({ id: this.#lastId, at: this.#now, kind, cause, objects, data } as TraceEvent);
+    return this.#lastId;
+  }
+
+  #tellNode(old: KnownNode | undefined, next: KnownNode): void {
+    const { node } = next;
+    const refs = nodeRefs(next);
+    const hostname = next.machine.name;
+    if (!old) {
+      this.#tell('node.joined', refs, 0, { hostname, role: node.role });
+      return;
+    }
+    const was = old.node;
+    if (was.state !== node.state)
+      this.#tell('node.state', refs, 0, { hostname, state: node.state, from: was.state, message: node.message });
+    if (was.availability !== node.availability)
+      this.#tell('node.availability', refs, 0, { hostname, availability: node.availability, from: was.availability });
+    if (was.role !== node.role)
+      this.#tell('node.role', refs, 0, { hostname, role: node.role, from: was.role, to: node.role });
+    if (!was.manager?.leader && node.manager?.leader) this.#tell('manager.leader.started', refs, 0, { hostname });
+  }
+
+  #tellService(old: KnownService | undefined, next: KnownService): void {
+    const refs: ObjectRef[] = [`service:${next.row.id}`];
+    const { name, image, updateStatus } = next.view;
+    const status = updateStatus?.state;
+    const was = old?.view.updateStatus?.state;
+    if (!old) next.lastEvent = this.#tell('service.created', refs, 0, { name, image, mode: next.view.mode });
+    else if (old.row.spec !== next.row.spec)
+      next.lastEvent = this.#tell('service.updated', refs, 0, { name, ...specChanges(old.view, next.view) });
+    if (updateStatus && status !== was)
+      next.lastEvent = this.#tell('service.update-status', refs, next.lastEvent, {
+        service: name,
+        state: updateStatus.state as UpdateStateName,
+        message: updateStatus.message,
+        failedTask: failedTaskOf(updateStatus.message),
+      });
+  }
+
+  #tellTask(
+    old: KnownTask | undefined,
+    next: KnownTask,
+    tasks: ReadonlyMap<string, KnownTask>,
+    service: KnownService | undefined,
+  ): void {
+    const { view } = next;
+    const refs = taskRefs(view);
+    const facts = { service: view.serviceName, slot: view.slot, hostname: view.machine };
+    if (!old) {
+      const before = [...tasks.values()].filter(({ view: other }) => other.successor === view.id);
+      const cause = Math.max(0, service?.lastEvent ?? 0, ...before.map(({ lastEvent }) => lastEvent));
+      next.lastEvent = this.#tell('task.created', refs, cause, { ...facts, desired: view.desiredState });
+    }
+    if (old && old.view.desiredState !== view.desiredState) {
+      const cause = Math.max(service?.lastEvent ?? 0, next.lastEvent);
+      next.lastEvent = this.#tell('task.desired', refs, cause, {
+        ...facts,
+        desired: view.desiredState,
+        to: view.desiredState,
+        from: old.view.desiredState,
+      });
+    }
+    const from = old?.view.state ?? 'new';
+    // Why a task waits is found out after it has begun to.
+    const isExplained = view.err !== '' && view.err !== old?.view.err;
+    if (view.state !== from || isExplained) this.#tellState(next, from, old?.view.since);
+  }
+
+  /** `since`: when it had come to the state before. */
+  #tellState(known: KnownTask, from: TaskStateName, since?: Micros): void {
+    const { serviceName: service, slot, machine: hostname, state, message, err, exitCode } = known.view;
+    const data = {
+      service,
+      slot,
+      hostname,
+      state,
+      from,
+      ...(since !== undefined && { since }),
+      message,
+      err,
+      exitCode,
+    };
+    known.lastEvent = this.#tell('task.state', taskRefs(known.view), known.lastEvent, data);
+  }
+}
+
+function specChanges(old: ServiceView, next: ServiceView): SpecChanges {
+  const isScaled = next.mode === 'replicated' && old.desired !== next.desired;
+  return {
+    ...(isScaled && { replicas: { from: old.desired, to: next.desired } }),
+    image: next.image,
+    ...(old.image !== next.image && { previousImage: old.image }),
+  };
+}
+
+/** As people count: node2 before node10. */
+const names = new Intl.Collator('en', { numeric: true });
+const byName = (a: NodeRow, b: NodeRow): number => names.compare(a.hostname, b.hostname);
+
+/** Slots in which a task has ended by itself and none is to follow: the restart policy allows no more. */
+function slotsLeft(tasks: readonly KnownTask[]): number {
+  const left = new Set<string>();
+  for (const { row, view } of tasks)
+    if (view.desiredState === 'shutdown' && endedItself.has(view.state)) left.add(slotOf(row));
+  for (const { row, view } of tasks)
+    if (!ended.has(view.desiredState) || view.desiredState === 'complete') left.delete(slotOf(row));
+  return left.size;
+}
+
+const endedItself: ReadonlySet<string> = new Set(['complete', 'failed', 'rejected']);
+
+const rowOf = ({ row }: KnownTask): TaskRow => row;
+
+const nodeRefs = ({ row, machine }: KnownNode): ObjectRef[] => [`node:${row.id}`, `machine:${machine.name}`];
+
+function taskRefs({ id, serviceId, nodeId, machine }: TaskView): ObjectRef[] {
+  const refs: ObjectRef[] = [`task:${id}`];
+  if (serviceId) refs.push(`service:${serviceId}`);
+  if (nodeId) refs.push(`node:${nodeId}`);
+  if (machine) refs.push(`machine:${machine}`);
+  return refs;
+}
+
+/** The place of a task in its service: where there are no slots, its node. */
+const slotOf = ({ view, nodeId }: TaskRow): string => (view.slot > 0 ? `slot ${view.slot}` : `node ${nodeId}`);
+
+/** Which task took another one's place: the newest of the same slot, or of the same node where there are no slots. */
+function successorsOf(rows: readonly TaskRow[]): Map<string, string> {
+  const newest = new Map<string, TaskRow>();
+  for (const row of rows) {
+    const best = newest.get(slotOf(row));
+    if (!best || row.view.createdAt >= best.view.createdAt) newest.set(slotOf(row), row);
+  }
+  const successors = new Map<string, string>();
+  for (const row of rows) {
+    const best = newest.get(slotOf(row));
+    const isOver = ended.has(row.view.state) || ended.has(row.view.desiredState);
+    if (best && best.id !== row.id && isOver) successors.set(row.id, best.id);
+  }
+  return successors;
+}
+
+const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);

@@ -1,0 +1,138 @@
+/**
+ * What was seen since the connection, as pictures one can go back to: the oldest one whole, then the changes from one to the next. It has a limit in rows, so
+ * that memory stays flat; what is older than that goes into the oldest picture.
+ */
+import { applyDelta } from '../../protocol/apply-delta.ts';
+import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
+import type { Snapshot, SnapshotDelta } from '../../protocol/snapshot.ts';
+
+const MAX_ROWS = 150_000;
+const MAX_EVENTS = 40_000;
+
+interface Step {
+  delta: SnapshotDelta;
+  rows: number;
+}
+
+export class SwarmRecord {
+  #oldest: Snapshot;
+  /** When the newest picture is from. */
+  #now: Micros;
+  #steps: Step[] = [];
+  #rows = 0;
+  #events: TraceEvent[] = [];
+
+  constructor(first: Snapshot) {
+    this.#oldest = first;
+    this.#now = first.now;
+  }
+
+  /** The last moment. */
+  get now(): Micros {
+    return this.#now;
+  }
+
+  /** The first moment that can still be shown. */
+  get from(): Micros {
+    return this.#oldest.now;
+  }
+
+  /** This has changed since the picture before, with these events. */
+  add(delta: SnapshotDelta, events: readonly TraceEvent[]): void {
+    const rows = 1 + Object.values(delta).reduce((sum, part) => sum + (Array.isArray(part) ? part.length : 0), 0);
+    this.#steps.push({ delta, rows });
+    this.#rows += rows;
+    this.#now = delta.now;
+    this.#events.push(...events);
+    if (this.#events.length > 1.25 * MAX_EVENTS) this.#events = this.#events.slice(-MAX_EVENTS);
+    if (this.#rows > MAX_ROWS) this.#forget(this.#rows / 2);
+  }
+
+  /** The picture of a moment; the oldest or newest one when it is not between them. */
+  at(moment: Micros): Snapshot {
+    const upTo = this.#steps.findIndex(({ delta }) => delta.now > moment);
+    const steps = upTo < 0 ? this.#steps : this.#steps.slice(0, upTo);
+    const picture = fold(this.#oldest, steps);
+    return { ...picture, now: Math.min(Math.max(moment, this.#oldest.now), this.#now) };
+  }
+
+  /** Events as a page asks for them: from an id on, or the newest; of all, or of one object. */
+  events({ from, limit = 1000, object }: { from?: EventId; limit?: number; object?: string }): TraceEvent[] {
+    const those =
+      object === undefined ? this.#events : this.#events.filter(({ objects }) => objects.some((one) => one === object));
+    if (from === undefined) return those.slice(-limit);
+    return those.filter(({ id }) => id >= from).slice(0, limit);
+  }
+
+  event(id: EventId): TraceEvent | undefined {
+    return this.#events.find((event) => event.id === id);
+  }
+
+  /** The oldest changes become part of the oldest picture. */
+  #forget(rows: number): void {
+    let count = 0;
+    for (let freed = 0; freed < rows && count < this.#steps.length - 1; count++) freed += this.#steps[count]!.rows;
+    const gone = this.#steps.splice(0, count);
+    this.#oldest = fold(this.#oldest, gone);
+    this.#rows -= gone.reduce((sum, step) => sum + step.rows, 0);
+  }
+}
+
+function fold(from: Snapshot, steps: readonly Step[]): Snapshot {
+  return steps.length === 0 ? from : applyDelta(from, mergeDeltas(steps.map(({ delta }) => delta)));
+}
+
+/** One change that does what these do one after the other. */
+export function mergeDeltas(deltas: readonly SnapshotDelta[]): SnapshotDelta {
+  const last = deltas.at(-1)!;
+  const machines = mergeTable(
+    deltas.map((delta) => [delta.machines, delta.removedMachines] as const),
+    (row) => row.name,
+  );
+  const nodes = mergeTable(
+    deltas.map((delta) => [delta.nodes, delta.removedNodes] as const),
+    (row) => row.id,
+  );
+  const services = mergeTable(
+    deltas.map((delta) => [delta.services, delta.removedServices] as const),
+    (row) => row.id,
+  );
+  const tasks = mergeTable(
+    deltas.map((delta) => [delta.tasks, delta.removedTasks] as const),
+    (row) => row.id,
+  );
+  const quorum = deltas.findLast((delta) => delta.quorum !== undefined)?.quorum;
+  const networks = deltas.findLast((delta) => delta.networks !== undefined)?.networks;
+  const stale = deltas.findLast((delta) => delta.stale !== undefined)?.stale;
+  return {
+    now: last.now,
+    eventCount: last.eventCount,
+    machines: machines.changed,
+    removedMachines: machines.removed,
+    nodes: nodes.changed,
+    removedNodes: nodes.removed,
+    services: services.changed,
+    removedServices: services.removed,
+    tasks: tasks.changed,
+    removedTasks: tasks.removed,
+    ...(quorum !== undefined && { quorum }),
+    ...(networks && { networks }),
+    ...(stale !== undefined && { stale }),
+  };
+}
+
+function mergeTable<Row>(
+  parts: readonly (readonly [Row[] | undefined, string[] | undefined])[],
+  keyOf: (row: Row) => string,
+): { changed: Row[]; removed: string[] } {
+  const changed = new Map<string, Row>();
+  const removed = new Set<string>();
+  for (const [rows = [], gone = []] of parts) {
+    for (const key of gone) {
+      changed.delete(key);
+      removed.add(key);
+    }
+    for (const row of rows) changed.set(keyOf(row), row);
+  }
+  return { changed: [...changed.values()], removed: [...removed] };
+}

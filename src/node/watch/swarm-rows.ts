@@ -1,0 +1,262 @@
+/**
+ * Objects of the Engine API as rows of the page's picture: what a manager says of its nodes, services and tasks, and nothing else. A node becomes
+ * a machine, too, whose power, cable and containers nobody can tell from here (`known: 'node'`).
+ * Source: Engine API 1.41, `GET /nodes`, `/services`, `/tasks`.
+ */
+
+import type { Micros } from '../../protocol/events.ts';
+import type {
+  MachineView,
+  NodeView,
+  ServiceView,
+  SwarmNetworkView,
+  TaskStateName,
+  TaskView,
+} from '../../protocol/snapshot.ts';
+import { labelFields } from '../../protocol/snapshot.ts';
+import {
+  type Fields,
+  fieldsOf,
+  flag,
+  idOf,
+  inner,
+  labels,
+  list,
+  number,
+  text,
+  texts,
+  time,
+  word,
+} from '../../protocol/untrusted.ts';
+
+/** A node as the store of the watched swarm has it. */
+export interface NodeRow {
+  id: string;
+  hostname: string;
+  /** The node's row; `machine` is filled in by the picture, where names are made unique. */
+  node: NodeView;
+  /** Without its name, for the same reason. */
+  machine: Omit<MachineView, 'name'>;
+}
+
+/** A service, before its tasks are counted. */
+export interface ServiceRow {
+  id: string;
+  createdAt: number;
+  view: Omit<ServiceView, 'desired' | 'running' | 'completed' | 'hueIndex'>;
+  /** Tasks wanted by its mode; null: one on each node that fits (global). */
+  replicas: number | null;
+  job: boolean;
+  /** All that its user has asked for, as JSON, for comparison only. */
+  spec: string;
+  /** Of a job: which run of it counts. */
+  iteration: number;
+}
+
+/** A task; names and successors are filled in by the picture. */
+export interface TaskRow {
+  id: string;
+  serviceId: string | null;
+  nodeId: string | null;
+  iteration: number;
+  /** Another one after each change; empty: not told. */
+  version: string;
+  view: Omit<TaskView, 'serviceName' | 'machine' | 'lastEvent' | 'successor'>;
+}
+
+/** Of longer specs only this much is compared. */
+const MAX_SPEC = 20_000;
+
+const taskStates: readonly [TaskStateName, ...TaskStateName[]] = [
+  'new',
+  'allocated',
+  'pending',
+  'assigned',
+  'accepted',
+  'preparing',
+  'ready',
+  'starting',
+  'running',
+  'complete',
+  'shutdown',
+  'failed',
+  'rejected',
+  'remove',
+  'orphaned',
+];
+
+/** Reads a node; null: it has no id. */
+export function readNode(value: unknown): NodeRow | null {
+  const fields = fieldsOf(value);
+  const id = idOf(fields);
+  if (id === null) return null;
+  const [spec, description, status] = [inner(fields, 'Spec'), inner(fields, 'Description'), inner(fields, 'Status')];
+  const resources = inner(description, 'Resources');
+  const role = word(spec, 'Role', ['worker', 'manager']);
+  const manager = Object.hasOwn(fields, 'ManagerStatus') ? readManager(inner(fields, 'ManagerStatus')) : null;
+  const address = text(status, 'Addr');
+  return {
+    id,
+    hostname: text(description, 'Hostname', id.slice(0, 12)) || id.slice(0, 12),
+    node: {
+      id,
+      machine: '',
+      role,
+      availability: word(spec, 'Availability', ['active', 'pause', 'drain']),
+      state: word(status, 'State', ['unknown', 'down', 'ready', 'disconnected']),
+      message: text(status, 'Message'),
+      address,
+      labels: labels(spec, 'Labels'),
+      manager,
+    },
+    machine: {
+      known: 'node',
+      address,
+      power: true,
+      daemon: 'running',
+      cable: true,
+      closedPorts: [],
+      cpus: Math.round(number(resources, 'NanoCPUs') / 1e7) / 100,
+      memoryBytes: number(resources, 'MemoryBytes'),
+      swarm: 'active',
+      nodeId: id,
+      role,
+      isLeader: manager?.leader ?? false,
+      raft: null,
+      sessionWith: null,
+      containers: [],
+      downSince: null,
+    },
+  };
+}
+
+function readManager(status: Fields): NodeView['manager'] {
+  return {
+    leader: flag(status, 'Leader'),
+    reachability: word(status, 'Reachability', ['unknown', 'unreachable', 'reachable']),
+    address: text(status, 'Addr'),
+  };
+}
+
+/** Reads a service; null: it has no id. */
+export function readService(value: unknown): ServiceRow | null {
+  const fields = fieldsOf(value);
+  const id = idOf(fields);
+  if (id === null) return null;
+  const spec = inner(fields, 'Spec');
+  const container = inner(inner(spec, 'TaskTemplate'), 'ContainerSpec');
+  const update = inner(fields, 'UpdateStatus');
+  const { mode, replicas } = readMode(inner(spec, 'Mode'));
+  return {
+    id,
+    createdAt: time(fields, 'CreatedAt') ?? 0,
+    replicas,
+    job: mode.endsWith('job'),
+    spec: JSON.stringify(spec).slice(0, MAX_SPEC),
+    iteration: number(inner(inner(fields, 'JobStatus'), 'JobIteration'), 'Index'),
+    view: {
+      id,
+      name: text(spec, 'Name', id.slice(0, 12)),
+      mode,
+      image: withoutDigest(text(container, 'Image')),
+      ...labelFields(labels(spec, 'Labels')),
+      ports: list(inner(fields, 'Endpoint'), 'Ports').map((port) => ({
+        published: number(port, 'PublishedPort'),
+        target: number(port, 'TargetPort'),
+        protocol: word(port, 'Protocol', ['tcp', 'udp', 'sctp']),
+        mode: word(port, 'PublishMode', ['ingress', 'host']),
+      })),
+      ...readAttachments(spec),
+      updateStatus: text(update, 'State') ? { state: text(update, 'State'), message: text(update, 'Message') } : null,
+    },
+  };
+}
+
+function readAttachments(spec: Fields): Pick<ServiceView, 'networks' | 'mounts'> {
+  const template = inner(spec, 'TaskTemplate');
+  // Clients older than API 1.25 put the networks beside the task template.
+  const attached = [...list(template, 'Networks'), ...list(spec, 'Networks')];
+  const networks = attached.flatMap((network) => {
+    const id = idOf(network, 'Target');
+    return id === null ? [] : [{ id, aliases: texts(network, 'Aliases') }];
+  });
+  const mounts = list(inner(template, 'ContainerSpec'), 'Mounts').map((mount) => ({
+    type: text(mount, 'Type', 'bind'),
+    source: text(mount, 'Source'),
+    target: text(mount, 'Target'),
+  }));
+  return { ...(networks.length > 0 && { networks }), ...(mounts.length > 0 && { mounts }) };
+}
+
+/** Reads the answer to `GET /networks`: the swarm's networks in order of creation, without the node's own. */
+export function readNetworks(values: unknown): SwarmNetworkView[] {
+  return list({ values }, 'values')
+    .filter((fields) => text(fields, 'Scope') === 'swarm')
+    .sort((a, b) => (time(a, 'Created') ?? 0) - (time(b, 'Created') ?? 0))
+    .flatMap((fields) => {
+      const id = idOf(fields, 'Id');
+      if (id === null) return [];
+      return {
+        id,
+        name: text(fields, 'Name', id.slice(0, 12)),
+        driver: text(fields, 'Driver'),
+        subnet: text(list(inner(fields, 'IPAM'), 'Config')[0] ?? {}, 'Subnet'),
+        ingress: flag(fields, 'Ingress'),
+        internal: flag(fields, 'Internal'),
+        stack: text(inner(fields, 'Labels'), 'com.docker.stack.namespace') || null,
+      };
+    });
+}
+
+function readMode(mode: Fields): { mode: ServiceView['mode']; replicas: number | null } {
+  if (Object.hasOwn(mode, 'Global')) return { mode: 'global', replicas: null };
+  if (Object.hasOwn(mode, 'GlobalJob')) return { mode: 'global-job', replicas: null };
+  if (Object.hasOwn(mode, 'ReplicatedJob'))
+    return { mode: 'replicated-job', replicas: number(inner(mode, 'ReplicatedJob'), 'TotalCompletions', 1) };
+  return { mode: 'replicated', replicas: number(inner(mode, 'Replicated'), 'Replicas', 1) };
+}
+
+/** The version of an object in the store of the managers, with the time of its last change: a swarm that was made anew counts from the beginning. */
+export function versionOf(value: unknown): string {
+  const fields = fieldsOf(value);
+  const index = number(inner(fields, 'Version'), 'Index');
+  return index > 0 ? `${index} ${text(fields, 'UpdatedAt')}` : '';
+}
+
+/** Reads a task; null: it has no id. `epochMs`: the wall's time at the picture's 0. */
+export function readTask(value: unknown, epochMs: number): TaskRow | null {
+  const fields = fieldsOf(value);
+  const id = idOf(fields);
+  if (id === null) return null;
+  const status = inner(fields, 'Status');
+  const container = inner(status, 'ContainerStatus');
+  const micros = (ms: number | null): Micros => (ms === null ? 0 : Math.round((ms - epochMs) * 1000));
+  const serviceId = idOf(fields, 'ServiceID');
+  const nodeId = idOf(fields, 'NodeID');
+  const state = word(status, 'State', taskStates);
+  const ended = taskStates.indexOf(state) >= taskStates.indexOf('complete');
+  return {
+    id,
+    serviceId,
+    nodeId,
+    iteration: number(inner(fields, 'JobIteration'), 'Index'),
+    version: versionOf(value),
+    view: {
+      id,
+      serviceId,
+      slot: number(fields, 'Slot'),
+      nodeId,
+      state,
+      desiredState: word(fields, 'DesiredState', taskStates),
+      message: text(status, 'Message'),
+      err: text(status, 'Err'),
+      image: withoutDigest(text(inner(inner(fields, 'Spec'), 'ContainerSpec'), 'Image')),
+      since: micros(time(status, 'Timestamp')),
+      createdAt: micros(time(fields, 'CreatedAt')),
+      containerId: idOf(container, 'ContainerID'),
+      exitCode: ended && Object.hasOwn(container, 'ExitCode') ? number(container, 'ExitCode') : null,
+    },
+  };
+}
+
+const withoutDigest = (image: string): string => image.replace(/@sha256:.*$/, '');

@@ -1,0 +1,147 @@
+import { describe, expect, it } from 'vitest';
+import type { WorkerMessage } from '../../protocol/worker-messages.ts';
+import type { Daemon } from './daemon.ts';
+import { SwarmPicture } from './swarm-picture.ts';
+import { readNode, readService, readTask } from './swarm-rows.ts';
+import { WatchSession } from './watch-session.ts';
+
+const daemon: Daemon = {
+  request: async () => ({ status: 200, headers: {}, body: [] }),
+  get: async () => [],
+  stream: () => {
+    throw new Error('nobody follows anything here');
+  },
+  events: () => ({ ended: new Promise(() => {}), close: () => {} }),
+};
+let now = 0;
+let timers: (() => void)[] = [];
+const wall = {
+  now: () => now,
+  later: (callback: () => void) => {
+    timers.push(callback);
+    return () => {};
+  },
+};
+/** Lets so many milliseconds pass. */
+function pass(ms: number): void {
+  now += ms;
+  for (const callback of timers.splice(0)) callback();
+}
+
+const node = (state: string) =>
+  readNode({
+    ID: 'n1',
+    Spec: { Role: 'manager' },
+    Description: { Hostname: 'm1' },
+    Status: { State: state },
+    ManagerStatus: { Leader: true },
+  })!;
+
+function watched(allowWrite = false) {
+  now = 1000;
+  timers = [];
+  const picture = new SwarmPicture(now);
+  picture.setNodes([node('ready')]);
+  picture.setHere('n1');
+  picture.setServices([readService({ ID: 's1', Spec: { Name: 'web', Mode: { Replicated: { Replicas: 1 } } } })!]);
+  picture.firstReadingDone();
+  const session = new WatchSession({ picture, daemon, wall, allowWrite, title: 'unix:///sock' });
+  const said: WorkerMessage[] = [];
+  const page = session.attach((message) => said.push(message));
+  const change = (ms: number, state: string) => {
+    pass(ms);
+    picture.setTime(now);
+    picture.setTasks('s1', [
+      readTask(
+        { ID: 't1', ServiceID: 's1', Slot: 1, NodeID: 'n1', Status: { State: state }, DesiredState: 'running' },
+        1000,
+      )!,
+    ]);
+    session.changed();
+    pass(60);
+    const last = said.at(-1);
+    if (last?.type === 'delta') page.receive({ type: 'drawn', sequence: last.sequence });
+  };
+  const lastTime = () => said.findLast((one) => one.type === 'delta')?.time;
+  const lastDelta = () => said.findLast((one) => one.type === 'delta')?.delta;
+  return { page, said, change, session, picture, lastTime, lastDelta };
+}
+
+describe('a page that watches', () => {
+  it('is shown the swarm, and what it may do there', () => {
+    const { said } = watched(true);
+    expect(said[0]).toMatchObject({
+      type: 'world',
+      start: { watched: { terminal: 'm1', allowWrite: true }, title: 'unix:///sock' },
+    });
+  });
+
+  it('gets changes and events', () => {
+    const { change, said } = watched();
+    change(1000, 'preparing');
+    change(1000, 'running');
+    const kinds = said.flatMap((one) =>
+      one.type === 'delta' ? one.events.map(({ kind, data }) => `${kind} ${data?.state ?? ''}`) : [],
+    );
+    expect(kinds).toEqual(['watch.began ', 'task.created ', 'task.state preparing', 'task.state running']);
+  });
+
+  it('that draws nothing is told now and then all the same: what waits for it stays little', () => {
+    const { session, picture } = watched();
+    const told: string[] = [];
+    session.attach((message) => {
+      if (message.type === 'delta') told.push(message.delta.nodes?.at(-1)?.state ?? '');
+    });
+    for (let turn = 0; turn < 1000; turn++) {
+      picture.putNode(node(turn % 2 ? 'ready' : 'down'));
+      session.changed();
+      pass(60);
+    }
+    expect(told.length).toBeGreaterThan(2);
+    expect(told.length).toBeLessThan(10);
+  });
+
+  it('looks back, and comes back', async () => {
+    const { change, page, lastTime, lastDelta, said } = watched();
+    change(1000, 'preparing');
+    const then = lastTime()!.now;
+    change(5000, 'running');
+    page.receive({ type: 'call', id: 1, call: { call: 'look', target: { at: then + 1000 } } });
+    await Promise.resolve();
+    expect(lastTime()).toMatchObject({ playing: false, newest: expect.any(Number) });
+    expect(lastDelta()?.tasks?.[0]?.state).toBe('preparing');
+    const before = said.length;
+    change(1000, 'failed');
+    expect(said.slice(before).some((one) => one.type === 'delta' && one.delta.tasks?.length)).toBe(false);
+    page.receive({ type: 'call', id: 2, call: { call: 'look', target: 'now' } });
+    await Promise.resolve();
+    expect(lastTime()).toMatchObject({ playing: true, newest: null });
+    expect(lastDelta()?.tasks?.[0]?.state).toBe('failed');
+  });
+
+  it.each([
+    { call: 'fault', fault: { kind: 'power-off', machine: 'm1' } },
+    { call: 'advance', seconds: 10 },
+    { call: 'run', host: 'm1', command: 'docker node ls' },
+  ] as const)('cannot do $call', async (call) => {
+    const { page, said } = watched();
+    page.receive({ type: 'call', id: 7, call });
+    await Promise.resolve();
+    expect(said.at(-1)).toEqual({
+      type: 'failed',
+      id: 7,
+      message: 'A real swarm is watched: only a simulated one can do this.',
+    });
+  });
+
+  it('may not change the swarm through a panel’s request', async () => {
+    const { page, said } = watched(true);
+    page.receive({
+      type: 'call',
+      id: 8,
+      call: { call: 'request', host: 'm1', request: { method: 'DELETE', path: '/services/s1' } },
+    });
+    for (let turn = 0; turn < 5; turn++) await Promise.resolve();
+    expect(said.at(-1)).toMatchObject({ type: 'result', result: { response: { status: 403 } } });
+  });
+});

@@ -1,0 +1,351 @@
+/**
+ * The pages that look at a watched swarm: the same messages as with a simulated one, as far as a real swarm can answer them. Each page has its own
+ * moment: at the newest one it is shown what changes, or it looks back at what was recorded. What only a simulation can do is refused in words.
+ */
+
+import type { ApiRequest } from '../../protocol/api.ts';
+import type { Micros, TraceEvent } from '../../protocol/events.ts';
+import type { Snapshot, SnapshotDelta } from '../../protocol/snapshot.ts';
+import type { Start } from '../../protocol/start.ts';
+import { fieldsOf, text } from '../../protocol/untrusted.ts';
+import type {
+  PageCall,
+  PageCallResult,
+  PageMessage,
+  TimeState,
+  WorkerMessage,
+} from '../../protocol/worker-messages.ts';
+import { TerminalSession } from '../../shell/terminal-session.ts';
+import { diffSnapshots, isOnlyLater } from '../../worker/delta.ts';
+import { openDoor } from './api-door.ts';
+import type { Daemon } from './daemon.ts';
+import type { Wall } from './follower.ts';
+import type { SwarmPicture } from './swarm-picture.ts';
+import { mergeDeltas, SwarmRecord } from './swarm-record.ts';
+import { completers, watchShell } from './watch-shell.ts';
+
+/** A page gets a picture at most so often. */
+const PICTURE_MS = 30;
+/** A page that comes is told of so many events before. */
+const MAX_EVENTS = 2000;
+/** So much may wait for a page to have drawn; a browser hardly lets one work that nobody looks at. Then it is told all the same. */
+const MOST_WAITING = 300;
+/** And at least so often, for its clock. */
+const CLOCK_MS = 1000;
+
+export interface WatchOptions {
+  picture: SwarmPicture;
+  daemon: Daemon;
+  wall: Wall;
+  /** The page may change the swarm, each time after a question. */
+  allowWrite: boolean;
+  /** What is watched, in words: the address of its daemon. */
+  title: string;
+}
+
+/** A page's end of the line. */
+export interface WatchLink {
+  receive(message: PageMessage): void;
+  close(): void;
+}
+
+export class WatchSession {
+  readonly #options: WatchOptions;
+  readonly #pages = new Set<WatchPage>();
+  #record: SwarmRecord | null = null;
+  #lastAdded = Number.NEGATIVE_INFINITY;
+  #timerIsSet = false;
+
+  constructor(options: WatchOptions) {
+    this.#options = options;
+  }
+
+  /** The picture may have changed. */
+  changed(): void {
+    if (this.#timerIsSet) return;
+    this.#timerIsSet = true;
+    const wait = Math.max(0, this.#lastAdded + PICTURE_MS - this.#options.wall.now());
+    this.#options.wall.later(() => {
+      this.#timerIsSet = false;
+      this.#publish();
+    }, wait);
+  }
+
+  /** Lets the pages' clocks go on; returns the way to stop. */
+  run(): () => void {
+    let stop = () => {};
+    const again = () => {
+      this.#options.picture.setTime(this.#options.wall.now());
+      this.#publish();
+      stop = this.#options.wall.later(again, CLOCK_MS);
+    };
+    again();
+    return () => stop();
+  }
+
+  attach(post: (message: WorkerMessage) => void): WatchLink {
+    // What the others have not been told yet is in the picture that this one begins with.
+    this.#publish();
+    const page = new WatchPage(this.#options, () => this.record, post);
+    this.#pages.add(page);
+    page.begin(this.#start());
+    return {
+      receive: (message) => page.receive(message),
+      close: () => {
+        page.close();
+        this.#pages.delete(page);
+      },
+    };
+  }
+
+  /** Everything that was seen. */
+  get record(): SwarmRecord {
+    if (!this.#record) {
+      this.#options.picture.takeDelta();
+      this.#record = new SwarmRecord(this.#options.picture.snapshot());
+    }
+    return this.#record;
+  }
+
+  #publish(): void {
+    const { picture, wall } = this.#options;
+    this.#lastAdded = wall.now();
+    const { record } = this;
+    const events = picture.takeEvents();
+    const delta = picture.takeDelta();
+    record.add(delta, events);
+    for (const page of this.#pages) page.note(delta, events);
+  }
+
+  #start(): Start {
+    const { title, allowWrite } = this.#options;
+    const terminal = terminalHost(this.#options.picture);
+    return {
+      name: 'watched',
+      title,
+      seed: 0,
+      profile: 'docker',
+      hosts: [],
+      managers: 0,
+      workers: 0,
+      services: [],
+      watched: { terminal, allowWrite },
+    };
+  }
+}
+
+/** Commands go to the daemon that is watched: the terminal is that of its machine. */
+const terminalHost = (picture: SwarmPicture): string => picture.here ?? 'manager';
+
+class WatchPage {
+  readonly #options: WatchOptions;
+  readonly #recordOf: () => SwarmRecord;
+  readonly #post: (message: WorkerMessage) => void;
+  #terminal: TerminalSession | null = null;
+  #terminalName = '';
+  #size = { columns: 120, rows: 30 };
+  /** Not sent yet; while an earlier moment is looked at, nothing is kept here. */
+  #waiting: SnapshotDelta[] = [];
+  /** The earlier picture that is shown. */
+  #past: Snapshot | null = null;
+  #lastSent: Micros = 0;
+  /** The moment that is looked at; null: the newest. */
+  #moment: Micros | null = null;
+  #sequence = 0;
+  #drawn = 0;
+  #events: TraceEvent[] = [];
+  /** Somebody is asked whether the swarm may be changed; the next key says so. */
+  #question: ((answer: boolean) => void) | null = null;
+
+  constructor(options: WatchOptions, recordOf: () => SwarmRecord, post: (message: WorkerMessage) => void) {
+    this.#options = options;
+    this.#recordOf = recordOf;
+    this.#post = post;
+  }
+
+  begin(start: Start): void {
+    this.#terminalName = start.watched?.terminal ?? '';
+    this.#post({ type: 'world', snapshot: this.#options.picture.snapshot(), time: this.#time(), start });
+    const { now } = this.#recordOf();
+    this.#events = this.#recordOf().events({ limit: MAX_EVENTS });
+    this.note({ now, eventCount: this.#events.at(-1)?.id ?? 0 }, []);
+  }
+
+  /** Something happened. */
+  note(delta: SnapshotDelta, events: readonly TraceEvent[]): void {
+    this.#events.push(...events);
+    if (this.#past) return;
+    this.#waiting.push(delta);
+    this.#send();
+  }
+
+  close(): void {
+    this.#question?.(false);
+    // A log that is followed would be read for nobody.
+    this.#terminal?.close();
+  }
+
+  receive(message: PageMessage): void {
+    switch (message.type) {
+      case 'call':
+        void this.#answer(message.id, message.call);
+        return;
+      case 'drawn':
+        this.#drawn = message.sequence;
+        this.#send();
+        return;
+      case 'time':
+        if (message.playing !== undefined) this.#look(message.playing ? null : (this.#moment ?? this.#recordOf().now));
+        return;
+      case 'terminal-open':
+      case 'terminal-resize':
+        this.#size = { columns: message.columns, rows: message.rows };
+        this.#open()?.resize(message.columns, message.rows);
+        return;
+      case 'terminal-input':
+        this.#input(message.data);
+        return;
+      case 'terminal-type':
+        this.#open()?.type(message.command);
+        return;
+      default:
+        // Notes of faults and the browser window belong to a simulation.
+        return;
+    }
+  }
+
+  async #answer(id: number, call: PageCall): Promise<void> {
+    try {
+      const result = await this.#call(call);
+      if (result) this.#post({ type: 'result', id, result });
+      else this.#post({ type: 'failed', id, message: 'A real swarm is watched: only a simulated one can do this.' });
+    } catch (error) {
+      this.#post({ type: 'failed', id, message: error instanceof Error ? error.message : String(error) });
+    }
+  }
+
+  /** Null: a real swarm cannot do this. */
+  async #call(call: PageCall): Promise<PageCallResult | null> {
+    switch (call.call) {
+      case 'snapshot':
+        return { call: 'snapshot', snapshot: this.#picture() };
+      case 'events':
+        return { call: 'events', events: this.#recordOf().events(call) };
+      case 'look':
+        return { call: 'look', at: this.#lookAt(call.target) };
+      case 'stop-at':
+        return call.conditions.length === 0 ? { call: 'stop-at' } : null;
+      case 'request': {
+        // A panel that shows an object as JSON: reading only, whatever was allowed.
+        const door = openDoor({ daemon: this.#options.daemon, confirm: null });
+        return { call: 'request', response: await door.request(call.request) };
+      }
+      default:
+        return null;
+    }
+  }
+
+  #lookAt(target: Extract<PageCall, { call: 'look' }>['target']): Micros {
+    const record = this.#recordOf();
+    const moment = this.#moment ?? record.now;
+    const events = record.events({ limit: Number.POSITIVE_INFINITY });
+    if (target === 'now') this.#look(null);
+    else if (target === 'back' || target === 'command')
+      this.#look(events.findLast(({ at }) => at < moment)?.at ?? record.from);
+    else if ('at' in target) this.#look(target.at);
+    else if ('event' in target) this.#look(record.event(target.event)?.at ?? moment);
+    else this.#look((record.event(target.before)?.at ?? moment) - 1);
+    return this.#moment ?? record.now;
+  }
+
+  #look(moment: Micros | null): void {
+    const record = this.#recordOf();
+    if (this.#waiting.length > 0) this.#tell(mergeDeltas(this.#waiting));
+    this.#waiting = [];
+    const before = this.#picture();
+    const isPast = moment !== null && moment < record.now;
+    this.#moment = isPast ? Math.max(moment, record.from) : null;
+    this.#past = this.#moment === null ? null : record.at(this.#moment);
+    this.#tell(diffSnapshots(before, this.#picture()));
+  }
+
+  /** What the page is to show. */
+  #picture(): Snapshot {
+    return this.#past ?? this.#options.picture.snapshot();
+  }
+
+  /** Sends what has changed for this page, if it has drawn what it has. */
+  #send(): void {
+    const mayWait = this.#waiting.length < MOST_WAITING;
+    if ((this.#drawn < this.#sequence && mayWait) || this.#waiting.length === 0) return;
+    const delta = this.#waiting.length === 1 ? this.#waiting[0]! : mergeDeltas(this.#waiting);
+    if (this.#events.length === 0 && isOnlyLater(delta) && delta.now - this.#lastSent < CLOCK_MS * 900) return;
+    this.#tell(delta);
+    this.#waiting = [];
+  }
+
+  #tell(delta: SnapshotDelta): void {
+    this.#sequence += 1;
+    this.#lastSent = delta.now;
+    const events = this.#events;
+    this.#events = [];
+    this.#post({ type: 'delta', sequence: this.#sequence, delta, events, time: this.#time() });
+  }
+
+  #time(): TimeState {
+    const newest = this.#recordOf().now;
+    const isLive = this.#moment === null;
+    return {
+      now: this.#moment ?? newest,
+      playing: isLive,
+      speed: 1,
+      rate: 1,
+      slowed: null,
+      skipping: null,
+      autoSlow: false,
+      pace: { elections: false, scheduling: false, packets: false, waiting: false },
+      newest: isLive ? null : newest,
+    };
+  }
+
+  // --- the terminal ---------------------------------------------------------------------------------------------------------
+
+  #open(): TerminalSession | null {
+    if (this.#terminal) return this.#terminal;
+    const { daemon, allowWrite, wall } = this.#options;
+    const write = (data: string) => this.#post({ type: 'terminal-output', host: this.#terminalName, data });
+    const confirm = (change: ApiRequest) =>
+      new Promise<boolean>((resolve) => {
+        write(`\r\nThis changes a real swarm: ${this.#wordsFor(change)}. Go on? [y/N] `);
+        this.#question = resolve;
+      });
+    const shell = watchShell(this.#terminalName, openDoor({ daemon, confirm: allowWrite ? confirm : null }), wall);
+    this.#terminal = new TerminalSession(shell, completers, write, this.#size.columns, this.#size.rows);
+    return this.#terminal;
+  }
+
+  /** `update service web`. */
+  #wordsFor({ method, path, body }: ApiRequest): string {
+    const [, kind = '', ref = ''] = path.split('/');
+    const { services, nodes } = this.#options.picture.snapshot();
+    const [known] = kind === 'services' ? services.filter(({ id }) => id === ref) : [];
+    const name = known?.name ?? nodes.find(({ id }) => id === ref)?.machine ?? ref;
+    const object = kind.slice(0, -1);
+    if (ref === 'create') return `create ${object} ${text(fieldsOf(body), 'Name')}`;
+    return `${method === 'DELETE' ? 'remove' : 'update'} ${object} ${name}`;
+  }
+
+  #input(data: string): void {
+    const question = this.#question;
+    if (!question) {
+      this.#open()?.input(data);
+      return;
+    }
+    this.#question = null;
+    const yes = /^y/i.test(data);
+    this.#post({ type: 'terminal-output', host: this.#terminalName, data: `${yes ? 'y' : 'n'}\r\n` });
+    question(yes);
+    // Ctrl-C at the question ends the command, too.
+    if (data === '\u0003') this.#terminal?.input(data);
+  }
+}

@@ -1,0 +1,44 @@
+/** The shell beside a watched swarm: docker and the text tools, with the watched daemon behind them and files of its own. */
+import { completeDocker, docker } from '../../cli/docker/docker.ts';
+import type { ApiClient, CancelSignal } from '../../protocol/api.ts';
+import type { NetworkClient } from '../../protocol/network-call.ts';
+import { createHostFiles, MemoryFiles } from '../../shell/memory-files.ts';
+import type { Completer, Program } from '../../shell/process.ts';
+import { Shell } from '../../shell/shell.ts';
+import type { Wall } from './follower.ts';
+
+const programs: ReadonlyMap<string, Program> = new Map([['docker', docker]]);
+
+/** What completes their arguments. */
+export const completers: ReadonlyMap<string, Completer> = new Map([['docker', completeDocker]]);
+
+/** `name`: the host whose prompt it shows. */
+export function watchShell(name: string, api: ApiClient, wall: Wall): Shell {
+  const clock = {
+    now: () => wall.now(),
+    sleep: (ms: number, signal?: CancelSignal) =>
+      new Promise<void>((resolve) => {
+        if (signal?.aborted) return resolve();
+        const forget = wall.later(done, ms);
+        function done(): void {
+          forget();
+          signal?.removeEventListener('abort', done);
+          resolve();
+        }
+        signal?.addEventListener('abort', done);
+      }),
+  };
+  const files = new MemoryFiles(createHostFiles(name, '127.0.0.1', wall.now()), () => wall.now());
+  return new Shell({ name, address: '127.0.0.1', api, clock, files, network: noNetwork }, programs);
+}
+
+/** Docker alone is here; nothing that runs beside it uses the network. */
+const noNetwork: NetworkClient = {
+  connect: () => refuse(),
+  lookUp: () => refuse(),
+  facts: () => refuse(),
+};
+
+function refuse(): never {
+  throw new Error('a watched swarm has no simulated network');
+}

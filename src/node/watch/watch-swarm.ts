@@ -1,0 +1,55 @@
+/** A watched swarm as one piece: the daemon, the picture that is kept of it, and the server of the page. */
+import type { Server } from 'node:http';
+import { createGate } from '../serve/gate.ts';
+import { createPageServer } from '../serve/page-server.ts';
+import type { WatchArguments } from './arguments.ts';
+import { connectDaemon } from './daemon.ts';
+import { Follower, type Wall } from './follower.ts';
+import { SwarmPicture } from './swarm-picture.ts';
+import { WatchSession } from './watch-session.ts';
+
+export interface WatchedSwarm {
+  picture: SwarmPicture;
+  session: WatchSession;
+  server: Server;
+  close(): void;
+}
+
+/** The wall's clock and its timers. */
+export const wall: Wall = {
+  now: () => Date.now(),
+  later(callback, ms) {
+    const timer = setTimeout(callback, ms);
+    return () => clearTimeout(timer);
+  },
+};
+
+/** Resolves when the page can be opened. The daemon need not answer yet: the page says so until it does. */
+export async function watchSwarm(
+  options: Omit<WatchArguments, 'port'> & { port: number },
+  dist: string,
+): Promise<WatchedSwarm> {
+  const daemon = connectDaemon(options.endpoint);
+  const picture = new SwarmPicture(wall.now());
+  const follower = new Follower(daemon, picture, wall);
+  await follower.start();
+  const session = new WatchSession({ picture, daemon, wall, allowWrite: options.allowWrite, title: options.address });
+  follower.onChange = () => session.changed();
+  const stopClock = session.run();
+  const server = createPageServer({ session, gate: createGate(options.token), dist });
+  await new Promise<void>((resolve, reject) => {
+    server.once('error', reject);
+    server.listen(options.port, options.host, resolve);
+  });
+  return {
+    picture,
+    session,
+    server,
+    close() {
+      follower.close();
+      stopClock();
+      server.close();
+      server.closeAllConnections();
+    },
+  };
+}

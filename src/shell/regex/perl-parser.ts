@@ -1,0 +1,343 @@
+/**
+ * Reads Perl's regular expressions as `grep -P` (PCRE) and jq (Oniguruma) take them.
+ * Simplified: no recursion, conditionals, callouts or Unicode properties beyond letters, digits, punctuation and blanks.
+ */
+import { ownValue } from '../../lib/go-template/own-value.ts';
+import { RegexSyntaxError } from './posix-parser.ts';
+import {
+  alternatives,
+  type CharacterSet,
+  characterClasses,
+  MAX_DEPTH,
+  MAX_REPEAT,
+  type RegexNode,
+  type RegexParse,
+  sequence,
+} from './syntax-tree.ts';
+
+export interface PerlOptions {
+  /** `.` matches line feeds (`s`). */
+  dotAll?: boolean;
+  /** Blanks and comments in the pattern count for nothing (`x`). */
+  extended?: boolean;
+  /** `^` and `$` match at every line: Perl's `m`, and always in Oniguruma's Ruby syntax. */
+  multiline?: boolean;
+}
+
+/** Parses a pattern. */
+export function parsePerl(pattern: string, options: PerlOptions = {}): RegexParse {
+  const reader = new PerlReader(pattern, options);
+  try {
+    const node = reader.whole();
+    if (reader.highestReference > reader.groups) throw new RegexSyntaxError('reference to non-existent subpattern');
+    return { ok: true, node, groups: reader.groups, names: reader.names };
+  } catch (error) {
+    if (!(error instanceof RegexSyntaxError)) throw error;
+    return { ok: false, error: { kind: 'regex', message: error.message } };
+  }
+}
+
+const escapeChars: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', f: '\f', a: '\x07', e: '\x1b' };
+
+const classes: Readonly<Record<string, [number, number][]>> = {
+  d: characterClasses.digit!,
+  w: characterClasses.word!,
+  s: characterClasses.space!,
+  h: characterClasses.blank!,
+  v: [[10, 13]],
+};
+
+const properties: Readonly<Record<string, [number, number][]>> = {
+  L: characterClasses.alpha!,
+  Ll: characterClasses.lower!,
+  Lu: characterClasses.upper!,
+  N: characterClasses.digit!,
+  Nd: characterClasses.digit!,
+  P: characterClasses.punct!,
+  Alpha: characterClasses.alpha!,
+  Digit: characterClasses.digit!,
+  Space: characterClasses.space!,
+};
+
+class PerlReader {
+  groups = 0;
+  highestReference = 0;
+  readonly names = new Map<string, number>();
+  readonly #chars: string[];
+  #options: PerlOptions;
+  #at = 0;
+  #depth = 0;
+
+  constructor(pattern: string, options: PerlOptions) {
+    this.#chars = [...pattern];
+    this.#options = options;
+  }
+
+  whole(): RegexNode {
+    const node = this.#alternatives();
+    if (this.#at < this.#chars.length) throw new RegexSyntaxError('unmatched closing parenthesis');
+    return node;
+  }
+
+  #rest(length: number): string {
+    return this.#chars.slice(this.#at, this.#at + length).join('');
+  }
+
+  #take(text: string): boolean {
+    if (this.#rest(text.length) !== text) return false;
+    this.#at += text.length;
+    return true;
+  }
+
+  #alternatives(): RegexNode {
+    if (++this.#depth > MAX_DEPTH) throw new RegexSyntaxError('parentheses are too deeply nested');
+    const outer = this.#options;
+    const nodes = [this.#sequence()];
+    while (this.#take('|')) nodes.push(this.#sequence());
+    this.#options = outer;
+    this.#depth--;
+    return alternatives(nodes);
+  }
+
+  #sequence(): RegexNode {
+    const nodes: RegexNode[] = [];
+    for (;;) {
+      if (this.#options.extended) this.#skipBlanks();
+      const char = this.#chars[this.#at];
+      if (char === undefined || char === '|' || char === ')') return sequence(nodes);
+      const atom = this.#atom();
+      if (atom) nodes.push(this.#repeated(atom));
+    }
+  }
+
+  #skipBlanks(): void {
+    for (;;) {
+      const char = this.#chars[this.#at];
+      if (char === '#') while (this.#at < this.#chars.length && this.#chars[this.#at] !== '\n') this.#at++;
+      else if (char !== undefined && /\s/.test(char)) this.#at++;
+      else return;
+    }
+  }
+
+  #repeated(atom: RegexNode): RegexNode {
+    if (this.#options.extended) this.#skipBlanks();
+    const found = /^(?:([*+?])|\{(\d*)(,?)(\d*)\})([+?]?)/.exec(this.#rest(24));
+    if (!found || (!found[1] && !found[2] && !(found[3] && found[4]))) return atom;
+    this.#at += found[0].length;
+    const [, sign, low = '', comma, high = '', mode] = found;
+    const min = sign ? Number(sign === '+') : Number(low || '0');
+    const most = sign
+      ? sign === '?'
+        ? 1
+        : Number.POSITIVE_INFINITY
+      : high !== ''
+        ? Number(high)
+        : comma
+          ? Number.POSITIVE_INFINITY
+          : min;
+    if (min > MAX_REPEAT || (most !== Number.POSITIVE_INFINITY && most > MAX_REPEAT))
+      throw new RegexSyntaxError('number too big in {} quantifier');
+    if (most < min) throw new RegexSyntaxError('numbers out of order in {} quantifier');
+    const node: RegexNode = { type: 'repeat', node: atom, min, max: most, lazy: mode === '?' };
+    return mode === '+' ? { type: 'atomic', node } : node;
+  }
+
+  /** Null for what matches nothing at all: `(?i)`, comments. */
+  #atom(): RegexNode | null {
+    const char = this.#chars[this.#at++]!;
+    switch (char) {
+      case '(':
+        return this.#group();
+      case '[':
+        return { type: 'set', set: this.#bracket() };
+      case '.':
+        return { type: 'any', newline: this.#options.dotAll ?? false };
+      case '^':
+        return { type: 'assertion', kind: this.#options.multiline ? 'line-start' : 'text-start' };
+      case '$':
+        return { type: 'assertion', kind: this.#options.multiline ? 'line-end' : 'last-line-end' };
+      case '\\':
+        return this.#escaped();
+      case '*':
+      case '+':
+      case '?':
+        throw new RegexSyntaxError('quantifier does not follow a repeatable item');
+      default:
+        return { type: 'char', code: char.codePointAt(0)! };
+    }
+  }
+
+  #group(): RegexNode | null {
+    const look = /^\?(<?)([=!])/.exec(this.#rest(3));
+    if (look) {
+      this.#at += look[0].length;
+      return { type: 'look', node: this.#closed(), behind: look[1] === '<', negative: look[2] === '!' };
+    }
+    if (this.#take('?:')) return this.#closed();
+    if (this.#take('?>')) return { type: 'atomic', node: this.#closed() };
+    if (this.#take('?#')) {
+      while (this.#at < this.#chars.length && this.#chars[this.#at] !== ')') this.#at++;
+      this.#at++;
+      return null;
+    }
+    const named = /^\?P?(?:<(\w+)>|'(\w+)')/.exec(this.#rest(60));
+    if (named) {
+      this.#at += named[0].length;
+      this.names.set(named[1] ?? named[2]!, this.groups + 1);
+    } else if (this.#rest(1) === '?') return this.#inlineOptions();
+    const index = ++this.groups;
+    return { type: 'group', node: this.#closed(), index };
+  }
+
+  /** `(?x)` to the end of the group, `(?s:...)`. Simplified: `i` within a pattern holds for nothing; the tools' own options do it. */
+  #inlineOptions(): RegexNode | null {
+    const found = /^\?([a-z]*)(?:-([a-z]*))?([:)])/.exec(this.#rest(20));
+    if (!found) throw new RegexSyntaxError('unrecognized character after (? or (?-');
+    this.#at += found[0].length;
+    const outer = this.#options;
+    const [on = '', off = ''] = [found[1], found[2]];
+    const next: PerlOptions = { ...outer };
+    if (on.includes('s')) next.dotAll = true;
+    if (on.includes('x')) next.extended = true;
+    if (on.includes('m')) next.multiline = true;
+    if (off.includes('s')) next.dotAll = false;
+    if (off.includes('m')) next.multiline = false;
+    this.#options = next;
+    if (found[3] === ')') return null;
+    const node = this.#closed();
+    this.#options = outer;
+    return node;
+  }
+
+  #closed(): RegexNode {
+    const node = this.#alternatives();
+    if (!this.#take(')')) throw new RegexSyntaxError('missing closing parenthesis');
+    return node;
+  }
+
+  #escaped(): RegexNode | null {
+    const char = this.#chars[this.#at++];
+    if (char === undefined) throw new RegexSyntaxError('\\ at end of pattern');
+    if (/[1-9]/.test(char)) {
+      const digits = /^\d*/.exec(this.#rest(2))![0];
+      this.#at += digits.length;
+      this.highestReference = Math.max(this.highestReference, Number(char + digits));
+      return { type: 'back-reference', index: Number(char + digits) };
+    }
+    if (char === 'k') {
+      const name = /^(?:<(\w+)>|'(\w+)'|\{(\w+)\})/.exec(this.#rest(60));
+      const index = name && this.names.get(name[1] ?? name[2] ?? name[3]!);
+      if (!name || index === undefined || index === null)
+        throw new RegexSyntaxError('reference to non-existent subpattern');
+      this.#at += name[0].length;
+      return { type: 'back-reference', index };
+    }
+    if (char === 'Q') {
+      const rest = this.#chars.slice(this.#at).join('');
+      const text = rest.split('\\E')[0]!;
+      this.#at += [...text].length + (rest.includes('\\E') ? 2 : 0);
+      return sequence([...text].map((each): RegexNode => ({ type: 'char', code: each.codePointAt(0)! })));
+    }
+    if (char === 'K') return { type: 'restart' };
+    if (char === 'G') throw new RegexSyntaxError('\\G is not modelled here');
+    if (char === 'R') return { type: 'set', set: { ranges: [[10, 13]], negated: false } };
+    if (char === 'N') return { type: 'any', newline: false };
+    const kind = (
+      { b: 'word-boundary', B: 'no-word-boundary', A: 'text-start', z: 'text-end', Z: 'last-line-end' } as const
+    )[char];
+    if (kind) return { type: 'assertion', kind };
+    const set = this.#classEscape(char);
+    if (set) return { type: 'set', set };
+    return { type: 'char', code: this.#codeEscape(char) };
+  }
+
+  #classEscape(char: string): CharacterSet | null {
+    const lower = char.toLowerCase();
+    if (lower === 'p') {
+      const found = /^(?:\{(\^?)(\w+)\}|(\w))/.exec(this.#rest(20));
+      const ranges = found && ownValue(properties, found[2] ?? found[3]!);
+      if (!found || !ranges) throw new RegexSyntaxError('unknown property name after \\P or \\p');
+      this.#at += found[0].length;
+      return { ranges, negated: (char === 'P') !== (found[1] === '^') };
+    }
+    const ranges = Object.hasOwn(classes, lower) ? classes[lower] : undefined;
+    return ranges ? { ranges, negated: char !== lower } : null;
+  }
+
+  #codeEscape(char: string): number {
+    if (Object.hasOwn(escapeChars, char)) return escapeChars[char]!.charCodeAt(0);
+    const hex =
+      char === 'x'
+        ? /^(?:\{([0-9A-Fa-f]{1,6})\}|([0-9A-Fa-f]{0,2}))/.exec(this.#rest(8))
+        : char === 'u'
+          ? /^([0-9A-Fa-f]{4})/.exec(this.#rest(4))
+          : null;
+    if (hex) {
+      this.#at += hex[0].length;
+      return Math.min(0x10ffff, Number.parseInt(hex[1] ?? (hex[2] || '0'), 16));
+    }
+    if (char === '0') {
+      const octal = /^[0-7]{0,2}/.exec(this.#rest(2))![0];
+      this.#at += octal.length;
+      return Number.parseInt(`0${octal}`, 8);
+    }
+    return char.codePointAt(0)!;
+  }
+
+  #bracket(): CharacterSet {
+    const negated = this.#take('^');
+    const ranges: [number, number][] = [];
+    for (let first = true; ; first = false) {
+      const char = this.#chars[this.#at];
+      if (char === undefined) throw new RegexSyntaxError('missing terminating ] for character class');
+      this.#at++;
+      if (char === ']' && !first) return { ranges, negated };
+      const posix = char === '[' ? /^:(\^?)([a-z]+):\]/.exec(this.#rest(14)) : null;
+      if (posix) {
+        const found = characterClasses[posix[2]!];
+        if (!found) throw new RegexSyntaxError('unknown POSIX class name');
+        this.#at += posix[0].length;
+        ranges.push(...(posix[1] ? complement(found) : found));
+        continue;
+      }
+      if (char === '\\') {
+        const set = this.#classEscape(this.#chars[this.#at] ?? '');
+        if (set) {
+          // `\p{..}` has read on from the letter, the others stand for themselves.
+          if (!/p/i.test(this.#chars[this.#at] ?? '')) this.#at++;
+          ranges.push(...(set.negated ? complement(set.ranges) : set.ranges));
+          continue;
+        }
+      }
+      const low = this.#memberCode(char);
+      if (
+        this.#chars[this.#at] === '-' &&
+        this.#chars[this.#at + 1] !== ']' &&
+        this.#chars[this.#at + 1] !== undefined
+      ) {
+        this.#at++;
+        const high = this.#memberCode(this.#chars[this.#at++]!);
+        if (high < low) throw new RegexSyntaxError('range out of order in character class');
+        ranges.push([low, high]);
+      } else ranges.push([low, low]);
+    }
+  }
+
+  #memberCode(char: string): number {
+    if (char !== '\\') return char.codePointAt(0)!;
+    const escaped = this.#chars[this.#at++];
+    if (escaped === undefined) throw new RegexSyntaxError('\\ at end of pattern');
+    return escaped === 'b' ? 8 : this.#codeEscape(escaped);
+  }
+}
+
+function complement(ranges: readonly [number, number][]): [number, number][] {
+  const result: [number, number][] = [];
+  let next = 0;
+  for (const [from, to] of [...ranges].sort((a, b) => a[0] - b[0])) {
+    if (from > next) result.push([next, from - 1]);
+    next = Math.max(next, to + 1);
+  }
+  if (next <= 0x10ffff) result.push([next, 0x10ffff]);
+  return result;
+}

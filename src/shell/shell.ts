@@ -1,0 +1,156 @@
+/**
+ * The shell of one host: keeps its variables, directory and history, and runs command lines in virtual time.
+ * Source of its behaviour: bash(1). The host is a boot2docker-like machine with the user `docker`.
+ */
+import type { CancelSignal } from '../protocol/api.ts';
+import { builtins } from './builtins/registry.ts';
+import { DeviceFiles } from './device-files.ts';
+import { Interpreter } from './interpreter.ts';
+import { type Descriptor, type Io, withDescriptor } from './io.ts';
+import { JobTable } from './jobs.ts';
+import type { HostContext, InputStream, OutputStream, Program } from './process.ts';
+import { ShellState } from './shell-state.ts';
+import { signalNumbers } from './signals.ts';
+import { nowhere, TextInput } from './streams.ts';
+import { tools } from './tools/tool-names.ts';
+import { runExitTrap, signalShell } from './traps.ts';
+
+/** Where a command line reads and writes. */
+export interface ShellIo {
+  stdin: InputStream;
+  stdout: OutputStream;
+  stderr: OutputStream;
+  /** Ctrl-C. */
+  signal: CancelSignal;
+}
+
+export const HOME = '/home/docker';
+
+export class Shell {
+  readonly host: HostContext;
+  readonly state: ShellState;
+  readonly jobs = new JobTable();
+  /** The last command line ended with `exit`. */
+  hasExited = false;
+  readonly #interpreter: Interpreter;
+  readonly #programs: ReadonlyMap<string, Program>;
+  /** What `exec` has made of the first three streams. */
+  readonly #lasting = new Map<number, Descriptor>();
+
+  /** `programs` come on top of the shell's own tools: `docker`. `like`: a shell of which this one begins as a copy. */
+  constructor(host: HostContext, programs: ReadonlyMap<string, Program>, like?: Shell) {
+    this.host = host;
+    this.#programs = new Map([...tools, ...programs]);
+    this.state = like ? like.state.fork() : new ShellState(HOME);
+    host.files.makeDirectory(HOME);
+    const environment: [string, string][] = [
+      ['HOME', HOME],
+      ['HOSTNAME', host.name],
+      ['LANG', 'C.UTF-8'],
+      ['LOGNAME', 'docker'],
+      ['PATH', '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'],
+      ['PWD', HOME],
+      ['SHELL', '/bin/bash'],
+      ['TERM', 'xterm-256color'],
+      ['USER', 'docker'],
+    ];
+    if (!like) for (const [name, value] of environment) this.state.set(name, value, true);
+    const devices = new DeviceFiles(host.files);
+    this.#interpreter = new Interpreter(
+      {
+        host: { ...host, files: devices },
+        devices,
+        programs: this.#programs,
+        builtins,
+        jobs: this.jobs,
+        shells: new Map(),
+        pace: { steps: 0, resting: null, rest: () => host.clock.sleep(1), forks: 0, isFull: false },
+      },
+      this.state,
+    );
+  }
+
+  /** Runs a command line (or several lines) to its end; the result is its exit status. */
+  async execute(commandLine: string, io: ShellIo): Promise<number> {
+    const terminal = io.stdout.terminal;
+    if (terminal) {
+      this.state.set('COLUMNS', String(terminal.columns));
+      this.state.set('LINES', String(terminal.rows));
+    }
+    const shell = this.#interpreter;
+    shell.unwinding = null;
+    shell.isMain = this.jobs.isInteractive;
+    const own: Io = { ...io, others: this.state.descriptors, changed: new Map() };
+    this.#applyLasting(own);
+    const status = await shell.runSource(commandLine, own);
+    this.#keepLasting(own);
+    if (shell.isExiting) await runExitTrap(shell, own);
+    // A host's own terminal does not close: its session simply goes on. One over ssh ends.
+    this.hasExited = shell.isExiting;
+    shell.unwinding = null;
+    return status;
+  }
+
+  /** Does what runs hear of Ctrl-C and end by itself? */
+  get isInterruptCaught(): boolean {
+    return !this.state.traps.has('INT') && (this.jobs.foreground?.catchesInterrupt ?? false);
+  }
+
+  /** Ctrl-C. True if the line that runs is not to be ended: the shell has a trap for it or ignores it, or what runs ends by itself. */
+  interrupt(): boolean {
+    const command = this.state.traps.get('INT');
+    const { foreground } = this.jobs;
+    if (command === undefined) {
+      if (this.isInterruptCaught) foreground!.source.abort();
+      return this.isInterruptCaught;
+    }
+    if (command !== '') signalShell(this.#interpreter, signalNumbers.INT!);
+    if (foreground && command !== '') this.jobs.kill(foreground, signalNumbers.INT!);
+    return true;
+  }
+
+  /** Ctrl-Z; false if nothing runs that could be stopped. */
+  suspend(): boolean {
+    const { foreground } = this.jobs;
+    if (foreground) this.jobs.stop(foreground);
+    return foreground !== null;
+  }
+
+  /** What `exec >file` on an earlier line has changed. */
+  #applyLasting(io: Io): void {
+    for (const [number, descriptor] of this.#lasting)
+      Object.assign(io, withDescriptor(io, number, descriptor, { input: new TextInput(''), output: nowhere }));
+  }
+
+  #keepLasting(io: Io): void {
+    this.state.descriptors = new Map(io.others);
+    // A terminal's own streams are taken anew for every line.
+    for (const [number, descriptor] of io.changed ?? []) if (number < 3) this.#lasting.set(number, descriptor);
+    for (const [number, { input, output }] of this.#lasting)
+      if (input?.isTerminal || output?.terminal) this.#lasting.delete(number);
+  }
+
+  /** The environment that programs get. */
+  get env(): ReadonlyMap<string, string> {
+    return this.state.environment();
+  }
+
+  get cwd(): string {
+    return this.state.cwd;
+  }
+
+  get history(): string[] {
+    return this.state.history;
+  }
+
+  /** Names that can be run, for completion. */
+  commandNames(): string[] {
+    return [...new Set([...builtins.keys(), ...this.#programs.keys(), ...this.state.functions.keys()])].sort();
+  }
+
+  /** The directory as the prompt shows it. */
+  get promptDirectory(): string {
+    const { cwd } = this.state;
+    return cwd === HOME || cwd.startsWith(`${HOME}/`) ? `~${cwd.slice(HOME.length)}` : cwd;
+  }
+}

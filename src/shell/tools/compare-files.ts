@@ -1,0 +1,353 @@
+/** Tools that hold two files against one another: `diff`, `cmp`, `comm`, `join`. Source: their GNU manuals. */
+
+import { splitLines } from '../line-reader.ts';
+import { parseOptions } from '../options.ts';
+import { resolvePath } from '../paths.ts';
+import type { Process, Program } from '../process.ts';
+import { fail, openInputs } from './tool-input.ts';
+
+/** The text of an operand; null after a complaint. */
+async function textOf(process: Process, tool: string, name: string, prefix = ''): Promise<string | null> {
+  const [input] = openInputs(process, [name], (each, reason) => {
+    process.stderr.write(`${tool}: ${prefix}${each}: ${reason}\n`);
+  });
+  return input ? input.text() : null;
+}
+
+/** A stretch of lines that differs: `from` to `to` of the one, and of the other; ends excluded. */
+interface Change {
+  from: number;
+  to: number;
+  otherFrom: number;
+  otherTo: number;
+}
+
+/** Beyond this many cells the lines in between are all said to have changed. */
+const MAX_CELLS = 4_000_000;
+
+/** What turns one list into the other: from their longest common part. */
+function changesBetween(a: readonly string[], b: readonly string[]): Change[] {
+  let start = 0;
+  while (start < a.length && start < b.length && a[start] === b[start]) start++;
+  let end = 0;
+  while (end < a.length - start && end < b.length - start && a[a.length - 1 - end] === b[b.length - 1 - end]) end++;
+  const rows = a.length - start - end;
+  const columns = b.length - start - end;
+  if (rows * columns > MAX_CELLS)
+    return [{ from: start, to: start + rows, otherFrom: start, otherTo: start + columns }];
+  const lengths = Array.from({ length: rows + 1 }, () => new Uint32Array(columns + 1));
+  for (let i = rows - 1; i >= 0; i--)
+    for (let j = columns - 1; j >= 0; j--)
+      lengths[i]![j] =
+        a[start + i] === b[start + j]
+          ? lengths[i + 1]![j + 1]! + 1
+          : Math.max(lengths[i + 1]![j]!, lengths[i]![j + 1]!);
+  const changes: Change[] = [];
+  let i = 0;
+  let j = 0;
+  while (i < rows || j < columns) {
+    if (i < rows && j < columns && a[start + i] === b[start + j]) {
+      i++;
+      j++;
+      continue;
+    }
+    const change: Change = { from: start + i, to: 0, otherFrom: start + j, otherTo: 0 };
+    while ((i < rows || j < columns) && !(i < rows && j < columns && a[start + i] === b[start + j])) {
+      if (j >= columns || (i < rows && lengths[i + 1]![j]! >= lengths[i]![j + 1]!)) i++;
+      else j++;
+    }
+    changes.push({ ...change, to: start + i, otherTo: start + j });
+  }
+  return changes;
+}
+
+export const diff: Program = async (process) => {
+  const parsed = parseOptions('diff', process.args, {
+    short: 'qsuU:iwbBrNay',
+    long: {
+      brief: 'q',
+      'report-identical-files': 's',
+      unified: 'u',
+      'ignore-case': 'i',
+      'ignore-all-space': 'w',
+      'ignore-space-change': 'b',
+      'ignore-blank-lines': 'B',
+      recursive: 'r',
+      'new-file': 'N',
+    },
+  });
+  if (!parsed.ok) return fail(process, 'diff', parsed.error.message, 2);
+  const { options } = parsed;
+  const [left, right] = options.operands;
+  if (left === undefined || right === undefined)
+    return fail(
+      process,
+      'diff',
+      `missing operand after '${left ?? 'diff'}'\ndiff: Try 'diff --help' for more information.`,
+      2,
+    );
+  const plain = (line: string): string => {
+    const spaced = options.has('w')
+      ? line.replace(/\s+/g, '')
+      : options.has('b')
+        ? line.replace(/\s+/g, ' ').trimEnd()
+        : line;
+    return options.has('i') ? spaced.toLowerCase() : spaced;
+  };
+  const context = options.value('U') !== null ? Number(options.value('U')) : options.has('u') ? 3 : null;
+  const shown = ['q', 's', 'u', 'i', 'w', 'b', 'B', 'r', 'N'].filter((letter) => options.has(letter)).join('');
+  const run: DiffRun = {
+    process,
+    plain,
+    context,
+    brief: options.has('q'),
+    same: options.has('s'),
+    blankLines: !options.has('B'),
+    heading: shown === '' ? 'diff' : `diff -${shown}`,
+  };
+  return comparePaths(run, left, right, options.has('r'), false);
+};
+
+interface DiffRun {
+  process: Process;
+  plain: (line: string) => string;
+  context: number | null;
+  brief: boolean;
+  same: boolean;
+  blankLines: boolean;
+  heading: string;
+}
+
+async function comparePaths(
+  run: DiffRun,
+  left: string,
+  right: string,
+  recursive: boolean,
+  isInside: boolean,
+): Promise<number> {
+  const { process } = run;
+  const { files } = process.host;
+  const [a, b] = [resolvePath(process.cwd, left), resolvePath(process.cwd, right)];
+  if (!files.isDirectory(a) || !files.isDirectory(b)) return compareFiles(run, left, right, isInside);
+  const names = [...new Set([...(files.list(a) ?? []), ...(files.list(b) ?? [])])].sort();
+  let status = 0;
+  for (const name of names) {
+    const inA = files.isDirectory(`${a}/${name}`) || files.read(`${a}/${name}`) !== null;
+    const inB = files.isDirectory(`${b}/${name}`) || files.read(`${b}/${name}`) !== null;
+    if (!inA || !inB) {
+      process.stdout.write(`Only in ${inA ? left : right}: ${name}\n`);
+      status = Math.max(status, 1);
+    } else if (files.isDirectory(`${a}/${name}`) && !recursive)
+      process.stdout.write(`Common subdirectories: ${left}/${name} and ${right}/${name}\n`);
+    else status = Math.max(status, await comparePaths(run, `${left}/${name}`, `${right}/${name}`, recursive, true));
+  }
+  return status;
+}
+
+async function compareFiles(run: DiffRun, left: string, right: string, isInside: boolean): Promise<number> {
+  const { process, plain } = run;
+  const texts = [await textOf(process, 'diff', left), await textOf(process, 'diff', right)];
+  const [first, second] = texts;
+  if (first === null || first === undefined || second === null || second === undefined) return 2;
+  const lines = [splitLines(first), splitLines(second)] as const;
+  // A missing newline at the end is a difference, too.
+  const keys = lines.map((list, side) =>
+    list.map((line, index) => plain(line) + (index === list.length - 1 && !texts[side]!.endsWith('\n') ? '\0' : '')),
+  );
+  let changes = changesBetween(keys[0]!, keys[1]!);
+  if (!run.blankLines)
+    changes = changes.filter(({ from, to, otherFrom, otherTo }) =>
+      [...lines[0].slice(from, to), ...lines[1].slice(otherFrom, otherTo)].some((line) => line !== ''),
+    );
+  if (changes.length === 0) {
+    if (run.same) process.stdout.write(`Files ${left} and ${right} are identical\n`);
+    return 0;
+  }
+  if (run.brief) process.stdout.write(`Files ${left} and ${right} differ\n`);
+  else {
+    if (isInside) process.stdout.write(`${run.heading} ${left} ${right}\n`);
+    const ends = texts.map((text) => text!.endsWith('\n'));
+    const print = (sign: string, side: 0 | 1, index: number): string =>
+      `${sign}${lines[side][index]}\n${index === lines[side].length - 1 && !ends[side] ? '\\ No newline at end of file\n' : ''}`;
+    process.stdout.write(
+      run.context === null ? normal(changes, print) : unified(changes, lines, run.context, print, left, right),
+    );
+  }
+  return 1;
+}
+
+type Print = (sign: string, side: 0 | 1, index: number) => string;
+
+function normal(changes: readonly Change[], print: Print): string {
+  const range = (from: number, to: number): string =>
+    to - from <= 1 ? String(from === to ? from : from + 1) : `${from + 1},${to}`;
+  return changes
+    .map(({ from, to, otherFrom, otherTo }) => {
+      const kind = from === to ? 'a' : otherFrom === otherTo ? 'd' : 'c';
+      const removed = Array.from({ length: to - from }, (_, i) => print('< ', 0, from + i));
+      const added = Array.from({ length: otherTo - otherFrom }, (_, i) => print('> ', 1, otherFrom + i));
+      return `${range(from, to)}${kind}${range(otherFrom, otherTo)}\n${removed.join('')}${kind === 'c' ? '---\n' : ''}${added.join('')}`;
+    })
+    .join('');
+}
+
+/** Changes near each other share a hunk. Simplified: the headings carry no times. */
+function unified(
+  changes: readonly Change[],
+  lines: readonly [string[], string[]],
+  context: number,
+  print: Print,
+  left: string,
+  right: string,
+): string {
+  const hunks: Change[][] = [];
+  for (const change of changes) {
+    const last = hunks.at(-1);
+    if (last && change.from - last.at(-1)!.to <= context * 2) last.push(change);
+    else hunks.push([change]);
+  }
+  const range = (from: number, length: number): string =>
+    length === 1 ? String(from + 1) : `${length === 0 ? from : from + 1},${length}`;
+  const body = hunks.map((hunk) => {
+    const start = Math.max(0, hunk[0]!.from - context);
+    const otherStart = hunk[0]!.otherFrom - (hunk[0]!.from - start);
+    const end = Math.min(lines[0].length, hunk.at(-1)!.to + context);
+    const otherEnd = hunk.at(-1)!.otherTo + (end - hunk.at(-1)!.to);
+    let text = `@@ -${range(start, end - start)} +${range(otherStart, otherEnd - otherStart)} @@\n`;
+    let at = start;
+    for (const { from, to, otherFrom, otherTo } of hunk) {
+      for (; at < from; at++) text += print(' ', 0, at);
+      for (; at < to; at++) text += print('-', 0, at);
+      for (let other = otherFrom; other < otherTo; other++) text += print('+', 1, other);
+    }
+    for (; at < end; at++) text += print(' ', 0, at);
+    return text;
+  });
+  return `--- ${left}\n+++ ${right}\n${body.join('')}`;
+}
+
+export const cmp: Program = async (process) => {
+  const names = process.args.filter((argument) => !argument.startsWith('-'));
+  const [left = '-', right = '-'] = names;
+  const [a, b] = [await textOf(process, 'cmp', left), await textOf(process, 'cmp', right)];
+  if (a === null || b === null) return 2;
+  if (a === b) return 0;
+  let at = 0;
+  while (at < a.length && at < b.length && a[at] === b[at]) at++;
+  if (process.args.includes('-s')) return 1;
+  if (at === a.length || at === b.length) {
+    process.stderr.write(
+      `cmp: EOF on ${at === a.length ? left : right} after byte ${at}, line ${a.slice(0, at).split('\n').length - 1}\n`,
+    );
+    return 1;
+  }
+  process.stdout.write(`${left} ${right} differ: byte ${at + 1}, line ${a.slice(0, at).split('\n').length}\n`);
+  return 1;
+};
+
+function lacksOperand(process: Process, tool: string, first: string | undefined): number {
+  const after = first === undefined ? '' : ` after ‘${first}’`;
+  return fail(process, tool, `missing operand${after}\nTry '${tool} --help' for more information.`);
+}
+
+/** The texts of two operands; null after a complaint about the first that is missing. */
+async function bothTexts(
+  process: Process,
+  tool: string,
+  left: string,
+  right: string,
+): Promise<[string, string] | null> {
+  const first = await textOf(process, tool, left);
+  const second = first === null ? null : await textOf(process, tool, right);
+  return first === null || second === null ? null : [first, second];
+}
+
+export const comm: Program = async (process) => {
+  const parsed = parseOptions('comm', process.args, {
+    short: '123o:t',
+    long: { 'output-delimiter': 'o', total: 't' },
+  });
+  if (!parsed.ok) return fail(process, 'comm', parsed.error.message);
+  const { options } = parsed;
+  const [left, right] = options.operands;
+  if (left === undefined || right === undefined) return lacksOperand(process, 'comm', left);
+  const texts = await bothTexts(process, 'comm', left, right);
+  if (!texts) return 1;
+  const [a, b] = [splitLines(texts[0]), splitLines(texts[1])];
+  const tabs = (column: number): string =>
+    (options.value('o') ?? '\t').repeat([1, 2].filter((each) => each < column && !options.has(String(each))).length);
+  const pieces: string[] = [];
+  const totals = [0, 0, 0];
+  const print = (column: number, line: string): void => {
+    totals[column - 1]!++;
+    if (!options.has(String(column))) pieces.push(`${tabs(column)}${line}\n`);
+  };
+  for (let i = 0, j = 0; i < a.length || j < b.length; ) {
+    if (j >= b.length || (i < a.length && a[i]! < b[j]!)) print(1, a[i++]!);
+    else if (i >= a.length || b[j]! < a[i]!) print(2, b[j++]!);
+    else {
+      print(3, a[i++]!);
+      j++;
+    }
+  }
+  const isMixed = totals[0]! + totals[1]! > 0;
+  const unsorted = [a, b].findIndex((lines) => lines.some((line, index) => index > 0 && lines[index - 1]! > line));
+  if (options.has('t')) pieces.push(`${[...totals, 'total'].join(options.value('o') ?? '\t')}\n`);
+  process.stdout.write(pieces.join(''));
+  if (!isMixed || unsorted < 0) return 0;
+  return fail(process, 'comm', `file ${unsorted + 1} is not in sorted order\ncomm: input is not in sorted order`);
+};
+
+export const join: Program = async (process) => {
+  const parsed = parseOptions('join', process.args, { short: 't:1:2:j:a:v:e:io:', long: { 'ignore-case': 'i' } });
+  if (!parsed.ok) return fail(process, 'join', parsed.error.message);
+  const { options } = parsed;
+  const [left, right] = options.operands;
+  if (left === undefined || right === undefined) return lacksOperand(process, 'join', left);
+  const texts = await bothTexts(process, 'join', left, right);
+  if (!texts) return 1;
+  const separator = options.value('t');
+  const split = (line: string): string[] => (separator === null ? line.trim().split(/\s+/) : line.split(separator));
+  const fields = [
+    Number(options.value('1') ?? options.value('j') ?? 1) - 1,
+    Number(options.value('2') ?? options.value('j') ?? 1) - 1,
+  ] as const;
+  const rows = texts.map((text) => splitLines(text).map(split));
+  const glue = separator ?? ' ';
+  const rest = (row: string[], field: number): string[] => row.filter((_, index) => index !== field);
+  const key = (row: string[], side: 0 | 1): string => {
+    const text = row[fields[side]] ?? '';
+    return options.has('i') ? text.toLowerCase() : text;
+  };
+  const order = options.value('o')?.split(/[\s,]+/) ?? null;
+  const filler = options.value('e') ?? '';
+  const pieces: string[] = [];
+  /** One line of the result; a side may have nothing to it. */
+  const add = (a: string[] | null, b: string[] | null): void => {
+    const shared = a ? (a[fields[0]] ?? '') : (b![fields[1]] ?? '');
+    const picked = (place: string): string => {
+      const [side, field] = place.split('.');
+      return (field === undefined ? shared : (side === '1' ? a : b)?.[Number(field) - 1]) || filler;
+    };
+    const cells = order?.map(picked) ?? [shared, ...(a ? rest(a, fields[0]) : []), ...(b ? rest(b, fields[1]) : [])];
+    pieces.push(`${cells.join(glue)}\n`);
+  };
+  const alone = (side: 0 | 1, row: string[]): void => {
+    const wanted = [...options.values('a'), ...options.values('v')].includes(String(side + 1));
+    if (wanted) add(side === 0 ? row : null, side === 1 ? row : null);
+  };
+  const matched = new Set<string[]>();
+  const byKey = new Map<string, string[][]>();
+  for (const row of rows[1]!) byKey.set(key(row, 1), [...(byKey.get(key(row, 1)) ?? []), row]);
+  for (const row of rows[0]!) {
+    const partners = byKey.get(key(row, 0)) ?? [];
+    for (const partner of partners) {
+      matched.add(partner);
+      if (options.value('v') === null) add(row, partner);
+    }
+    if (partners.length === 0) alone(0, row);
+  }
+  for (const row of rows[1]!) if (!matched.has(row)) alone(1, row);
+  process.stdout.write(pieces.join(''));
+  return 0;
+};

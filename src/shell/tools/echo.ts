@@ -1,0 +1,19 @@
+/** `echo`. */
+import type { Program } from '../process.ts';
+import { unescapeText } from './printf.ts';
+
+export const echo: Program = async (process) => {
+  const args = [...process.args];
+  let newline = true;
+  let escapes = false;
+  while (/^-[neE]+$/.test(args[0] ?? '')) {
+    for (const letter of args.shift()!.slice(1)) {
+      if (letter === 'n') newline = false;
+      else escapes = letter === 'e';
+    }
+  }
+  const text = args.join(' ');
+  const { text: shown, ended } = escapes ? unescapeText(text, 'echo') : { text, ended: false };
+  process.stdout.write(shown + (newline && !ended ? '\n' : ''));
+  return 0;
+};

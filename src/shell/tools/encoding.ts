@@ -1,0 +1,158 @@
+/** `base64`, and of `openssl` what people use beside it: `rand`, `base64`, `dgst`, `version`. */
+import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
+import { sha256 } from '../../lib/sha256.ts';
+import { bytesOf, textOf } from '../bytes.ts';
+import { parseOptions } from '../options.ts';
+import type { HostContext, Process, Program } from '../process.ts';
+import { md5, sha1, sha512 } from './checksums.ts';
+import { fail, openInputs } from './tool-input.ts';
+
+export const base64: Program = async (process) => {
+  const parsed = parseOptions('base64', process.args, {
+    short: 'diw:',
+    long: { decode: 'd', wrap: 'w', 'ignore-garbage': 'i' },
+  });
+  if (!parsed.ok) return fail(process, 'base64', parsed.error.message);
+  const { options } = parsed;
+  if (options.operands.length > 1)
+    return fail(process, 'base64', `extra operand ‘${options.operands[1]}’\nTry 'base64 --help' for more information.`);
+  const width = Number(options.value('w') ?? 76);
+  if (!Number.isInteger(width) || width < 0)
+    return fail(process, 'base64', `invalid wrap size: ‘${options.value('w')}’`);
+  let status = 0;
+  const inputs = openInputs(process, options.operands, (name, reason) => {
+    status = fail(process, 'base64', `${name}: ${reason}`);
+  });
+  for (const input of inputs) {
+    const text = await input.text();
+    if (!options.has('d')) process.stdout.write(wrapped(encodeBase64(bytesOf(text)), width));
+    else {
+      const decoded = decodeLikeGnu(text, options.has('i'));
+      process.stdout.write(decoded.text);
+      if (!decoded.isWhole) status = fail(process, 'base64', 'invalid input');
+    }
+  }
+  return status;
+};
+
+/** What stands before the first wrong character, in whole groups; at the very end a group may be short, but is complained about. */
+function decodeLikeGnu(given: string, ignoresGarbage: boolean): { text: string; isWhole: boolean } {
+  const text = given.replace(ignoresGarbage ? /[^A-Za-z0-9+/=]/g : /\n/g, '');
+  const valid = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?/.exec(text)![0];
+  const rest = text.slice(valid.length);
+  const isShort = /^[A-Za-z0-9+/]{2,3}$/.test(rest);
+  return { text: textOf(decodeBase64(valid + (isShort ? rest : ''))), isWhole: rest === '' };
+}
+
+/** Without a width there is no line end either. */
+function wrapped(text: string, width: number): string {
+  if (width === 0) return text;
+  const lines: string[] = [];
+  for (let at = 0; at < text.length; at += width) lines.push(`${text.slice(at, at + width)}\n`);
+  return lines.join('');
+}
+
+const OPENSSL_WIDTH = 64;
+
+export const openssl: Program = async (process) => {
+  const [command, ...args] = process.args;
+  if (command === 'rand') return rand(process, args);
+  if (command === 'base64' || (command === 'enc' && (args[0] === '-base64' || args[0] === '-a')))
+    return enc(process, args);
+  if (command === 'dgst' || (command !== undefined && Object.hasOwn(digests, command)))
+    return digest(process, command === 'dgst' ? args : [`-${command}`, ...args]);
+  if (command === 'version') {
+    process.stdout.write('OpenSSL 3.0.17 1 Jul 2025 (Library: OpenSSL 3.0.17 1 Jul 2025)\n');
+    return 0;
+  }
+  process.stderr.write(
+    command === undefined
+      ? 'openssl: here it knows rand, base64, dgst and version\n'
+      : `Invalid command '${command}'; type "help" for a list.\n`,
+  );
+  return 1;
+};
+
+const digests: Readonly<Record<string, { label: string; sum(text: string): string }>> = {
+  md5: { label: 'MD5', sum: md5 },
+  sha1: { label: 'SHA1', sum: sha1 },
+  sha256: { label: 'SHA2-256', sum: sha256 },
+  sha512: { label: 'SHA2-512', sum: sha512 },
+};
+
+/** `openssl dgst -sha256 [-r] [file...]`; SHA-256 unless another one is named. */
+async function digest(process: Process, args: readonly string[]): Promise<number> {
+  const flags = args.filter((word) => /^-./.test(word)).map((word) => word.slice(1));
+  const unknown = flags.find((flag) => !Object.hasOwn(digests, flag) && !['r', 'hex'].includes(flag));
+  if (unknown !== undefined) {
+    process.stderr.write(`dgst: Unknown option or message digest: ${unknown}\ndgst: Use -help for summary.\n`);
+    return 1;
+  }
+  const { label, sum } = digests[flags.find((flag) => Object.hasOwn(digests, flag)) ?? 'sha256']!;
+  let status = 0;
+  const inputs = openInputs(
+    process,
+    args.filter((word) => !/^-./.test(word)),
+    (name, reason) => {
+      process.stderr.write(`${name}: ${reason}\n`);
+      status = 1;
+    },
+  );
+  for (const input of inputs) {
+    const name = input.name === '-' ? 'stdin' : input.name;
+    const value = sum(await input.text());
+    process.stdout.write(flags.includes('r') ? `${value} *${name}\n` : `${label}(${name})= ${value}\n`);
+  }
+  return status;
+}
+
+async function enc(process: Process, args: readonly string[]): Promise<number> {
+  const at = args.indexOf('-in');
+  const [input] = openInputs(process, at < 0 ? [] : [args[at + 1] ?? ''], (name, reason) => {
+    process.stderr.write(`Can't open "${name}" for reading, ${reason}\n`);
+  });
+  if (!input) return 1;
+  const text = await input.text();
+  const oneLine = args.includes('-A');
+  process.stdout.write(
+    args.includes('-d')
+      ? textOf(decodeBase64(text))
+      : wrapped(encodeBase64(bytesOf(text)), oneLine ? 0 : OPENSSL_WIDTH),
+  );
+  return 0;
+}
+
+const MAX_BYTES = 1_000_000;
+
+function rand(process: Process, args: readonly string[]): number {
+  const count = Number(args.find((word) => /^\d+$/.test(word)) ?? Number.NaN);
+  const unknown = args.find((word) => word.startsWith('-') && !['-hex', '-base64'].includes(word));
+  if (unknown !== undefined) {
+    process.stderr.write(`rand: Unknown option: ${unknown.slice(1)}\nrand: Use -help for summary.\n`);
+    return 1;
+  }
+  if (!(count > 0 && count <= MAX_BYTES)) {
+    process.stderr.write('rand: Number of bytes must be given\nrand: Use -help for summary.\n');
+    return 1;
+  }
+  const bytes = randomBytes(process.host, count);
+  if (args.includes('-hex'))
+    process.stdout.write(`${bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('')}\n`);
+  else if (args.includes('-base64')) process.stdout.write(wrapped(encodeBase64(bytes), OPENSSL_WIDTH));
+  else process.stdout.write(String.fromCharCode(...bytes.map((byte) => byte & 0x7f)));
+  return 0;
+}
+
+const drawn = new WeakMap<HostContext, number>();
+
+/** Simplified: chance comes of the host, the moment and how often it was asked, so that a session plays again as it was. */
+export function randomBytes(host: HostContext, count: number): number[] {
+  const turn = (drawn.get(host) ?? 0) + 1;
+  drawn.set(host, turn);
+  const bytes: number[] = [];
+  for (let block = 0; bytes.length < count; block++) {
+    const digest = sha256(`${host.name} ${host.clock.now()} ${turn} ${block}`);
+    for (let at = 0; at < digest.length; at += 2) bytes.push(Number.parseInt(digest.slice(at, at + 2), 16));
+  }
+  return bytes.slice(0, count);
+}

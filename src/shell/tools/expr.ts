@@ -1,0 +1,138 @@
+/** `expr`: arithmetic, comparisons and texts over its arguments. Source: expr(1). */
+import type { Program } from '../process.ts';
+import { posixPattern } from '../regex/compile.ts';
+import { TooCostlyError } from '../regex/pattern.ts';
+import { fail } from './tool-input.ts';
+
+class ExprError extends Error {}
+
+export const expr: Program = async (process) => {
+  const hint = "\nTry 'expr --help' for more information.";
+  if (process.args.length === 0) return fail(process, 'expr', `missing operand${hint}`, 2);
+  try {
+    const value = new ExprReader(process.args[0] === '--' ? process.args.slice(1) : process.args).whole();
+    process.stdout.write(`${value}\n`);
+    return value === '' || /^-?0+$/.test(value) ? 1 : 0;
+  } catch (error) {
+    if (error instanceof TooCostlyError || error instanceof RangeError)
+      return fail(process, 'expr', 'memory exhausted', 3);
+    if (error instanceof ExprError) return fail(process, 'expr', error.message, 2);
+    throw error;
+  }
+};
+
+const levels: readonly (readonly string[])[] = [
+  ['|'],
+  ['&'],
+  ['<', '<=', '=', '==', '!=', '>=', '>'],
+  ['+', '-'],
+  ['*', '/', '%'],
+  [':'],
+];
+
+class ExprReader {
+  readonly #words: readonly string[];
+  #at = 0;
+
+  constructor(words: readonly string[]) {
+    this.#words = words;
+  }
+
+  whole(): string {
+    const value = this.#level(0);
+    const next = this.#words[this.#at];
+    if (next !== undefined) throw new ExprError(`syntax error: unexpected argument ‘${next}’`);
+    return value;
+  }
+
+  #level(level: number): string {
+    const operators = levels[level];
+    if (!operators) return this.#primary();
+    let left = this.#level(level + 1);
+    for (;;) {
+      const operator = this.#words[this.#at];
+      if (operator === undefined || !operators.includes(operator)) return left;
+      this.#at++;
+      left = apply(operator, left, this.#level(level + 1));
+    }
+  }
+
+  #take(): string {
+    const word = this.#words[this.#at++];
+    if (word === undefined) throw new ExprError(`syntax error: missing argument after ‘${this.#words[this.#at - 2]}’`);
+    return word;
+  }
+
+  #primary(): string {
+    const word = this.#take();
+    const isFunction = this.#at < this.#words.length;
+    if (word === '(') {
+      const value = this.#level(0);
+      if (this.#words[this.#at++] !== ')')
+        throw new ExprError(`syntax error: expecting ')' after ‘${this.#words[this.#at - 2]}’`);
+      return value;
+    }
+    if (word === '+' && isFunction) return this.#take();
+    if (word === 'length' && isFunction) return String([...this.#primary()].length);
+    if (word === 'index' && isFunction) {
+      const text = [...this.#primary()];
+      const wanted = this.#primary();
+      return String(text.findIndex((char) => wanted.includes(char)) + 1);
+    }
+    if (word === 'substr' && isFunction) {
+      const text = [...this.#primary()];
+      const [from, length] = [Number(this.#primary()), Number(this.#primary())];
+      return from >= 1 && length > 0 ? text.slice(from - 1, from - 1 + length).join('') : '';
+    }
+    if (word === 'match' && isFunction) return match(this.#primary(), this.#primary());
+    return word;
+  }
+}
+
+const isNumber = (text: string): boolean => /^-?\d+$/.test(text);
+const isNothing = (text: string): boolean => text === '' || /^-?0+$/.test(text);
+
+function apply(operator: string, a: string, b: string): string {
+  if (operator === '|') return isNothing(a) ? (isNothing(b) ? '0' : b) : a;
+  if (operator === '&') return isNothing(a) || isNothing(b) ? '0' : a;
+  if (operator === ':') return match(a, b);
+  if ('+-*/%'.includes(operator)) return calculate(operator, a, b);
+  const order = isNumber(a) && isNumber(b) ? compare(BigInt(a), BigInt(b)) : compare(a, b);
+  return ({
+    '<': order < 0,
+    '<=': order <= 0,
+    '=': order === 0,
+    '==': order === 0,
+    '!=': order !== 0,
+    '>=': order >= 0,
+  }[operator] ?? order > 0)
+    ? '1'
+    : '0';
+}
+
+function compare<Value extends bigint | string>(a: Value, b: Value): number {
+  return a < b ? -1 : a > b ? 1 : 0;
+}
+
+function calculate(operator: string, a: string, b: string): string {
+  if (!isNumber(a) || !isNumber(b)) throw new ExprError('non-integer argument');
+  const [x, y] = [BigInt(a), BigInt(b)];
+  if (y === 0n && (operator === '/' || operator === '%')) throw new ExprError('division by zero');
+  const results: Readonly<Record<string, () => bigint>> = {
+    '+': () => x + y,
+    '-': () => x - y,
+    '*': () => x * y,
+    '/': () => x / y,
+    '%': () => x % y,
+  };
+  return String(results[operator]!());
+}
+
+/** From the beginning: the group if there is one, else how much matched. */
+function match(text: string, source: string): string {
+  const compiled = posixPattern(`^${source}`, { extended: false });
+  if (!compiled.ok) throw new ExprError(compiled.error.message);
+  const found = compiled.pattern.exec(text);
+  if (compiled.pattern.groups > 0) return found?.groups[1] ?? '';
+  return found ? String([...found.groups[0]!].length) : '0';
+}

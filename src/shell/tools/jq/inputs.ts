@@ -1,0 +1,119 @@
+/** What a jq program is run on: the values in its files or its standard input, one by one, as soon as they are complete. */
+import type { Process } from '../../process.ts';
+import { openInputs, type ToolInput } from '../tool-input.ts';
+import { JsonReader, JsonTextError } from './json-reader.ts';
+import { isArray, isObject, type Json } from './values.ts';
+
+export interface InputOptions {
+  /** Lines are texts (`-R`). */
+  isRaw: boolean;
+  /** All values make one list, all lines one text (`-s`). */
+  isSlurped: boolean;
+  /** Each value is told piece by piece (`--stream`). */
+  isStreamed: boolean;
+}
+
+export class JqInputs {
+  /** A file could not be opened. */
+  hasFailed = false;
+  readonly #options: InputOptions;
+  readonly #files: Iterator<ToolInput>;
+  #current: ToolInput | null = null;
+  readonly #reader = new JsonReader();
+  #ready: Json[] = [];
+  /** What is wrong behind the values that are ready. */
+  #problem: JsonTextError | null = null;
+  #lines = 0;
+  #isOver = false;
+  #isSlurped = false;
+
+  constructor(process: Process, names: readonly string[], options: InputOptions) {
+    this.#options = options;
+    this.#files = openInputs(process, names, (name, reason) => {
+      // A folder has nothing to give, and jq says nothing of it.
+      if (reason !== 'Is a directory') process.stderr.write(`jq: error: Could not open file ${name}: ${reason}\n`);
+      this.hasFailed = true;
+    });
+  }
+
+  /** The file that is being read, or null for the standard input. */
+  get fileName(): string | null {
+    return this.#current && this.#current.name !== '-' ? this.#current.name : null;
+  }
+
+  /** Line feeds that were read in it so far. */
+  get lineNumber(): number {
+    return this.#lines;
+  }
+
+  /** Where it is, as errors say it. */
+  get place(): string {
+    return this.#current ? `${this.fileName ?? '<stdin>'}:${this.#lines}` : '<unknown>';
+  }
+
+  /** The next value; null at the end. Throws `JsonTextError`; nothing can be read after that. */
+  async next(): Promise<{ value: Json } | null> {
+    if (!this.#options.isSlurped) return this.#nextOne();
+    if (this.#isSlurped) return null;
+    this.#isSlurped = true;
+    const values: Json[] = [];
+    for (let one = await this.#nextOne(); one; one = await this.#nextOne()) values.push(one.value);
+    return { value: this.#options.isRaw ? values.join('') : values };
+  }
+
+  async #nextOne(): Promise<{ value: Json } | null> {
+    // Who asks once more after the end is nowhere.
+    if (this.#isOver && this.#ready.length === 0 && !this.#problem) this.#current = null;
+    while (this.#ready.length === 0) {
+      const problem = this.#problem;
+      this.#problem = null;
+      if (problem) throw problem;
+      if (this.#isOver) return null;
+      await this.#readOn();
+    }
+    return { value: this.#ready.shift()! };
+  }
+
+  #nextFile(): ToolInput | null {
+    const { value, done } = this.#files.next();
+    return done ? null : value;
+  }
+
+  async #readOn(): Promise<void> {
+    this.#current ??= this.#nextFile();
+    const line = await this.#current?.lines.next();
+    if (line) {
+      if (line.terminated) this.#lines++;
+      const text = line.terminated ? `${line.text}\n` : line.text;
+      if (this.#options.isRaw) this.#ready.push(this.#options.isSlurped ? text : line.text);
+      else this.#take(this.#reader.feed(text));
+      return;
+    }
+    const next = this.#nextFile();
+    if (next) {
+      this.#current = next;
+      this.#lines = 0;
+      return;
+    }
+    this.#isOver = true;
+    if (!this.#options.isRaw) this.#take(this.#reader.end());
+  }
+
+  #take(values: Generator<Json>): void {
+    try {
+      for (const value of values) this.#ready.push(...(this.#options.isStreamed ? eventsOf(value) : [value]));
+    } catch (error) {
+      if (!(error instanceof JsonTextError)) throw error;
+      this.#problem = error;
+      this.#isOver = true;
+    }
+  }
+}
+
+/** A value as `--stream` tells it: paths with what stands there, and the last path again where a list or object ends. */
+function* eventsOf(value: Json, path: readonly Json[] = []): Generator<Json> {
+  const entries: [Json, Json][] = isArray(value) ? [...value.entries()] : isObject(value) ? [...value] : [];
+  if (entries.length === 0) return void (yield [path, value]);
+  for (const [key, each] of entries) yield* eventsOf(each, [...path, key]);
+  yield [[...path, entries.at(-1)![0]]];
+}

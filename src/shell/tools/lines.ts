@@ -1,0 +1,374 @@
+/** Tools that count, cut and join lines: `wc`, `cut`, `uniq`, `nl`, `tac`, `rev`, `paste`, `column`. */
+
+import { byteLength } from '../bytes.ts';
+import { readAll, splitLines } from '../line-reader.ts';
+import { type ParsedOptions, parseOptions } from '../options.ts';
+import { resolvePath } from '../paths.ts';
+import type { Process, Program } from '../process.ts';
+import { posixPattern } from '../regex/compile.ts';
+import { fail, INTERRUPTED, openInputs } from './tool-input.ts';
+
+// --- wc -----------------------------------------------------------------------------------------------------------------
+
+export const wc: Program = async (process) => {
+  const parsed = parseOptions('wc', process.args, {
+    short: 'lwcmL',
+    long: { lines: 'l', words: 'w', bytes: 'c', chars: 'm', 'max-line-length': 'L' },
+  });
+  if (!parsed.ok) return fail(process, 'wc', parsed.error.message);
+  const { options } = parsed;
+  const { operands } = options;
+  // A file behind the standard input is read ahead, as its size counts for the width.
+  const isRedirected = process.stdin.isFile && (operands.length === 0 || operands.includes('-'));
+  const standard = isRedirected ? await readAll(process.stdin, process.signal) : null;
+  const totals = countText('', options);
+  const width = wcWidth(process, operands.length > 0 ? operands : ['-'], standard, totals.length);
+  const print = (counts: readonly number[], name: string): void => {
+    const numbers = counts.map((count) => String(count).padStart(width)).join(' ');
+    process.stdout.write(`${numbers}${name === '' ? '' : ` ${name}`}\n`);
+  };
+  let status = 0;
+  const inputs = openInputs(process, operands, (name, reason) => {
+    status = fail(process, 'wc', `${name}: ${reason}`);
+    if (reason === 'Is a directory') print(countText('', options), name);
+  });
+  for (const input of inputs) {
+    const counts = countText((input.name === '-' ? standard : null) ?? (await input.text()), options);
+    if (process.signal.aborted) return INTERRUPTED;
+    for (const [index, count] of counts.entries()) totals[index]! += count;
+    print(counts, input.name === '-' && operands.length === 0 ? '' : input.name);
+  }
+  if (operands.length > 1) print(totals, 'total');
+  return status;
+};
+
+/** One number is not padded; several are as wide as the size of all files together, and at least 7 wide if one is no file. */
+function wcWidth(process: Process, names: readonly string[], standard: string | null, columns: number): number {
+  if (names.length === 1 && columns === 1) return 0;
+  const isStream = (name: string): boolean =>
+    name === '-' ? standard === null : process.host.files.isDirectory(resolvePath(process.cwd, name));
+  const sizes = names.map((name) =>
+    byteLength(name === '-' ? (standard ?? '') : (process.host.files.read(resolvePath(process.cwd, name)) ?? '')),
+  );
+  const total = sizes.reduce((sum, size) => sum + size, 0);
+  return Math.max(String(total).length, names.some(isStream) ? 7 : 0);
+}
+
+function countText(text: string, options: ParsedOptions): number[] {
+  const all = !['l', 'w', 'c', 'm', 'L'].some((letter) => options.has(letter));
+  const counts: number[] = [];
+  if (all || options.has('l')) counts.push(text.split('\n').length - 1);
+  if (all || options.has('w')) counts.push(text.match(/\S+/g)?.length ?? 0);
+  if (options.has('m')) counts.push([...text].length);
+  if (all || options.has('c')) counts.push(byteLength(text));
+  if (options.has('L')) counts.push(Math.max(0, ...splitLines(text).map((line) => line.length)));
+  return counts;
+}
+
+// --- cut ----------------------------------------------------------------------------------------------------------------
+
+/** `1,3-5,7-`: ranges, both ends included. */
+function parseRanges(text: string): [number, number][] | null {
+  const ranges: [number, number][] = [];
+  for (const part of text.split(',')) {
+    const match = /^(\d*)(-?)(\d*)$/.exec(part);
+    if (!match || (match[1] === '' && match[3] === '')) return null;
+    const from = match[1] === '' ? 1 : Number(match[1]);
+    ranges.push([from, match[2] === '' ? from : match[3] === '' ? Number.POSITIVE_INFINITY : Number(match[3])]);
+  }
+  return ranges;
+}
+
+export const cut: Program = async (process) => {
+  const parsed = parseOptions('cut', process.args, {
+    short: 'd:f:c:b:sO:C',
+    long: {
+      delimiter: 'd',
+      fields: 'f',
+      characters: 'c',
+      bytes: 'b',
+      'only-delimited': 's',
+      'output-delimiter': 'O',
+      complement: 'C',
+    },
+  });
+  if (!parsed.ok) return fail(process, 'cut', parsed.error.message);
+  const { options } = parsed;
+  const hint = "\nTry 'cut --help' for more information.";
+  const lists = ['f', 'c', 'b'].flatMap((letter) => options.values(letter));
+  if (lists.length > 1) return fail(process, 'cut', `only one list may be specified${hint}`);
+  const [list = null] = lists;
+  if (list === null) return fail(process, 'cut', `you must specify a list of bytes, characters, or fields${hint}`);
+  const ranges = parseRanges(list);
+  if (!ranges) return fail(process, 'cut', `invalid field value ‘${list}’${hint}`);
+  if (ranges.some(([from]) => from === 0)) return fail(process, 'cut', `fields are numbered from 1${hint}`);
+  const delimiter = options.value('d') ?? '\t';
+  if (delimiter.length > 1) return fail(process, 'cut', `the delimiter must be a single character${hint}`);
+  let status = 0;
+  const inputs = openInputs(process, options.operands, (name, reason) => {
+    status = fail(process, 'cut', `${name}: ${reason}`);
+  });
+  const isChosen = (position: number): boolean =>
+    ranges.some(([from, to]) => position >= from && position <= to) !== options.has('C');
+  for (const input of inputs)
+    for (let line = await input.lines.next(); line && !process.stdout.closed; line = await input.lines.next()) {
+      const text = options.has('f')
+        ? cutFields(line.text, delimiter, options, isChosen)
+        : [...line.text].filter((_, i) => isChosen(i + 1)).join('');
+      if (text !== null) process.stdout.write(`${text}\n`);
+    }
+  return process.signal.aborted ? INTERRUPTED : status;
+};
+
+function cutFields(
+  text: string,
+  delimiter: string,
+  options: ParsedOptions,
+  isChosen: (position: number) => boolean,
+): string | null {
+  if (!text.includes(delimiter)) return options.has('s') ? null : text;
+  const fields = text.split(delimiter).filter((_, index) => isChosen(index + 1));
+  return fields.join(options.value('O') ?? delimiter);
+}
+
+// --- uniq ---------------------------------------------------------------------------------------------------------------
+
+export const uniq: Program = async (process) => {
+  const parsed = parseOptions('uniq', process.args, {
+    short: 'cduiD::f:s:w:zg::',
+    long: {
+      count: 'c',
+      repeated: 'd',
+      unique: 'u',
+      'ignore-case': 'i',
+      'skip-fields': 'f',
+      'skip-chars': 's',
+      'check-chars': 'w',
+      'all-repeated': 'D',
+      group: 'g',
+    },
+  });
+  if (!parsed.ok) return fail(process, 'uniq', parsed.error.message);
+  const { options } = parsed;
+  let status = 0;
+  const inputs = openInputs(process, options.operands.slice(0, 1), (name, reason) => {
+    status = fail(process, 'uniq', `${name}: ${reason}`);
+  });
+  const target = options.operands[1];
+  const pieces: string[] = [];
+  const output = (piece: string): void => {
+    if (target === undefined) process.stdout.write(piece);
+    else pieces.push(piece);
+  };
+  let groups = 0;
+  const flush = (text: string | null, count: number): void => {
+    if (text !== null && options.has('g')) {
+      output((groups++ > 0 ? '\n' : '') + `${text}\n`.repeat(count));
+      return;
+    }
+    if (text !== null && options.has('D') && count > 1) {
+      const method = options.value('D');
+      output(method === 'prepend' || (method === 'separate' && groups > 0) ? '\n' : '');
+      groups++;
+      output(`${text}\n`.repeat(count));
+      return;
+    }
+    if (text === null || options.has('D') || (options.has('d') && count < 2) || (options.has('u') && count > 1)) return;
+    output(`${options.has('c') ? `${String(count).padStart(7)} ` : ''}${text}\n`);
+  };
+  const [fields, skipped, compared] = ['f', 's', 'w'].map((letter) =>
+    Number(options.value(letter) ?? (letter === 'w' ? Number.POSITIVE_INFINITY : 0)),
+  );
+  const key = (text: string): string => {
+    let part = text;
+    for (let field = 0; field < fields! && part !== ''; field++) part = part.replace(/^[ \t]*[^ \t]*/, '');
+    part = part.slice(skipped).slice(0, compared);
+    return options.has('i') ? part.toLowerCase() : part;
+  };
+  for (const input of inputs) {
+    let current: string | null = null;
+    let count = 0;
+    for (let line = await input.lines.next(); line; line = await input.lines.next()) {
+      if (current !== null && key(current) === key(line.text)) count++;
+      else {
+        flush(current, count);
+        current = line.text;
+        count = 1;
+      }
+    }
+    flush(current, count);
+  }
+  if (target !== undefined && status === 0) process.host.files.write(resolvePath(process.cwd, target), pieces.join(''));
+  return process.signal.aborted ? INTERRUPTED : status;
+};
+
+// --- small ones ---------------------------------------------------------------------------------------------------------
+
+/** Lines, or with `-s` other pieces, from the last to the first; what ends a piece goes with it. */
+export const tac: Program = async (process) => {
+  const parsed = parseOptions('tac', process.args, {
+    short: 'bs:r',
+    long: { separator: 's', before: 'b', regex: 'r' },
+  });
+  if (!parsed.ok) return fail(process, 'tac', parsed.error.message);
+  const { options } = parsed;
+  const separator = options.value('s') || '\n';
+  let status = 0;
+  const inputs = openInputs(process, options.operands, (name, reason) => {
+    status = fail(process, 'tac', `failed to open '${name}' for reading: ${reason}`);
+  });
+  for (const input of inputs) {
+    const parts = (await input.text()).split(separator);
+    const pieces = options.has('b')
+      ? parts.map((part, index) => (index === 0 ? part : separator + part))
+      : parts.map((part, index) => (index === parts.length - 1 ? part : part + separator));
+    process.stdout.write(pieces.reverse().join(''));
+  }
+  return process.signal.aborted ? INTERRUPTED : status;
+};
+
+/** Which lines are numbered, by `-b`: all, those with text, none, or those that a pattern finds. */
+function numberedLines(style: string): ((text: string) => boolean) | null {
+  if (style === 'a') return () => true;
+  if (style === 't') return (text) => text !== '';
+  if (style === 'n') return () => false;
+  const compiled = style.startsWith('p') ? posixPattern(style.slice(1), { extended: false }) : null;
+  return compiled?.ok ? (text) => compiled.pattern.test(text) : null;
+}
+
+export const nl: Program = async (process) => {
+  const parsed = parseOptions('nl', process.args, {
+    short: 'b:w:s:v:i:n:pl:',
+    long: {
+      'body-numbering': 'b',
+      'number-width': 'w',
+      'number-separator': 's',
+      'starting-line-number': 'v',
+      'line-increment': 'i',
+      'number-format': 'n',
+    },
+  });
+  if (!parsed.ok) return fail(process, 'nl', parsed.error.message);
+  const { options } = parsed;
+  const isNumbered = numberedLines(options.value('b') ?? 't');
+  if (!isNumbered) return fail(process, 'nl', `invalid body numbering style: ‘${options.value('b')}’`);
+  const [width, separator] = [Math.min(1000, Number(options.value('w') ?? 6)), options.value('s') ?? '\t'];
+  const format = options.value('n') ?? 'rn';
+  const label = (count: number): string =>
+    format === 'ln' ? String(count).padEnd(width) : String(count).padStart(width, format === 'rz' ? '0' : ' ');
+  let number = Number(options.value('v') ?? 1);
+  let status = 0;
+  const inputs = openInputs(process, options.operands, (name, reason) => {
+    status = fail(process, 'nl', `${name}: ${reason}`);
+  });
+  for (const input of inputs)
+    for (let line = await input.lines.next(); line; line = await input.lines.next()) {
+      const isCounted = isNumbered(line.text);
+      const start = isCounted ? label(number) + separator : ' '.repeat(width + separator.length);
+      process.stdout.write(`${start}${line.text}\n`);
+      if (isCounted) number += Number(options.value('i') ?? 1);
+    }
+  return process.signal.aborted ? INTERRUPTED : status;
+};
+
+/** `paste -s -d,`: lines into one line; without `-s`, lines of several inputs side by side. Each `-` takes the next line of the same input. */
+export const paste: Program = async (process) => {
+  const parsed = parseOptions('paste', process.args, { short: 'sd:z', long: { serial: 's', delimiters: 'd' } });
+  if (!parsed.ok) return fail(process, 'paste', parsed.error.message);
+  const { options } = parsed;
+  let status = 0;
+  const inputs = openInputs(process, options.operands, (name, reason) => {
+    status = fail(process, 'paste', `${name}: ${reason}`);
+  });
+  const delimiters = delimitersOf(options.value('d') ?? '\t');
+  const shared = options.operands.filter((name) => name === '-' || name === '/dev/stdin').length || 1;
+  const columns: string[][] = [];
+  let standard: string[] | null = null;
+  let turn = 0;
+  for (const input of inputs) {
+    if (input.name !== '-' || options.has('s')) columns.push(splitLines(await input.text()));
+    else {
+      standard ??= splitLines(await input.text());
+      const own = turn++;
+      columns.push(standard.filter((_, index) => index % shared === own));
+    }
+  }
+  if (process.signal.aborted) return INTERRUPTED;
+  const height = Math.max(0, ...columns.map((lines) => lines.length));
+  const rows = options.has('s')
+    ? columns
+    : Array.from({ length: height }, (_, row) => columns.map((lines) => lines[row] ?? ''));
+  const joined = (row: readonly string[]): string =>
+    row.map((cell, index) => (index === 0 ? '' : delimiters[(index - 1) % delimiters.length]) + cell).join('');
+  process.stdout.write(rows.map((row) => `${joined(row)}\n`).join(''));
+  return status;
+};
+
+/** Used in turn; `\0` is none. */
+function delimitersOf(text: string): string[] {
+  const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', '0': '' };
+  const found = [...text.matchAll(/\\(.)|./gsu)].map(([all, escaped]) =>
+    escaped ? (escapes[escaped] ?? escaped) : all,
+  );
+  return found.length > 0 ? found : [''];
+}
+
+/** `column`: lines side by side, or with `-t` a table with columns as wide as their widest cell. */
+export const column: Program = async (process) => {
+  const parsed = parseOptions('column', process.args, {
+    short: 'ts:o:c:x',
+    long: { table: 't', separator: 's', 'output-separator': 'o', 'output-width': 'c' },
+  });
+  if (!parsed.ok) return fail(process, 'column', parsed.error.message);
+  const { options } = parsed;
+  const [input] = openInputs(
+    process,
+    options.operands.slice(0, 1),
+    (name, reason) => void fail(process, 'column', `cannot open ${name}: ${reason}`),
+  );
+  if (!input) return 1;
+  const lines = splitLines(await input.text()).filter((line) => line.trim() !== '');
+  const width = Number(options.value('c') ?? process.stdout.terminal?.columns ?? 80) || 80;
+  process.stdout.write(
+    options.has('t') ? table(lines, options.value('s'), options.value('o') ?? '  ') : sideBySide(lines, width),
+  );
+  return 0;
+};
+
+function table(lines: readonly string[], separator: string | null, gap: string): string {
+  const rows = lines.map((line) => (separator === null ? line.trim().split(/\s+/) : line.split(separator)));
+  const widths = rows.reduce<number[]>(
+    (most, row) => row.map((cell, i) => Math.max(cell.length, most[i] ?? 0)).concat(most.slice(row.length)),
+    [],
+  );
+  const padded = (row: readonly string[]): string[] =>
+    row.map((cell, i) => (i < row.length - 1 ? cell.padEnd(widths[i]!) : cell));
+  return rows.map((row) => `${padded(row).join(gap)}\n`).join('');
+}
+
+const TAB = 8;
+
+/** Column by column, up to the next tab stop behind the longest line. */
+function sideBySide(lines: readonly string[], width: number): string {
+  const longest = Math.max(0, ...lines.map((line) => line.length));
+  const cell = (Math.floor(longest / TAB) + 1) * TAB;
+  const height = Math.ceil(lines.length / Math.max(1, Math.floor(width / cell)));
+  return Array.from({ length: height }, (_, row) => {
+    const cells = lines.filter((_line, index) => index % height === row);
+    const shown = cells.map((text, index) =>
+      index < cells.length - 1 ? text + '\t'.repeat(Math.ceil((cell - text.length) / TAB)) : text,
+    );
+    return `${shown.join('')}\n`;
+  }).join('');
+}
+
+export const rev: Program = async (process) => {
+  let status = 0;
+  const inputs = openInputs(process, process.args, (name, reason) => {
+    status = fail(process, 'rev', `cannot open ${name}: ${reason}`);
+  });
+  for (const input of inputs)
+    for (let line = await input.lines.next(); line; line = await input.lines.next())
+      process.stdout.write(`${[...line.text].reverse().join('')}${line.terminated ? '\n' : ''}`);
+  return status;
+};

@@ -1,0 +1,129 @@
+/** The small tools by name: one part of the program, fetched when the first of them is run. */
+import type { Program } from '../process.ts';
+import { awk } from './awk.ts';
+import { bc } from './bc.ts';
+import { cksum, md5sum, sha1sum, sha256sum, sha512sum } from './checksums.ts';
+import { cmp, comm, diff, join } from './compare-files.ts';
+import { cp, ln, mv } from './copying.ts';
+import { service, systemctl } from './daemon.ts';
+import { hexdump, od, xxd } from './dumps.ts';
+import { echo } from './echo.ts';
+import { editor } from './edit.ts';
+import { base64, openssl } from './encoding.ts';
+import { envsubst } from './envsubst.ts';
+import { expr } from './expr.ts';
+import { basename, cat, chmod, chown, dirname, mkdir, rm, rmdir, tee, touch } from './files.ts';
+import { find } from './find.ts';
+import { grep } from './grep.ts';
+import { head, tail } from './head-and-tail.ts';
+import { df, free, id, ps, uptime } from './host-facts.ts';
+import { jq } from './jq/jq.ts';
+import { column, cut, nl, paste, rev, tac, uniq, wc } from './lines.ts';
+import { ls } from './ls.ts';
+import { man } from './man.ts';
+import { factor, getconf, numfmt } from './numbers.ts';
+import { du, file, install, mktemp, nproc, readlink, realpath, shuf, stat, sync, truncate, tty } from './paths.ts';
+import { printf } from './printf.ts';
+import { expand, fmt, fold, split, tsort, unexpand } from './reshaping.ts';
+import { sed } from './sed.ts';
+import { sleep } from './sleep.ts';
+import { sort } from './sort.ts';
+import { clear, date, hostname, seq, uname, whoami, yes } from './system.ts';
+import { tar } from './tar.ts';
+import type { ToolName } from './tool-names.ts';
+import { tr } from './tr.ts';
+
+export const tools: Readonly<Record<ToolName, Program>> = {
+  awk,
+  cksum,
+  envsubst,
+  factor,
+  file,
+  fmt,
+  getconf,
+  hexdump,
+  numfmt,
+  od,
+  sha512sum,
+  split,
+  tsort,
+  unexpand,
+  uptime,
+  xxd,
+  bc,
+  cmp,
+  comm,
+  diff,
+  du,
+  expand,
+  expr,
+  fold,
+  install,
+  join,
+  md5sum,
+  mktemp,
+  nproc,
+  readlink,
+  realpath,
+  sha1sum,
+  sha256sum,
+  shuf,
+  stat,
+  sync,
+  truncate,
+  tty,
+  base64,
+  df,
+  find,
+  free,
+  id,
+  jq,
+  man,
+  openssl,
+  ps,
+  rev,
+  yes,
+  basename,
+  cat,
+  chmod,
+  chown,
+  clear,
+  column,
+  cp,
+  cut,
+  date,
+  dirname,
+  echo,
+  edit: editor('edit'),
+  grep,
+  head,
+  hostname,
+  ln,
+  ls,
+  mkdir,
+  mv,
+  nano: editor('nano'),
+  nl,
+  paste,
+  printf,
+  rm,
+  rmdir,
+  sed,
+  seq,
+  service,
+  sleep,
+  sort,
+  systemctl,
+  tac,
+  tail,
+  tar,
+  tee,
+  touch,
+  tr,
+  uname,
+  uniq,
+  vi: editor('vi'),
+  vim: editor('vim'),
+  wc,
+  whoami,
+};

@@ -1,0 +1,472 @@
+/**
+ * `sed`: the commands of GNU sed but `e` and `F`, addresses and ranges, in-place editing, files to read and write.
+ * Source: GNU sed manual.
+ */
+
+import { bytesOf } from '../bytes.ts';
+import { splitLines } from '../line-reader.ts';
+import { type ParsedOptions, parseOptions } from '../options.ts';
+import { nameOf, parentOf, resolvePath } from '../paths.ts';
+import type { FileSystem, Process, Program } from '../process.ts';
+import { replaceMatches } from '../regex/compile.ts';
+import { TooCostlyError } from '../regex/pattern.ts';
+import { createPacer } from './pacer.ts';
+import { compileSed, type SedAddress, type SedCommand } from './sed-script.ts';
+import { fail, INTERRUPTED, openInputs, recordsOf, type ToolInput } from './tool-input.ts';
+
+/** A line and whether it is the last one, which `$` asks for. */
+interface SedLine {
+  text: string;
+  terminated: boolean;
+  last: boolean;
+}
+
+type Source = () => Promise<{ text: string; terminated: boolean } | null>;
+
+export const sed: Program = async (process) => {
+  try {
+    return await runSed(process);
+  } catch (error) {
+    if (error instanceof SedMemoryError || error instanceof TooCostlyError)
+      return fail(process, 'sed', 'couldn’t allocate memory', 4);
+    throw error;
+  }
+};
+
+const VERSION = 'sed (GNU sed) 4.9\n';
+
+async function runSed(process: Process): Promise<number> {
+  const parsed = parseOptions('sed', process.args, {
+    short: 'nEri::e:sf:zul:V',
+    long: {
+      quiet: 'n',
+      silent: 'n',
+      'regexp-extended': 'E',
+      expression: 'e',
+      'in-place': 'i',
+      file: 'f',
+      separate: 's',
+      'null-data': 'z',
+      'zero-terminated': 'z',
+      unbuffered: 'u',
+      'line-length': 'l',
+      version: 'V',
+    },
+  });
+  if (!parsed.ok) return fail(process, 'sed', parsed.error.message);
+  const { options } = parsed;
+  if (options.has('V')) {
+    process.stdout.write(VERSION);
+    return 0;
+  }
+  const operands = [...options.operands];
+  const script = scriptOf(process, options, operands);
+  if (typeof script === 'number') return script;
+  const compiled = compileSed(script, options.has('E') || options.has('r'));
+  if (!compiled.ok) {
+    const hasPlace = compiled.error.message.startsWith('char ');
+    return fail(process, 'sed', `${hasPlace ? '-e expression #1, ' : ''}${compiled.error.message}`);
+  }
+  for (const name of filesWritten(compiled.commands)) process.host.files.write(resolvePath(process.cwd, name), '');
+  if (options.has('i')) return editInPlace(process, compiled.commands, operands, options);
+  let status = 0;
+  const inputs = openInputs(process, operands, (name, reason) => {
+    status = fail(
+      process,
+      'sed',
+      reason === 'Is a directory' ? `read error on ${name}: ${reason}` : `can't read ${name}: ${reason}`,
+      2,
+    );
+  });
+  const run = async (group: Iterable<ToolInput>): Promise<number | null> => {
+    const machine = new SedMachine(process, compiled.commands, options, (text) => process.stdout.write(text));
+    return machine.run(linesOf(sourcesOf(group, options.has('z')), process));
+  };
+  let code: number | null = null;
+  if (!options.has('s')) code = await run(inputs);
+  else
+    for (const input of inputs) {
+      code = await run([input]);
+      if (code !== null || process.signal.aborted) break;
+    }
+  return process.signal.aborted ? INTERRUPTED : code || status;
+}
+
+function* sourcesOf(inputs: Iterable<ToolInput>, isZeroSeparated: boolean): Generator<Source> {
+  for (const input of inputs) yield recordsOf(input, isZeroSeparated);
+}
+
+/** The text of all scripts; a number is the status of their absence. */
+function scriptOf(process: Process, options: ParsedOptions, operands: string[]): string | number {
+  const scripts = [...options.values('e')];
+  for (const name of options.values('f')) {
+    const text = process.host.files.read(resolvePath(process.cwd, name));
+    if (text === null) return fail(process, 'sed', `couldn't open file ${name}: No such file or directory`);
+    scripts.push(text.replace(/\n$/, ''));
+  }
+  if (scripts.length > 0) return scripts.join('\n');
+  const script = operands.shift();
+  if (script !== undefined) return script;
+  process.stderr.write('Usage: sed [OPTION]... {script-only-if-no-other-script} [input-file]...\n');
+  return 1;
+}
+
+function filesWritten(commands: readonly SedCommand[]): string[] {
+  return commands
+    .map(({ name, text, substitution }) => (/[wW]/.test(name) ? text : substitution?.flags.file))
+    .filter((name) => typeof name === 'string')
+    .filter((name) => !name.startsWith('/dev/std'));
+}
+
+/** Each file for itself. A suffix keeps what it was; a star in it stands for the name. */
+async function editInPlace(
+  process: Process,
+  commands: SedCommand[],
+  names: string[],
+  options: ParsedOptions,
+): Promise<number> {
+  const { files } = process.host;
+  let status = 0;
+  for (const name of names) {
+    const path = resolvePath(process.cwd, name);
+    const text = files.read(path);
+    if (text === null) {
+      const reason = files.isDirectory(path) ? `couldn't edit ${name}: not a regular file` : null;
+      status = fail(process, 'sed', reason ?? `can't read ${name}: No such file or directory`, reason ? 4 : 2);
+      continue;
+    }
+    let output = '';
+    const lines = splitLines(text).map((line) => ({ text: line, terminated: true }));
+    if (lines.length > 0) lines.at(-1)!.terminated = text.endsWith('\n');
+    const machine = new SedMachine(process, commands, options, (piece) => {
+      output += piece;
+    });
+    const code = await machine.run(linesOf([async () => lines.shift() ?? null], process));
+    const suffix = options.value('i') ?? '';
+    const backup = suffix.includes('*') ? suffix.replaceAll('*', nameOf(path)) : nameOf(path) + suffix;
+    if (suffix !== '') files.write(resolvePath(parentOf(path), backup), text);
+    files.write(path, output);
+    if (code !== null) return code;
+  }
+  return status;
+}
+
+/** The pattern space holds no more than this. */
+const MAX_SPACE = 8 * 1024 * 1024;
+
+class SedMemoryError extends Error {}
+
+/** One line ahead, to know which is the last. */
+async function* linesOf(sources: Iterable<Source>, process: Process): AsyncGenerator<SedLine> {
+  let held: { text: string; terminated: boolean } | null = null;
+  for (const next of sources)
+    for (let line = await next(); line; line = await next()) {
+      if (held) yield { ...held, last: false };
+      if (process.stdout.closed) return;
+      held = line;
+    }
+  if (held) yield { ...held, last: true };
+}
+
+/** Pattern space, hold space and the program that works on them. */
+class SedMachine {
+  #commands: SedCommand[];
+  #quiet: boolean;
+  #write: (text: string) => void;
+  #input: AsyncGenerator<SedLine> | null = null;
+  #pattern = '';
+  #hold = '';
+  #line: SedLine = { text: '', terminated: true, last: false };
+  #number = 0;
+  /** What follows the line: text of `a`, contents of files. */
+  #appended: string[] = [];
+  /** Lines that `R` has not given yet, by file. */
+  readonly #unread = new Map<string, string[]>();
+  #substituted = false;
+  #activeRanges = new Map<SedCommand, number>();
+  #exit: number | null = null;
+  #isOver = false;
+  #lacksEnd = false;
+
+  readonly #pace: () => Promise<void> | null;
+  readonly #isAborted: () => boolean;
+
+  readonly #files: FileSystem;
+  readonly #cwd: string;
+  readonly #end: string;
+  readonly #width: number;
+
+  constructor(process: Process, commands: SedCommand[], options: ParsedOptions, write: (text: string) => void) {
+    this.#files = process.host.files;
+    this.#cwd = process.cwd;
+    this.#end = options.has('z') ? '\0' : '\n';
+    this.#width = Number(options.value('l') ?? DEFAULT_WIDTH);
+    // A range from line 0 on has begun before the first line.
+    for (const command of commands)
+      if (command.from?.kind === 'line' && command.from.number === 0)
+        this.#activeRanges.set(command, Number.POSITIVE_INFINITY);
+    this.#pace = createPacer(process);
+    this.#isAborted = () => process.signal.aborted || process.stdout.closed;
+    this.#commands = commands;
+    this.#quiet = options.has('n');
+    // Behind a last line without its end another text may still come.
+    this.#write = (text) => {
+      if (text === '') return;
+      write(this.#lacksEnd ? this.#end + text : text);
+      this.#lacksEnd = false;
+    };
+  }
+
+  /** The status that `q` gave; null if the input has ended by itself. */
+  async run(input: AsyncGenerator<SedLine>): Promise<number | null> {
+    this.#input = input;
+    let keep = false;
+    while (this.#exit === null && !this.#isOver && !this.#isAborted() && (keep || (await this.#readNext()))) {
+      const outcome = await this.#cycle();
+      keep = outcome === 'restart';
+      if (outcome === 'print' && !this.#quiet) this.#print(this.#pattern);
+      this.#flushAppended();
+    }
+    return this.#exit;
+  }
+
+  async #readNext(): Promise<boolean> {
+    const line = await this.#advance();
+    if (!line) return false;
+    this.#pattern = line.text;
+    return true;
+  }
+
+  async #advance(): Promise<SedLine | null> {
+    const { value, done } = await this.#input!.next();
+    if (done) return null;
+    this.#line = value;
+    this.#number++;
+    this.#substituted = false;
+    return value;
+  }
+
+  #print(text: string): void {
+    this.#write(text + (this.#line.terminated ? this.#end : ''));
+    this.#lacksEnd = !this.#line.terminated;
+  }
+
+  #flushAppended(): void {
+    for (const text of this.#appended) this.#write(text);
+    this.#appended = [];
+  }
+
+  /** Runs the script once over the pattern space. */
+  async #cycle(): Promise<'print' | 'delete' | 'restart'> {
+    for (let pc = 0; pc < this.#commands.length; pc++) {
+      await this.#pace();
+      if (this.#isAborted()) return 'delete';
+      if (this.#pattern.length + this.#hold.length > MAX_SPACE) throw new SedMemoryError();
+      const command = this.#commands[pc]!;
+      if (!this.#isSelected(command)) {
+        if (command.name === '{') pc = command.target!;
+        continue;
+      }
+      switch (command.name) {
+        case 'd':
+          return 'delete';
+        case 'D':
+          if (!this.#pattern.includes('\n')) return 'delete';
+          this.#pattern = this.#pattern.slice(this.#pattern.indexOf('\n') + 1);
+          return 'restart';
+        case 'q':
+        case 'Q':
+          this.#exit = Number(command.text || 0);
+          return command.name === 'q' ? 'print' : 'delete';
+        case 'n':
+        case 'N':
+          if (!(await this.#takeNext(command.name))) {
+            this.#isOver = true;
+            return 'print';
+          }
+          break;
+        case 'c':
+          if (!command.to || !this.#activeRanges.has(command)) this.#write(`${command.text}\n`);
+          return 'delete';
+        case 'b':
+          pc = command.target!;
+          break;
+        case 't':
+        case 'T':
+          if (this.#substituted === (command.name === 't')) pc = command.target!;
+          this.#substituted = false;
+          break;
+        default:
+          this.#apply(command);
+      }
+    }
+    return 'print';
+  }
+
+  async #takeNext(name: 'n' | 'N'): Promise<boolean> {
+    if (this.#line.last) return false;
+    if (name === 'n' && !this.#quiet) this.#print(this.#pattern);
+    const before = this.#pattern;
+    const line = await this.#advance();
+    if (!line) return false;
+    this.#pattern = name === 'N' ? `${before}\n${line.text}` : line.text;
+    return true;
+  }
+
+  #apply(command: SedCommand): void {
+    switch (command.name) {
+      case 's':
+        return this.#substitute(command);
+      case 'p':
+        return this.#print(this.#pattern);
+      case 'P':
+        return this.#print(this.#pattern.split('\n')[0]!);
+      case '=':
+        return this.#write(`${this.#number}\n`);
+      case 'a':
+        this.#appended.push(`${command.text}\n`);
+        return;
+      case 'r':
+        this.#appended.push(this.#files.read(resolvePath(this.#cwd, command.text!)) ?? '');
+        return;
+      case 'R':
+        return this.#appendLine(command.text!);
+      case 'w':
+        return this.#writeTo(command.text!, this.#pattern);
+      case 'W':
+        return this.#writeTo(command.text!, this.#pattern.split('\n')[0]!);
+      case 'l':
+        return this.#write(visible(this.#pattern, command.text ? Number(command.text) : this.#width));
+      case 'z':
+        this.#pattern = '';
+        return;
+      case 'i':
+        return this.#write(`${command.text}\n`);
+      case 'y':
+        this.#pattern = [...this.#pattern].map((char) => command.map!.get(char) ?? char).join('');
+        return;
+      case 'g':
+        this.#pattern = this.#hold;
+        return;
+      case 'G':
+        this.#pattern += `\n${this.#hold}`;
+        return;
+      case 'h':
+        this.#hold = this.#pattern;
+        return;
+      case 'H':
+        this.#hold += `\n${this.#pattern}`;
+        return;
+      case 'x':
+        [this.#pattern, this.#hold] = [this.#hold, this.#pattern];
+        return;
+    }
+  }
+
+  /** `R`: the next line of a file. */
+  #appendLine(name: string): void {
+    const lines = this.#unread.get(name) ?? splitLines(this.#files.read(resolvePath(this.#cwd, name)) ?? '');
+    this.#unread.set(name, lines);
+    const line = lines.shift();
+    if (line !== undefined) this.#appended.push(`${line}\n`);
+  }
+
+  #writeTo(name: string, text: string): void {
+    if (name === '/dev/stdout') return this.#write(`${text}\n`);
+    const path = resolvePath(this.#cwd, name);
+    this.#files.write(path, `${this.#files.read(path) ?? ''}${text}\n`);
+  }
+
+  #substitute(command: SedCommand): void {
+    const { regex, replacement, flags } = command.substitution!;
+    const wanted = flags.occurrence ?? 1;
+    let count = 0;
+    let changed = false;
+    const limit = flags.global ? Number.POSITIVE_INFINITY : wanted;
+    const { text: result } = replaceMatches(this.#pattern, regex, limit, (match) => {
+      if (++count < wanted) return match.groups[0]!;
+      changed = true;
+      return replacement(match.groups[0]!, match.groups.slice(1));
+    });
+    if (!changed) return;
+    this.#pattern = result;
+    this.#substituted = true;
+    if (flags.print) this.#print(this.#pattern);
+    if (flags.file !== null) this.#writeTo(flags.file, this.#pattern);
+  }
+
+  #isSelected(command: SedCommand): boolean {
+    return this.#inAddress(command) !== command.negated;
+  }
+
+  #inAddress(command: SedCommand): boolean {
+    const { from, to } = command;
+    if (!from) return true;
+    if (!to) return this.#matches(from);
+    const end = this.#activeRanges.get(command);
+    if (end === undefined) {
+      if (!this.#matches(from)) return false;
+      const last = this.#endOfRange(to);
+      if (last > this.#number && !(to.kind === 'last' && this.#line.last)) this.#activeRanges.set(command, last);
+      return true;
+    }
+    const ends = to.kind === 'regex' || to.kind === 'last' ? this.#matches(to) : this.#number >= end;
+    if (ends) this.#activeRanges.delete(command);
+    // A range whose last line has been skipped over (by `n`) holds only one line more.
+    return to.kind !== 'line' || this.#number <= end;
+  }
+
+  /** The last line of a range that begins here, as far as its address tells without looking at lines. */
+  #endOfRange(to: SedAddress): number {
+    if (to.kind === 'line') return to.number;
+    if (to.kind === 'offset') return this.#number + to.number;
+    if (to.kind === 'multiple') return to.number === 0 ? this.#number : Math.ceil(this.#number / to.number) * to.number;
+    return Number.POSITIVE_INFINITY;
+  }
+
+  #matches(address: SedAddress): boolean {
+    switch (address.kind) {
+      case 'line':
+      case 'offset':
+      case 'multiple':
+        return this.#number === address.number;
+      case 'step':
+        return address.step === 0
+          ? this.#number === address.first
+          : this.#number >= address.first && (this.#number - address.first) % address.step === 0;
+      case 'last':
+        return this.#line.last;
+      case 'regex':
+        return address.regex.test(this.#pattern);
+    }
+  }
+}
+
+const DEFAULT_WIDTH = 70;
+const escapes: Readonly<Record<string, string>> = {
+  '\\': '\\\\',
+  '\x07': '\\a',
+  '\b': '\\b',
+  '\f': '\\f',
+  '\n': '\\n',
+  '\r': '\\r',
+  '\t': '\\t',
+  '\v': '\\v',
+};
+
+/** `l`: what cannot be seen as escapes, long lines folded, a dollar at the end. */
+function visible(text: string, width: number): string {
+  let result = '';
+  let column = 0;
+  const octal = (byte: number): string => `\\${byte.toString(8).padStart(3, '0')}`;
+  for (const char of text) {
+    const shown = escapes[char] ?? (char >= ' ' && char <= '~' ? char : bytesOf(char).map(octal).join(''));
+    if (width > 1 && column + shown.length > width - 1) {
+      result += '\\\n';
+      column = 0;
+    }
+    result += shown;
+    column += shown.length;
+  }
+  return `${result}$\n`;
+}

@@ -1,0 +1,160 @@
+/** Small tools that say something about the host, the time or nothing at all. */
+
+import { formatDate } from '../date-format.ts';
+import { momentOf } from '../date-reader.ts';
+import { parseOptions } from '../options.ts';
+import { resolvePath } from '../paths.ts';
+import type { Process, Program } from '../process.ts';
+import { thisMachine } from '../this-machine.ts';
+import { formatArguments } from './printf.ts';
+import { fail, INTERRUPTED } from './tool-input.ts';
+
+export const hostname: Program = async (process) => {
+  const short = process.args[0];
+  const text = short === '-i' || short === '-I' ? process.host.address : process.host.name;
+  process.stdout.write(`${text}\n`);
+  return 0;
+};
+
+export const whoami: Program = async (process) => {
+  process.stdout.write(`${process.env.get('USER') ?? 'docker'}\n`);
+  return 0;
+};
+
+/** `-I`, `-Iseconds`, `--iso-8601=seconds`, `--rfc-3339=date`: the value is part of the word, and may be shortened. */
+const STYLE_FLAG = /^(?:-I|--iso-8601=?|(--rfc-3339=))([a-z]*)$/;
+
+const isoFormats: Readonly<Record<string, string>> = {
+  date: '%F',
+  hours: '%FT%H%:z',
+  minutes: '%FT%H:%M%:z',
+  seconds: '%FT%T%:z',
+  ns: '%FT%T,%N%:z',
+};
+
+/** The format that such a flag stands for; null if its value is none. */
+function styleOf(word: string): string | null {
+  const [, isRfc, value = ''] = STYLE_FLAG.exec(word)!;
+  const name =
+    value === '' && !isRfc ? 'date' : Object.keys(isoFormats).find((each) => value && each.startsWith(value));
+  if (name === undefined) return null;
+  return isRfc ? isoFormats[name]!.replace('T', ' ').replace(',', '.') : isoFormats[name]!;
+}
+
+function lacksPlus(format: string): string {
+  return `the argument ‘${format}’ lacks a leading '+';
+when using an option to specify date(s), any non-option
+argument must be a format string beginning with '+'
+Try 'date --help' for more information.`;
+}
+
+/** `date -s`: the clock is wrong from now on, or right again. */
+function setClock(process: Process, to: number | null, text: string): number {
+  const { clock, name } = process.host;
+  if (to === null) return fail(process, 'date', `invalid date ‘${text}’`);
+  const machine = thisMachine(process, 'date: cannot set date');
+  if (!machine) return 1;
+  const why = machine.inject({ kind: 'clock-jump', machine: name, seconds: (to - clock.now()) / 1000 });
+  if (why !== null) return fail(process, 'date', `cannot set date: ${why}`);
+  process.stdout.write(`${formatDate(clock.now(), '%a %b %e %H:%M:%S %Z %Y')}\n`);
+  return 0;
+}
+
+export const date: Program = async (process) => {
+  const { files, clock } = process.host;
+  const parsed = parseOptions(
+    'date',
+    process.args.filter((word) => !STYLE_FLAG.test(word)),
+    { short: 'uRd:r:s:', long: { utc: 'u', universal: 'u', 'rfc-email': 'R', date: 'd', reference: 'r', set: 's' } },
+  );
+  if (!parsed.ok) return fail(process, 'date', parsed.error.message);
+  const { options } = parsed;
+  const [format, extra] = options.operands;
+  if (extra !== undefined)
+    return fail(process, 'date', `extra operand ‘${extra}’\nTry 'date --help' for more information.`);
+  if (format !== undefined && !format.startsWith('+'))
+    return fail(process, 'date', options.has('d') || options.has('r') ? lacksPlus(format) : `invalid date ‘${format}’`);
+  const [given, reference] = [options.value('d'), options.value('r')];
+  const changed = reference === null ? null : (files.modifiedAt?.(resolvePath(process.cwd, reference)) ?? null);
+  if (reference !== null && changed === null) return fail(process, 'date', `${reference}: No such file or directory`);
+  const at = given === null ? (changed ?? clock.now()) : momentOf(given, clock.now());
+  if (at === null) return fail(process, 'date', `invalid date ‘${given}’`);
+  const wanted = options.value('s');
+  if (wanted !== null) return setClock(process, momentOf(wanted, clock.now()), wanted);
+  const style = process.args.find((word) => STYLE_FLAG.test(word));
+  const standard =
+    style === undefined ? (options.has('R') ? '%a, %d %b %Y %T %z' : '%a %b %e %H:%M:%S %Z %Y') : styleOf(style);
+  if (standard === null)
+    return fail(
+      process,
+      'date',
+      `invalid argument ‘${style!.replace(/^-I|^.*=/, '')}’ for ‘${style!.startsWith('--rfc') ? '--rfc-3339' : '--iso-8601'}’`,
+    );
+  process.stdout.write(`${formatDate(at, format?.slice(1) ?? standard)}\n`);
+  return 0;
+};
+
+export const clear: Program = async (process) => {
+  process.stdout.write('\x1b[H\x1b[2J\x1b[3J');
+  return 0;
+};
+
+export const uname: Program = async (process) => {
+  const all = process.args.includes('-a');
+  const parts = all
+    ? ['Linux', process.host.name, 'x86_64', 'GNU/Linux']
+    : [process.args[0] === '-n' ? process.host.name : process.args[0] === '-m' ? 'x86_64' : 'Linux'];
+  process.stdout.write(`${parts.join(' ')}\n`);
+  return 0;
+};
+
+/** `seq last`, `seq first last`, `seq first step last`; `-s` separator, `-w` equal width. */
+export const seq: Program = async (process) => {
+  const args = [...process.args];
+  let separator = '\n';
+  let equalWidth = false;
+  let format: string | null = null;
+  while (/^(-[fsw]|--(format|separator|equal-width))/.test(args[0] ?? '')) {
+    const option = args.shift()!.replace(/^--(format|separator)=?/, (_all, name: string) => `-${name[0]}`);
+    if (option === '-w' || option === '--equal-width') equalWidth = true;
+    else if (option.startsWith('-f')) format = option.length > 2 ? option.slice(2) : (args.shift() ?? '');
+    else separator = option.length > 2 ? option.slice(2) : (args.shift() ?? '');
+  }
+  const hint = "\nTry 'seq --help' for more information.";
+  if (args.length === 0) return fail(process, 'seq', `missing operand${hint}`);
+  if (args.length > 3) return fail(process, 'seq', `extra operand ‘${args[3]}’${hint}`);
+  const wrong = args.find((argument) => !/^[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?$|^inf$/.test(argument));
+  if (wrong !== undefined) return fail(process, 'seq', `invalid floating point argument: ‘${wrong}’${hint}`);
+  const numbers = args.map(Number);
+  const last = numbers.at(-1)!;
+  const first = numbers.length > 1 ? numbers[0]! : 1;
+  const step = numbers.length > 2 ? numbers[1]! : 1;
+  if (step === 0) return fail(process, 'seq', `invalid Zero increment value: ‘${args[1]}’${hint}`);
+  const decimals = Math.max(
+    ...args.slice(0, Math.max(1, args.length - 1)).map((text) => text.split('.')[1]?.length ?? 0),
+  );
+  const count = Math.min(Math.floor((last - first) / step + 1e-9) + 1, 1_000_000);
+  const texts = Array.from({ length: Math.max(0, count) }, (_, i) => {
+    const value = first + i * step;
+    return format === null
+      ? value.toFixed(args.length === 1 ? 0 : decimals)
+      : formatArguments(format, [String(value)], 0).text;
+  });
+  const width = equalWidth ? Math.max(0, ...texts.map((text) => text.length)) : 0;
+  if (texts.length > 0)
+    process.stdout.write(
+      `${texts.map((text) => (text.startsWith('-') ? `-${text.slice(1).padStart(width - 1, '0')}` : text.padStart(width, '0'))).join(separator)}\n`,
+    );
+  return 0;
+};
+
+export const yes: Program = async (process) => {
+  const { args, stdout, signal } = process;
+  const lines = `${args.join(' ') || 'y'}\n`.repeat(100);
+  while (!stdout.closed && !signal.aborted) {
+    stdout.write(lines);
+    await stdout.whenReady?.(signal);
+    await process.host.clock.sleep(1, signal);
+  }
+  return signal.aborted ? INTERRUPTED : 0;
+};

@@ -1,0 +1,60 @@
+/** What text tools share: their input (files named as operands, `-`, or the standard input) and their complaints. */
+
+import { type Line, LineReader, readAll } from '../line-reader.ts';
+import { resolvePath } from '../paths.ts';
+import type { Process } from '../process.ts';
+import { TextInput } from '../streams.ts';
+import { createPacer } from './pacer.ts';
+
+/** One input of a tool; `name` is what messages and prefixes call it. */
+export interface ToolInput {
+  name: string;
+  lines: LineReader;
+  /** The rest as one text. */
+  text(): Promise<string>;
+}
+
+/**
+ * Opens the operands in turn, each when it is asked for, so that complaints stand between what is written about the others.
+ * `onMissing` is told the reason, in the words of `strerror`.
+ */
+export function* openInputs(
+  process: Process,
+  operands: readonly string[],
+  onMissing: (name: string, reason: string) => void,
+): Generator<ToolInput> {
+  const pace = createPacer(process);
+  for (const name of operands.length > 0 ? operands : ['-']) {
+    if (name === '-' || name === '/dev/stdin') {
+      const { stdin, signal } = process;
+      yield { name: '-', lines: new LineReader(stdin, signal, pace), text: () => readAll(stdin, signal) };
+      continue;
+    }
+    const path = resolvePath(process.cwd, name);
+    const text = process.host.files.read(path);
+    if (text === null)
+      onMissing(name, process.host.files.isDirectory(path) ? 'Is a directory' : 'No such file or directory');
+    else yield { name, lines: new LineReader(new TextInput(text), process.signal, pace), text: async () => text };
+  }
+}
+
+/** Reads an input line by line or, with `-z`, by what stands between zero bytes. */
+export function recordsOf(input: ToolInput, isZeroSeparated: boolean): () => Promise<Line | null> {
+  if (!isZeroSeparated) return () => input.lines.next();
+  let parts: string[] | null = null;
+  return async () => {
+    parts ??= (await input.text()).split('\0');
+    const text = parts.shift();
+    // Behind the last zero byte there is nothing.
+    return text === undefined || (text === '' && parts.length === 0) ? null : { text, terminated: parts.length > 0 };
+  };
+}
+
+/** Writes `tool: message` and returns the status. */
+export function fail(process: Process, tool: string, message: string, status = 1): number {
+  process.stderr.write(`${tool}: ${message}\n`);
+  return status;
+}
+
+/** Exit status of a tool that Ctrl-C ended. */
+export const INTERRUPTED = 130;

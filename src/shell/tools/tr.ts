@@ -1,0 +1,126 @@
+/** `tr`: other characters for characters, or none. Source: GNU coreutils manual, "Translating". */
+
+import { type ParsedOptions, parseOptions } from '../options.ts';
+import type { Program } from '../process.ts';
+import { fail, INTERRUPTED } from './tool-input.ts';
+
+const namedSets: Readonly<Record<string, RegExp>> = {
+  alpha: /[A-Za-z]/,
+  digit: /\d/,
+  alnum: /[A-Za-z0-9]/,
+  upper: /[A-Z]/,
+  lower: /[a-z]/,
+  space: /\s/,
+  blank: /[ \t]/,
+  punct: /[!-/:-@[-`{-~]/,
+  cntrl: /[^ -~]/,
+  print: /[ -~]/,
+  graph: /[!-~]/,
+  xdigit: /[0-9A-Fa-f]/,
+};
+
+const escapes: Readonly<Record<string, string>> = {
+  n: '\n',
+  t: '\t',
+  r: '\r',
+  a: '\x07',
+  b: '\b',
+  f: '\f',
+  v: '\v',
+};
+
+/** A set cannot be read. */
+class SetError extends Error {
+  override name = 'SetError';
+}
+
+const ITEM =
+  /\[:(?<named>\w+):\]|\[=(?<same>.)=\]|\[(?<repeated>\\?.)\*(?<times>\d*)\]|(?<from>\\[0-7]{1,3}|\\.|.)(?:-(?<to>\\[0-7]{1,3}|\\.|.))?/gsu;
+
+const MAX_REPEATED = 10_000;
+
+/** Writes a set such as `a-z0-9` out. `[x*]` fills it up to `length`. */
+function expandSet(text: string, length = 0): string[] {
+  const chars: string[] = [];
+  for (const { groups = {} } of text.matchAll(ITEM)) {
+    const { named, same, repeated, times, from, to } = groups;
+    if (named !== undefined) {
+      const set = Object.hasOwn(namedSets, named) ? namedSets[named]! : null;
+      if (!set) throw new SetError(`invalid character class ‘${named}’`);
+      for (let code = 0; code < 128; code++)
+        if (set.test(String.fromCharCode(code))) chars.push(String.fromCharCode(code));
+    } else if (same !== undefined) chars.push(same);
+    else if (repeated !== undefined) {
+      const count = Number(times) || length - chars.length;
+      for (let i = 0; i < Math.min(count, MAX_REPEATED); i++) chars.push(charOf(repeated));
+    } else chars.push(...rangeOf(from!, to));
+  }
+  return chars;
+}
+
+function charOf(written: string): string {
+  if (!written.startsWith('\\') || written.length === 1) return written;
+  if (/^\\[0-7]/.test(written)) return String.fromCharCode(Number.parseInt(written.slice(1), 8));
+  return escapes[written[1]!] ?? written.slice(1);
+}
+
+function rangeOf(from: string, to: string | undefined): string[] {
+  const [first, last] = [charOf(from).codePointAt(0)!, charOf(to ?? from).codePointAt(0)!];
+  if (last < first) throw new SetError(`range-endpoints of '${from}-${to}' are in reverse collating sequence order`);
+  return Array.from({ length: last - first + 1 }, (_, index) => String.fromCodePoint(first + index));
+}
+
+type Translate = (char: string) => { text: string; squeezes: boolean };
+
+export const tr: Program = async (process) => {
+  const parsed = parseOptions('tr', process.args, {
+    short: 'dscCt',
+    long: { delete: 'd', 'squeeze-repeats': 's', complement: 'c', 'truncate-set1': 't' },
+    stopAtOperand: true,
+  });
+  if (!parsed.ok) return fail(process, 'tr', parsed.error.message);
+  const { options } = parsed;
+  const [first, second] = options.operands;
+  const hint = "\nTry 'tr --help' for more information.";
+  if (first === undefined) return fail(process, 'tr', `missing operand${hint}`);
+  if (second === undefined && !options.has('d') && !options.has('s'))
+    return fail(process, 'tr', `missing operand after ‘${first}’\nTwo strings must be given when translating.${hint}`);
+  let translate: Translate;
+  try {
+    const from = expandSet(first);
+    translate = translation(options, from, second === undefined ? null : expandSet(second, from.length));
+  } catch (error) {
+    if (!(error instanceof SetError)) throw error;
+    return fail(process, 'tr', error.message);
+  }
+  let last = '';
+  for (
+    let piece = await process.stdin.read(process.signal);
+    piece !== null;
+    piece = await process.stdin.read(process.signal)
+  ) {
+    let output = '';
+    for (const char of piece) {
+      const { text, squeezes } = translate(char);
+      if (text === '' || (squeezes && text === last)) continue;
+      output += text;
+      last = text;
+    }
+    process.stdout.write(output);
+  }
+  return process.signal.aborted ? INTERRUPTED : 0;
+};
+
+function translation(options: ParsedOptions, given: string[], to: string[] | null): Translate {
+  const isComplement = options.has('c') || options.has('C');
+  const from = options.has('t') && to && !isComplement ? given.slice(0, to.length) : given;
+  if (to?.length === 0 && !options.has('d')) throw new SetError('when not truncating set1, string2 must be non-empty');
+  const isMeant = (char: string): boolean => from.includes(char) !== isComplement;
+  return (char) => {
+    if (isMeant(char) && options.has('d')) return { text: '', squeezes: false };
+    let text = char;
+    if (to && !options.has('d') && isMeant(char))
+      text = isComplement ? to.at(-1)! : to[Math.min(from.lastIndexOf(char), to.length - 1)]!;
+    return { text, squeezes: options.has('s') && (to ? to.includes(text) : isMeant(text)) };
+  };
+}
