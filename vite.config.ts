@@ -235,6 +235,7 @@ export default defineConfig({
         test: { name: 'page', include: ['src/**/*.test.{ts,tsx}'], exclude: [ENGINE_TESTS, SIMULATION_TESTS] },
       },
     ],
+    tags: [{ name: 'long', description: 'Runs in `npm run test:long` instead of `npm test`.', timeout: 600_000 }],
     css: { include: [/tokens\.css/] },
     // Both cores of a small machine: vitest would leave one to itself.
     maxWorkers: Math.max(2, availableParallelism() - 1),
