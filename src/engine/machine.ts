@@ -21,7 +21,7 @@ import { hostOf } from './manager/raft-node.ts';
 import { Attachments, type AttachmentsState, initialAttachments } from './network/attachments.ts';
 import type { Fabric } from './network/flows/fabric.ts';
 import { GOSSIP_PORT } from './network/gossip/messages.ts';
-import { peersOf, servicesOn } from './network/network-view.ts';
+import { peersOf, servicesOn } from './network/network-inspect.ts';
 import { type LocalNetworkFacts, NodeNetwork } from './network/node-network.ts';
 import { initialNodeNetwork, type NodeNetworkState } from './network/node-state.ts';
 import { processNetwork } from './network/process-sockets.ts';

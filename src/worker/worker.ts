@@ -5,7 +5,7 @@
 import { startNamed } from '../content/scenarios/starts.ts';
 import type { Checkpoint } from '../engine/checkpoint.ts';
 import { Cluster } from '../engine/cluster.ts';
-import { retrying } from '../lib/retrying.ts';
+import { retrying } from '../lib/retry.ts';
 import type { BesideMessage, PageMessage, PingMessage } from '../protocol/worker-messages.ts';
 import { createMessageTurn } from './message-turn.ts';
 import { Session } from './session.ts';

@@ -4,25 +4,17 @@
  */
 import type { AttachResult } from '../network/attachments.ts';
 import type { Container } from '../runtime/container.ts';
-import type { Dockerd } from './dockerd.ts';
-
-/** A container on its way to its networks. */
-export interface Starting {
-  readonly container: string;
-  /** Networks without a place yet, as its configuration names them; the first is being asked for. */
-  readonly left: readonly string[];
-  /** By which the runtime's end of the start is known: of a call, or of nobody. */
-  readonly token: string;
-}
+import type { Daemon } from './daemon.ts';
+import type { Starting } from './state.ts';
 
 /** Starts a container; the end is told as `RuntimeHost.start` would tell it. */
-export function startContainer(daemon: Dockerd, container: Container, token: string): void {
+export function startContainer(daemon: Daemon, container: Container, token: string): void {
   container.swarmEndpoints = {};
   goOn(daemon, { container: container.id, left: swarmNetworksOf(daemon, container), token });
 }
 
 /** A place has been got, or not. Returns false if the token is not one of a start. */
-export function placeGot(daemon: Dockerd, token: string, result: AttachResult): boolean {
+export function placeGot(daemon: Daemon, token: string, result: AttachResult): boolean {
   const starting = daemon.state.starts.get(token);
   if (!starting) return false;
   daemon.state.starts.delete(token);
@@ -37,18 +29,18 @@ export function placeGot(daemon: Dockerd, token: string, result: AttachResult): 
 }
 
 /** Networks of a container that are not this host's own: by the names that its configuration has for them. */
-export function swarmNetworksOf(daemon: Dockerd, container: Container): string[] {
+export function swarmNetworksOf(daemon: Daemon, container: Container): string[] {
   if (container.taskId !== null) return [];
   return container.config.networks
     .map(({ id, name }) => name || id)
     .filter((name) => !name.startsWith('container:') && !isLocal(daemon, name));
 }
 
-export function isLocal(daemon: Dockerd, ref: string): boolean {
+export function isLocal(daemon: Daemon, ref: string): boolean {
   return daemon.state.disk.networks.some(({ id, name }) => name === ref || id === ref || id.startsWith(ref));
 }
 
-function goOn(daemon: Dockerd, starting: Starting): void {
+function goOn(daemon: Daemon, starting: Starting): void {
   const [network] = starting.left;
   const container = daemon.host.runtime.state.containers.get(starting.container);
   if (network === undefined || !container) return daemon.host.runtime.start(starting.container, starting.token);
@@ -61,7 +53,7 @@ function goOn(daemon: Dockerd, starting: Starting): void {
 }
 
 /** Gives back the places that it has got. */
-function failed(daemon: Dockerd, container: Container, { token }: Starting, message: string): void {
+function failed(daemon: Daemon, container: Container, { token }: Starting, message: string): void {
   daemon.host.attachments.leave(container.id);
   container.swarmEndpoints = {};
   container.error = message;

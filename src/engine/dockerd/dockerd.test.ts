@@ -1,9 +1,9 @@
 /** The daemon's requests, one after the other: JSON as Docker writes it, refusals in its words. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type * as api from '../../protocol/engine-api.ts';
+import { TestHost } from '../../testing/fixtures/dockerd/test-host.ts';
 import { seconds } from '../kernel/time.ts';
 import { leavingManager } from './routes/swarm.ts';
-import { TestHost } from './testing-host.ts';
 
 let host: TestHost;
 beforeEach(() => {

@@ -17,6 +17,7 @@ import type { StoreEvent } from '../store/store.ts';
 import { placeGot, startContainer } from './container-start.ts';
 import { attachmentsOf } from './convert/endpoint.ts';
 import { rfc3339 } from './convert/time.ts';
+import type { Daemon, StreamForm } from './daemon.ts';
 import { controlFailure, type Failure, noManager, runtimeFailure } from './errors.ts';
 import { eventMatches, eventMessage, KEPT_EVENTS, type NewEvent } from './event-log.ts';
 import type { DockerdHost, LogContext, Outcome } from './host.ts';
@@ -35,9 +36,6 @@ const HEADERS: Readonly<Record<string, string>> = {
   Ostype: 'linux',
   Server: `Docker/${ENGINE_VERSION} (linux)`,
 };
-
-/** What a streamed answer is made of: JSON messages, pieces of two streams, or a terminal's bytes. */
-export type StreamForm = 'json' | 'streams' | 'terminal';
 
 const STREAM_TYPES: Readonly<Record<StreamForm, string>> = {
   json: 'application/json',
@@ -59,7 +57,7 @@ const NETWORK_END_TIME = milliseconds(150);
 
 type OverlayFacts = Pick<HostOverlay, 'id' | 'name' | 'ingress'>;
 
-export class Dockerd {
+export class Dockerd implements Daemon {
   readonly host: DockerdHost;
   readonly state: DockerdState;
 
@@ -68,7 +66,7 @@ export class Dockerd {
     this.state = state;
   }
 
-  // ---- what comes in
+  // ---- input from clients and from the host
 
   /** A request from a client. Answered through `host.reply(id, ...)`, now or later. */
   handle(id: number, request: ApiRequest): void {
@@ -147,26 +145,22 @@ export class Dockerd {
     else throw new Error(`dockerd: no timer ${kind}`);
   }
 
-  // ---- what a route does with its call
+  // ---- operations for the routes
 
-  /** Asks the control API; the route's stage `stage` goes on with the answer. */
   control(call: Call, stage: string, request: ControlRequest): void {
     this.host.control(this.token(call, stage), request);
   }
 
-  /** A token by which stage `stage` of the call goes on. */
   token(call: Call, stage: string): string {
     const token = `dockerd:${this.host.machine}:${this.state.nextToken++}`;
     this.state.waiting.set(token, { call: call.id, stage });
     return token;
   }
 
-  /** Goes on with stage `stage` after `delay`. */
   later(call: Call, stage: string, delay: Micros): void {
     this.host.schedule(delay, 'call', this.token(call, stage));
   }
 
-  /** The final answer of a call. */
   reply(call: Call, body: unknown, status = 200, headers: Readonly<Record<string, string>> = {}): void {
     this.forget(call.id);
     this.answer(call.id, status, body, headers);
@@ -178,31 +172,26 @@ export class Dockerd {
     this.reply(call, { message }, status);
   }
 
-  /** The head of a streamed answer: `chunk`s and an `end` follow. */
   stream(call: Call, form: StreamForm = 'json'): void {
     const headers = { ...HEADERS, 'Content-Type': STREAM_TYPES[form] };
     this.host.reply(call.id, { status: 200, headers, body: null, streaming: true });
   }
 
-  /** The end of a streamed answer. */
   endStream(call: Call, error?: string): void {
     this.forget(call.id);
     this.host.end(call.id, error);
   }
 
-  /** The call's body as what it should be; all of Go's fields may be missing. */
   body<T extends object>(call: Call): Partial<T> {
     return bodyOf<T>(call.request);
   }
 
-  /** A moment of virtual time as Docker writes it. */
   time(at: Micros): string {
     return rfc3339(this.host.epochMs, at);
   }
 
-  // ---- what happens on the host
+  // ---- events on the host
 
-  /** Something happened that `GET /events` tells of. */
   event(event: NewEvent): void {
     const { events, eventStreams } = this.state;
     const logged = { event, micros: this.host.epochMs * 1000 + this.host.now };
@@ -292,7 +281,6 @@ export class Dockerd {
     for (const [exec, { container }] of [...this.state.execs]) if (container === id) this.state.execs.delete(exec);
   }
 
-  /** What `POST /containers/{id}/wait` waits for has come. */
   endWait(id: number, exitCode: number): void {
     this.forget(id);
     this.host.chunk(id, { json: { StatusCode: exitCode } });
@@ -363,7 +351,7 @@ export class Dockerd {
     this.event({ type: 'network', action: 'create', id: ingress.id, attributes });
   }
 
-  // ---- inside
+  // ---- internals
 
   private resume(token: string, outcome: Outcome): void {
     const waiting = this.state.waiting.get(token);

@@ -3,7 +3,7 @@ import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { EventMessage } from '../../protocol/engine-api.ts';
 import type { Filters } from '../manager/controlapi/control-request.ts';
 import type { Container } from '../runtime/container.ts';
-import { sortedMap } from './convert/go-json.ts';
+import { sortedMap } from './go-json.ts';
 
 /** Docker keeps this many for those who ask with `since`. */
 export const KEPT_EVENTS = 256;

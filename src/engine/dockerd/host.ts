@@ -10,7 +10,7 @@ import type { Random } from '../kernel/random.ts';
 import type { ControlRequest } from '../manager/controlapi/control-request.ts';
 import type { LogOptions, LogSelector } from '../manager/messages.ts';
 import type { Attachments } from '../network/attachments.ts';
-import type { NetworkPeer, NetworkServiceFacts } from '../network/network-view.ts';
+import type { NetworkPeer, NetworkServiceFacts } from '../network/network-inspect.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import type { Availability, ClusterSpec, Network } from '../store/objects.ts';
 

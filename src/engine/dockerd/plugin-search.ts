@@ -3,18 +3,18 @@
  * Source: `moby: pkg/plugins/plugins.go loadWithRetry`, and as recorded.
  */
 import { seconds } from '../kernel/time.ts';
-import type { Dockerd } from './dockerd.ts';
+import type { Daemon } from './daemon.ts';
 import type { Failure } from './errors.ts';
 import type { Call } from './state.ts';
 
 const SEARCH_TIME = seconds(15);
 
 /** Refuses the call when the search is over; its route has `pluginStages`. */
-export function seekPlugin(daemon: Dockerd, call: Call, failure: Failure): void {
+export function seekPlugin(daemon: Daemon, call: Call, failure: Failure): void {
   call.partial = failure;
   daemon.later(call, 'no plugin', SEARCH_TIME);
 }
 
 export const pluginStages = {
-  'no plugin': (daemon: Dockerd, call: Call): void => daemon.refuse(call, call.partial as Failure),
+  'no plugin': (daemon: Daemon, call: Call): void => daemon.refuse(call, call.partial as Failure),
 };

@@ -4,7 +4,7 @@ import type { Filters } from '../manager/controlapi/control-request.ts';
 import { hasLabels } from '../manager/controlapi/list-filters.ts';
 import type { Labels } from '../store/objects.ts';
 import { parseMoment } from './convert/time.ts';
-import type { Dockerd } from './dockerd.ts';
+import type { Daemon } from './daemon.ts';
 import type { Failure } from './errors.ts';
 import { parseFilters } from './filters.ts';
 
@@ -18,7 +18,7 @@ export interface PruneFilter {
 /** Reads the filters; `more`: keys of this kind of object. */
 export function pruneFilter(
   text: string | undefined,
-  daemon: Dockerd,
+  daemon: Daemon,
   more: readonly string[] = [],
 ): PruneFilter | { readonly ok: false; readonly failure: Failure } {
   const parsed = parseFilters(text, ['label', 'label!', ...more]);
@@ -43,7 +43,7 @@ export function pruneFilter(
 const UNITS: Readonly<Record<string, number>> = { h: 3.6e9, m: 6e7, s: 1e6, ms: 1e3, us: 1, ns: 1e-3 };
 
 /** `10m`, `1h30m` ago, a Unix time in seconds, or a date; null if it is none of these. */
-function momentOf(text: string, { host }: Dockerd): Micros | null {
+function momentOf(text: string, { host }: Daemon): Micros | null {
   if (!/^(\d+(\.\d+)?(ms|us|ns|[hms]))+$/.test(text)) return parseMoment(host.epochMs, text);
   let ago = 0;
   for (const [, value, unit] of text.matchAll(/([\d.]+)(ms|us|ns|[hms])/g)) ago += Number(value) * UNITS[unit!]!;

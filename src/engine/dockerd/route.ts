@@ -1,6 +1,6 @@
 /** What a row of the route table does: starts, and goes on with each answer that it asked for. */
 import type { GoType } from '../../lib/go-template/go-value.ts';
-import type { Dockerd } from './dockerd.ts';
+import type { Daemon } from './daemon.ts';
 import type { Failure } from './errors.ts';
 import type { Call } from './state.ts';
 
@@ -9,9 +9,9 @@ export interface Route {
   readonly needsManager?: boolean;
   /** What its body is read into, or an archive; without one, it has none. */
   readonly body?: GoType | 'archive';
-  readonly start: (daemon: Dockerd, call: Call) => void;
+  readonly start: (daemon: Daemon, call: Call) => void;
   /** By the name that was given when asking; `value` is what was asked for. */
-  readonly stages?: Readonly<Record<string, (daemon: Dockerd, call: Call, value: never) => void>>;
+  readonly stages?: Readonly<Record<string, (daemon: Daemon, call: Call, value: never) => void>>;
   /** What to do when a stage's question was refused; without one, the refusal goes to the client. */
-  readonly failed?: Readonly<Record<string, (daemon: Dockerd, call: Call, failure: Failure) => void>>;
+  readonly failed?: Readonly<Record<string, (daemon: Daemon, call: Call, failure: Failure) => void>>;
 }

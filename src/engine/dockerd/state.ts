@@ -8,7 +8,6 @@ import type { Micros } from '../../protocol/events.ts';
 import { extended } from '../kernel/extended.ts';
 import { hexId } from '../kernel/ids.ts';
 import type { Random } from '../kernel/random.ts';
-import type { Starting } from './container-start.ts';
 import type { LoggedEvent } from './event-log.ts';
 
 /** A request on its way to an answer. */
@@ -81,6 +80,15 @@ export interface Exec {
   readonly tty: boolean;
   readonly stdin: boolean;
   exitCode: number | null;
+}
+
+/** A container on its way to its networks. */
+export interface Starting {
+  readonly container: string;
+  /** Networks without a place yet, as its configuration names them; the first is being asked for. */
+  readonly left: readonly string[];
+  /** By which the runtime's end of the start is known: of a call, or of nobody. */
+  readonly token: string;
 }
 
 /** What survives a restart of the daemon. */

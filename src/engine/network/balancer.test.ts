@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { endpoint } from '../../testing/fixtures/network/gossip-cluster.ts';
 import { balance, byAddress, byPublishedPort, choose } from './balancer.ts';
-import { endpoint } from './gossip/testing-gossip.ts';
 import { initialNodeNetwork, type NodeNetworkState, type VirtualService } from './node-state.ts';
 
 const NETWORK = 'net';

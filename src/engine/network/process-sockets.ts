@@ -7,7 +7,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { Container } from '../runtime/container.ts';
 import type { NetworkFacts, ProcessMessage, ProcessNetwork } from '../runtime/programs/program.ts';
 import type { ConnectOptions, FlowResult } from '../runtime/programs/sockets.ts';
-import type { ReplyHandler } from './api.ts';
+import type { ReplyHandler } from './fabric-api.ts';
 import { DEFAULT_TIMEOUT, type Fabric } from './flows/fabric.ts';
 import type { NodeNetwork } from './node-network.ts';
 

@@ -5,7 +5,7 @@
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds } from '../kernel/time.ts';
 import type { Image } from './container.ts';
-import { factsOf } from './image-facts.ts';
+import { factsOf } from './image-metadata.ts';
 import { familiarName, findInRegistry, type ImageReference, parseReference, type Registry } from './registry.ts';
 import { done, failed, type RuntimeHost } from './runtime-host.ts';
 

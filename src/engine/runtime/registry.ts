@@ -9,7 +9,7 @@ import type { Micros } from '../../protocol/events.ts';
 import { hex32 } from '../kernel/ids.ts';
 import { seconds } from '../kernel/time.ts';
 import type { Image } from './container.ts';
-import { factsOf, type ImageFacts } from './image-facts.ts';
+import { factsOf, type ImageFacts } from './image-metadata.ts';
 
 /** What an image is of which nothing is known. */
 const UNKNOWN: ImageFacts = { exposed: ['80/tcp'], entrypoint: [], command: ['serve'], sizeBytes: 60_000_000 };

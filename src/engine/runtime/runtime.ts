@@ -15,7 +15,6 @@ import { extended } from '../kernel/extended.ts';
 import { hexId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
-import { creationTrouble, startTrouble } from './config-trouble.ts';
 import {
   type Container,
   type ContainerConfig,
@@ -37,6 +36,7 @@ import { deadlyNumber, signalName } from './programs/signals.ts';
 import { initialRegistry } from './registry.ts';
 import { done, failed, type RuntimeHost, type RuntimeResult } from './runtime-host.ts';
 import { userTrouble } from './users.ts';
+import { creationTrouble, startTrouble } from './validate-config.ts';
 import { ANONYMOUS_VOLUME, VolumeStore } from './volumes.ts';
 
 const ANONYMOUS_NAME = /^[0-9a-f]{64}$/;

@@ -17,9 +17,9 @@ import type { Mount, Task, TaskStatus } from '../store/objects.ts';
 import { type Container, type ContainerConfig, type ContainerMount, isUp, volumeOptionsOf } from './container.ts';
 import type { MountedFile } from './container-files.ts';
 import type { PlaceHolders, TaskNetwork } from './container-network.ts';
-import { taskMountTrouble } from './mount-trouble.ts';
 import { DEFAULT_STOP_GRACE, type Runtime } from './runtime.ts';
 import type { RuntimeResult } from './runtime-host.ts';
+import { taskMountTrouble } from './validate-mounts.ts';
 
 /** `controller.go Shutdown`: after the service binding is deactivated. */
 const DRAIN_TIME: Micros = seconds(2);

@@ -5,7 +5,7 @@
  * know every name.
  */
 import type { Image } from './container.ts';
-import { factsOf, isPlainServer, repositoryOf } from './image-facts.ts';
+import { factsOf, isPlainServer, repositoryOf } from './image-metadata.ts';
 
 const NUMBERS: ReadonlyMap<string, string> = new Map([
   ['root', '0'],

@@ -1,7 +1,7 @@
 /** Requests that no client would send: the daemon answers each; and what it refuses has changed nothing. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { TestHost } from '../../engine/dockerd/testing-host.ts';
+import { TestHost } from '../fixtures/dockerd/test-host.ts';
 import { hostile } from './hostile.ts';
 
 function hostWithThings(): TestHost {

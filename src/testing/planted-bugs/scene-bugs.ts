@@ -392,7 +392,7 @@ const slips: readonly Omit<PlantedBug, 'source'>[] = [
   },
   {
     name: 'what is to be bound need not be there',
-    file: 'src/engine/runtime/mount-trouble.ts',
+    file: 'src/engine/runtime/validate-mounts.ts',
     find: '!makesSource && ABSENT.test(source)',
     replace: 'false',
     invariants: ['V2 volumes belong to machines'],

@@ -4,7 +4,7 @@
  */
 
 import { t } from '@lingui/core/macro';
-import { retrying } from '../../lib/retrying.ts';
+import { retrying } from '../../lib/retry.ts';
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { firstPicture } from '../state/first-picture.ts';

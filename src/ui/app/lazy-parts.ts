@@ -1,5 +1,5 @@
 /** The parts of the page that the first picture does not need, and their prefetching. */
-import { retrying } from '../../lib/retrying.ts';
+import { retrying } from '../../lib/retry.ts';
 import { loadOverlays } from '../components/lazy-overlays.ts';
 import { part } from '../components/part.tsx';
 import { besideTerminals, terminalModules } from '../features/terminal/terminal-panel.tsx';

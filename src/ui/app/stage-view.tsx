@@ -1,7 +1,7 @@
 /** The current view, with the caption above it. */
 import { t } from '@lingui/core/macro';
 import { Suspense, useEffect, useRef } from 'react';
-import { retrying } from '../../lib/retrying.ts';
+import { retrying } from '../../lib/retry.ts';
 import { part } from '../components/part.tsx';
 import { Caption } from '../features/stories/caption.tsx';
 import { useComparison } from '../state/comparison.ts';

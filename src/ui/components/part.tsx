@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import { lazy } from 'react';
-import { retrying } from '../../lib/retrying.ts';
+import { retrying } from '../../lib/retry.ts';
 
 /** Works like React's `lazy`, with retries. */
 export const part: typeof lazy = (load) => lazy(() => retrying(load).catch(() => ({ default: Missing as never })));

@@ -4,7 +4,7 @@ import type { Micros } from '../../kernel/time.ts';
 import type { Filters } from '../../manager/controlapi/control-request.ts';
 import { hasLabels } from '../../manager/controlapi/list-filters.ts';
 import type { Container } from '../../runtime/container.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
 import type { Failure } from '../errors.ts';
 import { exactly, matches, parseFilters } from '../filters.ts';
 import { isImage, ports } from './container.ts';
@@ -40,7 +40,7 @@ export interface ContainerFilter {
 /** Reads the filters; a value that means nothing is refused. */
 export function containerFilter(
   text: string | undefined,
-  daemon: Dockerd,
+  daemon: Daemon,
 ): ContainerFilter | { readonly ok: false; readonly failure: Failure } {
   const parsed = parseFilters(text, KEYS);
   if (!parsed.ok) return parsed;
@@ -60,7 +60,7 @@ export function containerFilter(
   return { ok: true, asksState: Boolean(filters.status?.length), passes };
 }
 
-function complaintAbout(filters: Filters, daemon: Dockerd): string | null {
+function complaintAbout(filters: Filters, daemon: Daemon): string | null {
   const code = filters.exited?.find((text) => !/^[-+]?\d+$/.test(text));
   if (code !== undefined) return `strconv.Atoi: parsing ${JSON.stringify(code)}: invalid syntax`;
   const state = filters.status?.find((status) => !STATES.includes(status));
@@ -83,7 +83,7 @@ function isOfState(container: Container, filters: Filters): boolean {
   );
 }
 
-function isNamed(container: Container, filters: Filters, daemon: Dockerd): boolean {
+function isNamed(container: Container, filters: Filters, daemon: Daemon): boolean {
   const { name, labels } = container.config;
   return (
     (!filters.id?.length || filters.id.some((id) => container.id.startsWith(id))) &&
@@ -106,7 +106,7 @@ function hasVolume({ config }: Container, { volume: wanted }: Filters): boolean 
   );
 }
 
-function isBetween(createdAt: Micros, { since, before }: Filters, { host }: Dockerd): boolean {
+function isBetween(createdAt: Micros, { since, before }: Filters, { host }: Daemon): boolean {
   const made = (ref: string): Micros => host.runtime.find(ref)!.createdAt;
   return (since ?? []).every((ref) => createdAt > made(ref)) && (before ?? []).every((ref) => createdAt < made(ref));
 }
@@ -135,7 +135,7 @@ function hasPort(
   container: Container,
   wanted: PortsWanted,
   portOf: (port: api.ContainerPort) => number | undefined,
-  daemon: Dockerd,
+  daemon: Daemon,
 ): boolean {
   if (!wanted) return true;
   return ports(container, daemon).some((port) => {

@@ -1,8 +1,8 @@
 /** The container of a service's tasks, both ways. `moby: daemon/cluster/convert/container.go`, `api/types/swarm/container.go` */
 import type * as api from '../../../protocol/engine-api.ts';
 import type { ContainerSpec, FileReference, HealthConfig, Mount } from '../../store/objects.ts';
+import { filled, list, sortedMap, struct } from '../go-json.ts';
 import { type Conversion, converted, unfit } from './conversion.ts';
-import { filled, list, sortedMap, struct } from './go-json.ts';
 import { fromNanos, nanos } from './time.ts';
 
 /** Fields that the engine only carries, in Docker's spelling. */

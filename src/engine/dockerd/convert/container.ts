@@ -2,13 +2,13 @@
 import type * as api from '../../../protocol/engine-api.ts';
 import { parseCidr } from '../../manager/controlapi/cidr.ts';
 import type { Container, ContainerConfig, Image } from '../../runtime/container.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
+import { filled, list, sortedMap, struct } from '../go-json.ts';
 import { humanDuration } from '../human-duration.ts';
 import { attachmentsOf, derivedHex, macAddress } from './endpoint.ts';
-import { filled, list, sortedMap, struct } from './go-json.ts';
 import { nanos, unixSeconds, ZERO_TIME } from './time.ts';
 
-export function containerSummary(container: Container, daemon: Dockerd): api.ContainerSummary {
+export function containerSummary(container: Container, daemon: Daemon): api.ContainerSummary {
   const { config } = container;
   const command = commandLine(container, imageOf(container, daemon));
   return {
@@ -29,7 +29,7 @@ export function containerSummary(container: Container, daemon: Dockerd): api.Con
 }
 
 /** What a container takes of the disk: what was written in its own layer, and with its image. */
-export function sizesOf(container: Container, daemon: Dockerd): { SizeRw: number; SizeRootFs: number } {
+export function sizesOf(container: Container, daemon: Daemon): { SizeRw: number; SizeRootFs: number } {
   const written = Object.values(container.files).reduce((sum, { text }) => sum + (text?.length ?? 0), 0);
   return { SizeRw: written, SizeRootFs: written + (imageOf(container, daemon)?.sizeBytes ?? 0) };
 }
@@ -59,11 +59,11 @@ export function statusText(container: Container, now: number): string {
 }
 
 /** Does a name or an ID mean the image of this container, as the host knows images? */
-export function isImage(name: string, { imageId }: Container, { host }: Dockerd): boolean {
+export function isImage(name: string, { imageId }: Container, { host }: Daemon): boolean {
   return host.runtime.images.find(name)?.id === imageId || imageId === name || imageId.startsWith(`sha256:${name}`);
 }
 
-function imageOf(container: Container, daemon: Dockerd): Image | undefined {
+function imageOf(container: Container, daemon: Daemon): Image | undefined {
   const named = daemon.host.runtime.images.find(container.config.image);
   return named?.id === container.imageId ? named : undefined;
 }
@@ -76,7 +76,7 @@ function commandLine({ config }: Container, image: Image | undefined): string[] 
 }
 
 /** Ports as `docker ps` shows them: those open on the host, then those that only the container has. */
-export function ports(container: Container, daemon: Dockerd): api.ContainerPort[] {
+export function ports(container: Container, daemon: Daemon): api.ContainerPort[] {
   if (container.state !== 'running' && container.state !== 'paused') return [];
   const published = boundPorts(container).flatMap((port) => {
     const both = { PrivatePort: port.target, PublicPort: port.published, Type: port.protocol };
@@ -113,7 +113,7 @@ function networkMode(container: Container): string {
   return container.config.mode ?? (first ? attachmentsOf(container)[0]!.name : 'bridge');
 }
 
-function endpoints(container: Container, daemon: Dockerd): Record<string, api.EndpointSettings> {
+function endpoints(container: Container, daemon: Daemon): Record<string, api.EndpointSettings> {
   const settings: Record<string, api.EndpointSettings> = {};
   for (const attachment of attachmentsOf(container))
     settings[attachment.name] = endpointSettings(container, attachment, daemon);
@@ -123,7 +123,7 @@ function endpoints(container: Container, daemon: Dockerd): Record<string, api.En
 function endpointSettings(
   container: Container,
   { id, name, address, aliases }: ContainerConfig['networks'][number],
-  daemon: Dockerd,
+  daemon: Daemon,
 ): api.EndpointSettings {
   const { config, swarmEndpoints = {} } = container;
   const isUp = container.state === 'running' || container.state === 'paused';
@@ -152,7 +152,7 @@ function endpointSettings(
 }
 
 /** What is said of the default bridge in a second place. */
-function defaultBridge(container: Container, daemon: Dockerd): object {
+function defaultBridge(container: Container, daemon: Daemon): object {
   const { bridge } = endpoints(container, daemon);
   return {
     EndpointID: bridge?.EndpointID ?? '',
@@ -181,7 +181,7 @@ function mounts({ config }: Container): api.MountPoint[] {
   );
 }
 
-export function containerInspect(container: Container, daemon: Dockerd): api.ContainerInspect {
+export function containerInspect(container: Container, daemon: Daemon): api.ContainerInspect {
   const { config } = container;
   const image = imageOf(container, daemon);
   const [path = '', ...args] = commandLine(container, image);
@@ -292,7 +292,7 @@ const UNSET_HOST_CONFIG = {
   Ulimits: null,
 } as const;
 
-function stateJson(container: Container, daemon: Dockerd): api.ContainerInspect['State'] {
+function stateJson(container: Container, daemon: Daemon): api.ContainerInspect['State'] {
   const { state, health } = container;
   return struct({
     Status: state,

@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { seconds } from '../../kernel/time.ts';
 import { parseFilters } from '../filters.ts';
+import { filled, sortedMap, struct } from '../go-json.ts';
 import { humanDuration } from '../human-duration.ts';
 import { macAddress } from './endpoint.ts';
-import { filled, sortedMap, struct } from './go-json.ts';
 import { mergeSwarmSpec, swarmSpecJson } from './swarm.ts';
 import { parseMoment, rfc3339, unixSeconds } from './time.ts';
 

@@ -1,8 +1,8 @@
 /** Images of a host as Docker's JSON. `moby: api/types/image` */
 import type * as api from '../../../protocol/engine-api.ts';
 import type { Image } from '../../runtime/container.ts';
+import { filled, list, struct } from '../go-json.ts';
 import type { RuntimeHost } from '../host.ts';
-import { filled, list, struct } from './go-json.ts';
 import { type EpochMs, rfc3339, unixSeconds } from './time.ts';
 
 export function imageSummary(image: NamedImage, runtime: RuntimeHost, epochMs: EpochMs): api.ImageSummary {

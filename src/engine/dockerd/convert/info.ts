@@ -1,10 +1,10 @@
 /** `/info`. `moby: daemon/info.go`, `api/types/system/info.go` */
 import type * as api from '../../../protocol/engine-api.ts';
 import type { ControlInfo } from '../../manager/controlapi/control-request.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
+import { filled, struct } from '../go-json.ts';
 import type { DockerdHost } from '../host.ts';
 import { ENGINE_VERSION, KERNEL_VERSION, OPERATING_SYSTEM } from '../version.ts';
-import { filled, struct } from './go-json.ts';
 import { clusterInfoJson, EMPTY_CLUSTER_INFO } from './swarm.ts';
 import { rfc3339 } from './time.ts';
 
@@ -33,7 +33,7 @@ export function swarmInfoJson(host: DockerdHost, asked: ControlInfo | null, erro
   });
 }
 
-export function infoJson({ host, state }: Dockerd, swarm: api.SwarmInfo): api.Info {
+export function infoJson({ host, state }: Daemon, swarm: api.SwarmInfo): api.Info {
   const { runtime } = host;
   const containers = [...runtime.state.containers.values()];
   const count = (...states: string[]) => containers.filter((container) => states.includes(container.state)).length;

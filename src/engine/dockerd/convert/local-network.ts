@@ -1,15 +1,15 @@
 /** Networks as their host knows them: with the containers attached here. `moby: daemon/network.go buildNetworkResource` */
 import type * as api from '../../../protocol/engine-api.ts';
-import type { NetworkServiceFacts } from '../../network/network-view.ts';
+import type { NetworkServiceFacts } from '../../network/network-inspect.ts';
 import type { Network } from '../../store/objects.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
+import { sortedMap, struct } from '../go-json.ts';
 import type { LocalNetwork } from '../state.ts';
 import { attachmentsOf, derivedHex, macAddress } from './endpoint.ts';
-import { sortedMap, struct } from './go-json.ts';
 import { networkJson } from './network.ts';
 
 /** A swarm network that this host takes part in. */
-export function hereNetworkJson(network: Network, daemon: Dockerd, verbose = false): api.Network {
+export function hereNetworkJson(network: Network, daemon: Daemon, verbose = false): api.Network {
   const { name } = network.spec.annotations;
   const peers = daemon.host.swarm.peers?.(network.id) ?? [];
   const address = daemon.host.swarm.attachment(network.id);
@@ -45,7 +45,7 @@ function servicesJson(services: readonly NetworkServiceFacts[]): Record<string, 
 }
 
 /** A network of this host alone. */
-export function localNetworkJson(network: LocalNetwork, daemon: Dockerd): api.Network {
+export function localNetworkJson(network: LocalNetwork, daemon: Daemon): api.Network {
   const { subnet, gateway } = network;
   return {
     Name: network.name,
@@ -73,7 +73,7 @@ export function localNetworkJson(network: LocalNetwork, daemon: Dockerd): api.Ne
 }
 
 /** Who goes out by docker_gwbridge: the ingress sandbox, and containers on overlays; known by their sandboxes. */
-function gatewaysOn(network: LocalNetwork, daemon: Dockerd): Record<string, api.NetworkContainer> {
+function gatewaysOn(network: LocalNetwork, daemon: Daemon): Record<string, api.NetworkContainer> {
   const mask = network.subnet.split('/')[1] ?? '16';
   const attached: Record<string, api.NetworkContainer> = {};
   for (const { container, address } of daemon.host.swarm.gateways?.() ?? []) {
@@ -83,7 +83,7 @@ function gatewaysOn(network: LocalNetwork, daemon: Dockerd): Record<string, api.
   return sortedMap(attached);
 }
 
-function containersOn(id: string, name: string, daemon: Dockerd): Record<string, api.NetworkContainer> {
+function containersOn(id: string, name: string, daemon: Daemon): Record<string, api.NetworkContainer> {
   const attached: Record<string, api.NetworkContainer> = {};
   for (const container of daemon.host.runtime.state.containers.values()) {
     if (container.state !== 'running' && container.state !== 'paused') continue;

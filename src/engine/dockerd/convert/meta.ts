@@ -2,7 +2,7 @@
 
 import type * as api from '../../../protocol/engine-api.ts';
 import type { Annotations, Meta, StoreObject } from '../../store/objects.ts';
-import { filled, sortedMap, struct } from './go-json.ts';
+import { filled, sortedMap, struct } from '../go-json.ts';
 import { type EpochMs, rfc3339 } from './time.ts';
 
 /** First fields of an object. */

@@ -2,8 +2,8 @@
 import type * as api from '../../../protocol/engine-api.ts';
 import type { NodeWithStatus } from '../../manager/controlapi/control-request.ts';
 import type { Availability, GenericResource, NodeDescription, NodeRole, NodeSpec } from '../../store/objects.ts';
+import { filled, sortedMap, struct } from '../go-json.ts';
 import { type Conversion, converted, unfit } from './conversion.ts';
-import { filled, sortedMap, struct } from './go-json.ts';
 import { head } from './meta.ts';
 import { tlsInfoJson } from './swarm.ts';
 import type { EpochMs } from './time.ts';

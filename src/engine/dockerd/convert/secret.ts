@@ -1,7 +1,7 @@
 /** Secrets and configs between the store and Docker's JSON. `moby: daemon/cluster/convert/secret.go`, `config.go` */
 import type * as api from '../../../protocol/engine-api.ts';
 import type { Config, Secret } from '../../store/objects.ts';
-import { filled, struct } from './go-json.ts';
+import { filled, struct } from '../go-json.ts';
 import { annotationsFrom, annotationsJson, head } from './meta.ts';
 import type { EpochMs } from './time.ts';
 

@@ -15,8 +15,8 @@ import type {
   UpdateConfig,
   UpdateStatus,
 } from '../../store/objects.ts';
+import { filled, list, sortedMap, struct, when } from '../go-json.ts';
 import { containerSpecJson } from './container-spec.ts';
-import { filled, list, sortedMap, struct, when } from './go-json.ts';
 import { annotationsJson, head } from './meta.ts';
 import { genericJson } from './node.ts';
 import { type EpochMs, nanos, rfc3339 } from './time.ts';

@@ -3,7 +3,7 @@ import type * as api from '../../../protocol/engine-api.ts';
 import { issuerOf } from '../../manager/ca/root-rotation.ts';
 import { DEFAULT_CLUSTER_SPEC } from '../../manager/controlapi/defaults.ts';
 import type { Cluster, ClusterSpec, TlsFacts } from '../../store/objects.ts';
-import { filled, list, sortedMap, struct } from './go-json.ts';
+import { filled, list, sortedMap, struct } from '../go-json.ts';
 import { annotationsJson, head } from './meta.ts';
 import { type EpochMs, fromNanos, nanos } from './time.ts';
 

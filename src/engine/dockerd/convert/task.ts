@@ -8,8 +8,8 @@ import {
   type TaskStatus,
   taskStateName,
 } from '../../store/objects.ts';
-import { filled, list, struct } from './go-json.ts';
-import { keptJson } from './kept-json.ts';
+import { filled, list, struct } from '../go-json.ts';
+import { keptJson } from './cached-json.ts';
 import { annotationsJson, head } from './meta.ts';
 import { swarmNetworkJson } from './network.ts';
 import { genericJson } from './node.ts';

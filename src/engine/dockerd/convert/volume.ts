@@ -1,7 +1,7 @@
 /** Volumes of a host as Docker's JSON. `moby: api/types/volume` */
 import type * as api from '../../../protocol/engine-api.ts';
 import type { Volume } from '../../runtime/container.ts';
-import { sortedMap } from './go-json.ts';
+import { sortedMap } from '../go-json.ts';
 import { type EpochMs, rfc3339 } from './time.ts';
 
 export function volumeJson(volume: Volume, epochMs: EpochMs): api.Volume {

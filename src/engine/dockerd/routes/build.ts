@@ -9,7 +9,7 @@ import { milliseconds } from '../../kernel/time.ts';
 import { familiarString, parseImageReference } from '../../manager/controlapi/image-reference.ts';
 import type { Image, ImageStep } from '../../runtime/container.ts';
 import { existsInRegistry, hash64, parseReference } from '../../runtime/registry.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
 import { type Instruction, parseDockerfile } from '../dockerfile.ts';
 import { isTrue } from '../filters.ts';
 import type { Route } from '../route.ts';
@@ -104,11 +104,11 @@ function argumentsOf(json: string | undefined): Record<string, string> {
   }
 }
 
-function say(daemon: Dockerd, call: Call, text: string): void {
+function say(daemon: Daemon, call: Call, text: string): void {
   if (!(call.partial as Build).isQuiet) daemon.host.chunk(call.id, { json: { stream: text } });
 }
 
-function nextStep(daemon: Dockerd, call: Call): void {
+function nextStep(daemon: Daemon, call: Call): void {
   const build = call.partial as Build;
   const instruction = build.instructions[build.next];
   if (!instruction) return finish(daemon, call, build);
@@ -140,14 +140,14 @@ function nextStep(daemon: Dockerd, call: Call): void {
 }
 
 /** Has a build led to this image before? From now on one has. */
-function isStepKnown({ state: { disk } }: Dockerd, id: string): boolean {
+function isStepKnown({ state: { disk } }: Daemon, id: string): boolean {
   disk.buildSteps ??= [];
   if (disk.buildSteps.includes(id)) return true;
   disk.buildSteps = [...disk.buildSteps, id].slice(-MOST_STEPS);
   return false;
 }
 
-function proceed(daemon: Dockerd, call: Call, build: Build, after: number): void {
+function proceed(daemon: Daemon, call: Call, build: Build, after: number): void {
   build.next++;
   daemon.later(call, 'step', after);
 }
@@ -160,7 +160,7 @@ function currentBase(build: Build): string {
   return expand(words[0] ?? '', build.variables);
 }
 
-function from(daemon: Dockerd, call: Call, build: Build): void {
+function from(daemon: Daemon, call: Call, build: Build): void {
   closeStage(build);
   const words = (build.instructions[build.next]?.words ?? []).filter((word) => !word.startsWith('--'));
   build.stageName = words[1]?.toLowerCase() === 'as' ? (words[2] ?? '') : '';
@@ -183,7 +183,7 @@ function from(daemon: Dockerd, call: Call, build: Build): void {
   runtime.images.pull(named, daemon.token(call, 'pulled'));
 }
 
-function basePulled(daemon: Dockerd, call: Call): void {
+function basePulled(daemon: Daemon, call: Call): void {
   const build = call.partial as Build;
   const base = currentBase(build);
   const image = daemon.host.runtime.images.find(base);
@@ -209,7 +209,7 @@ const SCRATCH: Image = {
   volumes: [],
 };
 
-function beginStage(daemon: Dockerd, call: Call, build: Build, base: Image): void {
+function beginStage(daemon: Daemon, call: Call, build: Build, base: Image): void {
   const inherited = base.history ?? [
     { createdBy: 'ADD rootfs.tar.gz / # buildkit', sizeBytes: base.sizeBytes, createdAt: base.createdAt },
   ];
@@ -248,7 +248,7 @@ function setArgument(build: Build, { words }: Instruction): void {
 }
 
 /** The image after an instruction; its id follows from what it is made of, and from where a command was run. */
-function changed(daemon: Dockerd, build: Build, instruction: Instruction, place: string): Image {
+function changed(daemon: Daemon, build: Build, instruction: Instruction, place: string): Image {
   const image = build.image!;
   const { now } = daemon.host;
   const isCopy = instruction.name === 'COPY' || instruction.name === 'ADD';
@@ -342,7 +342,7 @@ function expand(text: string, variables: Readonly<Record<string, string>>): stri
   );
 }
 
-function finish(daemon: Dockerd, call: Call, build: Build): void {
+function finish(daemon: Daemon, call: Call, build: Build): void {
   const { image, tags } = build;
   if (!image) return daemon.endStream(call, 'No image was generated. Is your Dockerfile empty?');
   const { runtime } = daemon.host;

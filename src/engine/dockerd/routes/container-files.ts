@@ -7,7 +7,7 @@ import { ARCHIVE_TYPE, type ArchiveEntry, FOLDER_BIT, isArchive, PATH_STAT_HEADE
 import { encodeBase64, utf8Bytes } from '../../../lib/base64.ts';
 import type { Container } from '../../runtime/container.ts';
 import type { ContainerFiles } from '../../runtime/container-files.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
 import { containerAttributes } from '../event-log.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
@@ -139,7 +139,7 @@ export const exportContainer: Route = {
 };
 
 function findFiles(
-  daemon: Dockerd,
+  daemon: Daemon,
   call: Call,
 ): { container: Container; files: ContainerFiles; path: string } | undefined {
   const container = findContainer(daemon, call);

@@ -10,12 +10,12 @@ import { startContainer as begin } from '../container-start.ts';
 import { containerInspect, containerSummary, sizesOf } from '../convert/container.ts';
 import { containerFilter } from '../convert/container-filters.ts';
 import { containerConfigFrom, type GivenContainer, RESTARTS } from '../convert/container-from.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
 import { type Failure, runtimeFailure } from '../errors.ts';
 import { containerAttributes, pruneEvent } from '../event-log.ts';
 import { isTrue } from '../filters.ts';
-import { randomName } from '../names.ts';
 import { pruneFilter } from '../prune-filters.ts';
+import { randomName } from '../random-name.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
 import { findContainer } from './find-container.ts';
@@ -163,7 +163,7 @@ export const startContainer: Route = {
 };
 
 /** `moby: daemon/start.go`: a container that is to be removed at its end is removed now. */
-function notStarted(daemon: Dockerd, call: Call, { status, message }: Failure): void {
+function notStarted(daemon: Daemon, call: Call, { status, message }: Failure): void {
   const container = daemon.host.runtime.state.containers.get(call.partial as string);
   if (container?.config.autoRemove) daemon.host.runtime.remove(container.id, true, 'auto-remove', true);
   // What the network cannot give is the daemon's failure, not a conflict.
@@ -239,7 +239,7 @@ export const killContainer: Route = {
 };
 
 /** SIGKILL is answered once the process is gone. */
-function waitForEnd(daemon: Dockerd, call: Call): void {
+function waitForEnd(daemon: Daemon, call: Call): void {
   const container = daemon.host.runtime.state.containers.get(call.partial as string);
   if (container?.state === 'running') daemon.later(call, 'look', KILL_LOOK);
   else daemon.reply(call, null, 204);
@@ -277,7 +277,7 @@ export const pruneContainers: Route = {
   failed: { removed: pruneNext },
 };
 
-function pruneNext(daemon: Dockerd, call: Call): void {
+function pruneNext(daemon: Daemon, call: Call): void {
   const pruning = call.partial as { left: string[]; deleted: string[] };
   const next = pruning.left.shift();
   if (next === undefined) {
@@ -370,7 +370,7 @@ export function pauseContainer(paused: boolean): Route {
   };
 }
 
-function nameTaken(daemon: Dockerd, name: string, container: Container): string | null {
+function nameTaken(daemon: Daemon, name: string, container: Container): string | null {
   if (container.config.name === name) return 'Renaming a container with the same name as its current name';
   for (const other of daemon.host.runtime.state.containers.values()) {
     if (other.config.name === name)

@@ -1,6 +1,6 @@
 /** `/events`: what has happened since a moment, then what happens until another. `moby: daemon/server/router/system/system_routes.go` */
 import { parseMoment } from '../convert/time.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
 import { eventMatches, eventMessage } from '../event-log.ts';
 import { parseFilters } from '../filters.ts';
 import type { Route } from '../route.ts';
@@ -24,13 +24,13 @@ export const events: Route = {
   stages: { over: (daemon, call) => daemon.endStream(call) },
 };
 
-function moment(daemon: Dockerd, text: string | undefined): number | null | 'wrong' {
+function moment(daemon: Daemon, text: string | undefined): number | null | 'wrong' {
   if (!text) return null;
   return parseMoment(daemon.host.epochMs, text) ?? 'wrong';
 }
 
 function sendPast(
-  daemon: Dockerd,
+  daemon: Daemon,
   call: Call,
   from: number,
   to: number | null,

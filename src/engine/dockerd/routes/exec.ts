@@ -4,7 +4,7 @@ import { execCreateRequest, execStartRequest } from '../../../lib/go-types/reque
 import type * as api from '../../../protocol/engine-api.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { execAction } from '../../runtime/container.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
 import { containerAttributes } from '../event-log.ts';
 import type { Route } from '../route.ts';
 import { findContainer } from './find-container.ts';
@@ -74,7 +74,7 @@ export const startExec: Route = {
 };
 
 /** An event of the command's container, if that is still there. */
-function tell(daemon: Dockerd, execID: string, action: string, more: Record<string, string> = {}): void {
+function tell(daemon: Daemon, execID: string, action: string, more: Record<string, string> = {}): void {
   const id = daemon.state.execs.get(execID)?.container ?? '';
   const container = daemon.host.runtime.state.containers.get(id);
   if (container)

@@ -1,11 +1,11 @@
 /** Containers by full id, name or unique id prefix. `moby: daemon/container.go GetContainer` */
 import type { Container } from '../../runtime/container.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
 import type { RuntimeHost } from '../host.ts';
 import type { Call } from '../state.ts';
 
 /** The container that the call's path names; if there is none, the call is refused and the result is undefined. */
-export function findContainer(daemon: Dockerd, call: Call, prefix = ''): Container | undefined {
+export function findContainer(daemon: Daemon, call: Call, prefix = ''): Container | undefined {
   const ref = call.params.id!;
   const container = daemon.host.runtime.find(ref);
   if (container) return container;

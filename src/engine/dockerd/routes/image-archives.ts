@@ -7,9 +7,9 @@ import { ARCHIVE_TYPE, type Archive, isArchive } from '../../../lib/archive.ts';
 import { familiarString, parseImageReference } from '../../manager/controlapi/image-reference.ts';
 import type { Image } from '../../runtime/container.ts';
 import type { FileNode } from '../../runtime/container-files.ts';
-import { knownRepositories } from '../../runtime/image-facts.ts';
+import { knownRepositories } from '../../runtime/image-metadata.ts';
 import { hash64 } from '../../runtime/registry.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
 import { findContainer } from './find-container.ts';
@@ -130,7 +130,7 @@ export const commitContainer: Route = {
 };
 
 /** `docker import`: an image of nothing but files. */
-export function importImage(daemon: Dockerd, call: Call): void {
+export function importImage(daemon: Daemon, call: Call): void {
   const { repo = '', tag = '', fromSrc = '', message = '', changes = '' } = call.request.query ?? {};
   const { body } = call.request;
   if (fromSrc !== '-')
@@ -178,7 +178,7 @@ function nameOf(repo: string, tag: string): string | null | false {
   return reference ? familiarString({ ...reference, tag: reference.tag || 'latest' }) : false;
 }
 
-function keep(daemon: Dockerd, image: Image, name: string | null, what: string, createdBy: string): string {
+function keep(daemon: Daemon, image: Image, name: string | null, what: string, createdBy: string): string {
   const { runtime, now } = daemon.host;
   const id = `sha256:${hash64(`${image.id} ${what}`)}`;
   const sizeBytes =

@@ -10,7 +10,7 @@ import { hasLabels } from '../../manager/controlapi/list-filters.ts';
 import { existsInRegistry, familiarName, findInRegistry, layersOf, parseReference } from '../../runtime/registry.ts';
 import { imageInspect, imageSummary, type NamedImage, namedImages } from '../convert/image.ts';
 import { unixSeconds } from '../convert/time.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
 import { pruneEvent } from '../event-log.ts';
 import { isTrue, parseFilters, truthOf } from '../filters.ts';
 import { pruneFilter } from '../prune-filters.ts';
@@ -71,7 +71,7 @@ export const inspectImage: Route = {
 };
 
 /** By name, by id, or by a prefix of the id; refuses the call if there is none. */
-function findImage(daemon: Dockerd, call: Call, prefix = ''): NamedImage | undefined {
+function findImage(daemon: Daemon, call: Call, prefix = ''): NamedImage | undefined {
   const ref = call.params.name!;
   const { runtime } = daemon.host;
   const found = runtime.images.find(ref);
@@ -140,7 +140,7 @@ interface Pulling {
   readonly layers: readonly string[];
 }
 
-function tellLayers(daemon: Dockerd, call: Call, status: string): void {
+function tellLayers(daemon: Daemon, call: Call, status: string): void {
   for (const id of (call.partial as Pulling).layers)
     daemon.host.chunk(call.id, { json: { status, progressDetail: {}, id } });
 }
@@ -187,7 +187,7 @@ export const removeImage: Route = {
 };
 
 /** Removes an image with all its names; returns what clients are told. */
-function deleteImage(daemon: Dockerd, image: NamedImage): Removed[] {
+function deleteImage(daemon: Daemon, image: NamedImage): Removed[] {
   const removed: Removed[] = [];
   for (const name of image.tags) {
     if (image.isTagged) removed.push({ Untagged: name });

@@ -2,7 +2,7 @@
 import type { ServiceWithCounts, TasksWithNetworks } from '../../manager/controlapi/control-request.ts';
 import { keepsLogs } from '../../runtime/container-log.ts';
 import { parseMoment } from '../convert/time.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
 import type { Failure } from '../errors.ts';
 import { isTrue } from '../filters.ts';
 import type { Route } from '../route.ts';
@@ -60,8 +60,8 @@ export const taskLogs: Route = {
   },
 };
 
-/** Lines come as the nodes send them: `Dockerd.logLine`. */
-function subscribe(daemon: Dockerd, call: Call, serviceIds: string[], taskIds: string[]): void {
+/** Lines come as the nodes send them: `Daemon.logLine`. */
+function subscribe(daemon: Daemon, call: Call, serviceIds: string[], taskIds: string[]): void {
   const options = logOptions(daemon, call);
   if ('message' in options) return daemon.refuse(call, options);
   const { follow, stdout, stderr, tail, since } = options;
@@ -102,7 +102,7 @@ interface LogOptions {
   readonly since: number | null;
 }
 
-function logOptions(daemon: Dockerd, call: Call): LogOptions | Failure {
+function logOptions(daemon: Daemon, call: Call): LogOptions | Failure {
   const query = call.request.query ?? {};
   const stdout = isTrue(query.stdout);
   const stderr = isTrue(query.stderr);

@@ -19,7 +19,7 @@ import type { Network } from '../../store/objects.ts';
 import { attachmentsOf } from '../convert/endpoint.ts';
 import { hereNetworkJson, localNetworkJson } from '../convert/local-network.ts';
 import { networkJson, networkSpecFrom } from '../convert/network.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
 import { type Failure, noManager } from '../errors.ts';
 import { pruneEvent } from '../event-log.ts';
 import { exactly, isTrue, matches, type ParsedFilters, parseFilters } from '../filters.ts';
@@ -61,7 +61,7 @@ function listFilters(call: Call): ParsedFilters {
   return parsed;
 }
 
-function list(daemon: Dockerd, call: Call, fromManager: readonly Network[]): void {
+function list(daemon: Daemon, call: Call, fromManager: readonly Network[]): void {
   const parsed = listFilters(call);
   const filters = parsed.ok ? parsed.filters : {};
   const here = new Set(daemon.host.swarm.networks.map(({ id }) => id));
@@ -89,7 +89,7 @@ function isToldOf(filters: Filters, id: string, name: string): boolean {
 }
 
 /** Networks of this host, those of the swarm included that it takes part in. */
-function hostNetworks(daemon: Dockerd, verbose = false): api.Network[] {
+function hostNetworks(daemon: Daemon, verbose = false): api.Network[] {
   return [
     ...daemon.host.swarm.networks.map((network) => hereNetworkJson(network, daemon, verbose)),
     ...daemon.state.disk.networks.map((network) => localNetworkJson(network, daemon)),
@@ -128,7 +128,7 @@ export const inspectNetwork: Route = {
   failed: { network: (daemon, call, { message }) => byPrefix(daemon, call, message) },
 };
 
-function byPrefix(daemon: Dockerd, call: Call, otherwise: string): void {
+function byPrefix(daemon: Daemon, call: Call, otherwise: string): void {
   const ref = call.params.id!;
   const scope = call.request.query?.scope ?? '';
   const found = hostNetworks(daemon).filter(({ Id, Scope }) => Id.startsWith(ref) && (scope === '' || Scope === scope));
@@ -180,7 +180,7 @@ export const createNetwork: Route = {
   failed: { existing: (daemon, call) => create(daemon, call) },
 };
 
-function taken(daemon: Dockerd, call: Call, name: string): void {
+function taken(daemon: Daemon, call: Call, name: string): void {
   daemon.refuse(call, { status: 409, message: `network with name ${name} already exists` });
 }
 
@@ -188,7 +188,7 @@ const FROM_WORKER =
   'Cannot create a multi-host network from a worker node. Please create the network from a manager node.';
 
 /** Overlays are the swarm's; so is whatever is asked for with that scope. */
-function create(daemon: Dockerd, call: Call): void {
+function create(daemon: Daemon, call: Call): void {
   const body = daemon.body<api.NetworkCreateRequest>(call);
   const driver = body.Driver ?? '';
   if (driver === 'overlay' || body.Scope === 'swarm') {
@@ -224,7 +224,7 @@ function create(daemon: Dockerd, call: Call): void {
   daemon.reply(call, { Id: network.id, Warning: '' }, 201);
 }
 
-function localNetwork(daemon: Dockerd, body: Partial<api.NetworkCreateRequest>): LocalNetwork {
+function localNetwork(daemon: Daemon, body: Partial<api.NetworkCreateRequest>): LocalNetwork {
   const given = body.IPAM?.Config?.[0];
   const subnet = given?.Subnet ?? freeSubnet(daemon);
   return {
@@ -245,7 +245,7 @@ function localNetwork(daemon: Dockerd, body: Partial<api.NetworkCreateRequest>):
 }
 
 /** Subnets of this host's networks, and of the swarm's that it takes part in. */
-function usedSubnets(daemon: Dockerd): Subnet[] {
+function usedSubnets(daemon: Daemon): Subnet[] {
   const local = daemon.state.disk.networks.map(({ subnet }) => subnet);
   const swarm = daemon.host.swarm.networks.flatMap(
     ({ allocated }) => allocated?.configs.map((one) => one.subnet) ?? [],
@@ -254,7 +254,7 @@ function usedSubnets(daemon: Dockerd): Subnet[] {
 }
 
 /** Docker's local pools: 172.17.0.0/16 and up, then 192.168.0.0/20 and up; not the one that the machines are in. */
-function freeSubnet(daemon: Dockerd): string {
+function freeSubnet(daemon: Daemon): string {
   const used = [...usedSubnets(daemon), parseSubnet(`${daemon.host.address}/24`)];
   const isFree = (subnet: string): boolean => !used.some((other) => overlaps(other, parseSubnet(subnet)));
   for (let i = 17; i < 32; i++) if (isFree(`172.${i}.0.0/16`)) return `172.${i}.0.0/16`;
@@ -283,14 +283,14 @@ export const removeNetwork: Route = {
   stages: { removed: (daemon, call) => daemon.reply(call, null, 204) },
 };
 
-function findLocal(daemon: Dockerd, ref: string): LocalNetwork | undefined {
+function findLocal(daemon: Daemon, ref: string): LocalNetwork | undefined {
   const { networks } = daemon.state.disk;
   const exact = networks.find(({ id, name }) => name === ref || id === ref);
   const byId = networks.filter(({ id }) => id.startsWith(ref));
   return exact ?? (byId.length === 1 ? byId[0] : undefined);
 }
 
-function removeLocal(daemon: Dockerd, call: Call, network: LocalNetwork): void {
+function removeLocal(daemon: Daemon, call: Call, network: LocalNetwork): void {
   if (network.predefined)
     return daemon.refuse(call, {
       status: 403,
@@ -355,7 +355,7 @@ export const pruneNetworks: Route = {
   },
 };
 
-function pruned(daemon: Dockerd, call: Call, names: readonly string[]): void {
+function pruned(daemon: Daemon, call: Call, names: readonly string[]): void {
   daemon.event(pruneEvent('network'));
   daemon.reply(call, { NetworksDeleted: names.length > 0 ? names : null });
 }
@@ -368,7 +368,7 @@ interface Pruning {
   current?: string;
 }
 
-function pruneNext(daemon: Dockerd, call: Call, wasRemoved = false): void {
+function pruneNext(daemon: Daemon, call: Call, wasRemoved = false): void {
   const pruning = call.partial as Pruning;
   if (wasRemoved && pruning.current) pruning.deleted.push(pruning.current);
   const next = pruning.left.shift();
@@ -444,11 +444,11 @@ export const disconnectNetwork: Route = {
   },
 };
 
-function refuseConnect(daemon: Dockerd, call: Call, message: string): void {
+function refuseConnect(daemon: Daemon, call: Call, message: string): void {
   daemon.refuse(call, { status: 403, message });
 }
 
-function containerOf(daemon: Dockerd, call: Call): Container | null {
+function containerOf(daemon: Daemon, call: Call): Container | null {
   const ref = daemon.body<ConnectRequest>(call).Container ?? '';
   const container = daemon.host.runtime.find(ref);
   if (container) return container;
@@ -478,16 +478,16 @@ function isConnected(container: Container, id: string, name: string): boolean {
 }
 
 /** The network's name, if this host takes part in it. */
-function swarmName(daemon: Dockerd, ref: string): string {
+function swarmName(daemon: Daemon, ref: string): string {
   const network = daemon.host.swarm.networks.find(({ id }) => id === ref);
   return network?.spec.annotations.name ?? ref;
 }
 
-function isHere(daemon: Dockerd, ref: string): boolean {
+function isHere(daemon: Daemon, ref: string): boolean {
   return daemon.host.swarm.networks.some(({ id, spec }) => id === ref || spec.annotations.name === ref);
 }
 
-function endpointOf(daemon: Dockerd, call: Call): { address: string; aliases: string[] } {
+function endpointOf(daemon: Daemon, call: Call): { address: string; aliases: string[] } {
   const { Aliases, IPAMConfig } = daemon.body<ConnectRequest>(call).EndpointConfig ?? {};
   return { address: IPAMConfig?.IPv4Address ?? '', aliases: [...(Aliases ?? [])] };
 }
@@ -498,7 +498,7 @@ function networksOf({ config }: Container): ContainerConfig['networks'] {
   return [{ id: 'bridge', name: 'bridge', address: '', aliases: [] }];
 }
 
-function connect(daemon: Dockerd, call: Call, container: Container, name: string): void {
+function connect(daemon: Daemon, call: Call, container: Container, name: string): void {
   const id = findLocal(daemon, name)?.id ?? name;
   change(daemon, call, container, [...networksOf(container), { id, name, ...endpointOf(daemon, call) }], {
     action: 'connect',
@@ -506,13 +506,13 @@ function connect(daemon: Dockerd, call: Call, container: Container, name: string
   });
 }
 
-function disconnect(daemon: Dockerd, call: Call, container: Container, name: string): void {
+function disconnect(daemon: Daemon, call: Call, container: Container, name: string): void {
   const left = networksOf(container).filter((one) => (one.name || one.id) !== name && one.id !== call.params.id);
   change(daemon, call, container, left, { action: 'disconnect', name });
 }
 
 function change(
-  daemon: Dockerd,
+  daemon: Daemon,
   call: Call,
   container: Container,
   networks: ContainerConfig['networks'],

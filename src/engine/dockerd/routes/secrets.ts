@@ -5,7 +5,7 @@ import { configSpec, secretSpec } from '../../../lib/go-types/swarm.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import type { Config, Secret } from '../../store/objects.ts';
 import { configJson, configSpecFrom, secretJson, secretSpecFrom } from '../convert/secret.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
 import { parseFilters } from '../filters.ts';
 import { pluginStages, seekPlugin } from '../plugin-search.ts';
 import { parseUint } from '../request.ts';
@@ -100,7 +100,7 @@ export function removeFile(kind: Kind): Route {
   };
 }
 
-function fileJson(daemon: Dockerd, file: Secret | Config): api.Secret | api.Config {
+function fileJson(daemon: Daemon, file: Secret | Config): api.Secret | api.Config {
   const { epochMs } = daemon.host;
   return file.kind === 'secret' ? secretJson(file, epochMs) : configJson(file, epochMs);
 }

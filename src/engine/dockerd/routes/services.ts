@@ -5,10 +5,10 @@ import type { ServiceWithCounts } from '../../manager/controlapi/control-request
 import type { Network } from '../../store/objects.ts';
 import { serviceJson } from '../convert/service.ts';
 import { type GivenServiceSpec, serviceSpecFrom } from '../convert/service-from.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
 import type { Failure } from '../errors.ts';
 import { isTrue, parseFilters } from '../filters.ts';
-import { randomName } from '../names.ts';
+import { randomName } from '../random-name.ts';
 import { badVersion, boolTrouble, parseUint } from '../request.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
@@ -67,7 +67,7 @@ export const createService: Route = {
   failed: { network: networkMissing },
 };
 
-function create(daemon: Dockerd, call: Call, given: GivenServiceSpec): void {
+function create(daemon: Daemon, call: Call, given: GivenServiceSpec): void {
   const spec = serviceSpecFrom(given, randomName(daemon.host.random('names')));
   if (!spec.ok) return daemon.refuse(call, { status: 400, message: spec.message });
   daemon.control(call, 'created', { op: 'service.create', spec: spec.value });
@@ -93,7 +93,7 @@ export const updateService: Route = {
   failed: { network: networkMissing },
 };
 
-function update(daemon: Dockerd, call: Call, given: GivenServiceSpec): void {
+function update(daemon: Daemon, call: Call, given: GivenServiceSpec): void {
   const spec = serviceSpecFrom(given, randomName(daemon.host.random('names')));
   if (!spec.ok) return daemon.refuse(call, { status: 400, message: spec.message });
   const { version, rollback } = call.request.query ?? {};
@@ -116,10 +116,10 @@ export const removeService: Route = {
 
 // ---- networks by name
 
-type Next = (daemon: Dockerd, call: Call, given: GivenServiceSpec) => void;
+type Next = (daemon: Daemon, call: Call, given: GivenServiceSpec) => void;
 
 /** Asks for one network after the other; ids found so far are the call's `partial`. */
-function resolveNetworks(daemon: Dockerd, call: Call, next: Next): void {
+function resolveNetworks(daemon: Daemon, call: Call, next: Next): void {
   const found = (call.partial ?? []) as readonly string[];
   const networks = wantedNetworks(call);
   const wanted = networks[found.length];
@@ -137,13 +137,13 @@ function wantedNetworks({ request }: Call): readonly api.NetworkAttachmentConfig
   return ofTasks.length > 0 ? ofTasks : (spec.Networks ?? []);
 }
 
-function takeNetwork(daemon: Dockerd, call: Call, network: Network, next: Next): void {
+function takeNetwork(daemon: Daemon, call: Call, network: Network, next: Next): void {
   call.partial = [...((call.partial ?? []) as readonly string[]), network.id];
   resolveNetworks(daemon, call, next);
 }
 
 /** The swarm has no such network. If this host has one, it is told why it will not do. */
-function networkMissing(daemon: Dockerd, call: Call, failure: Failure): void {
+function networkMissing(daemon: Daemon, call: Call, failure: Failure): void {
   const found = (call.partial ?? []) as readonly string[];
   const target = wantedNetworks(call)[found.length]?.Target ?? '';
   const local = daemon.state.disk.networks.find(({ id, name }) => name === target || id === target);

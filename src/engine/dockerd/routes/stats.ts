@@ -5,7 +5,7 @@
 import { seconds } from '../../kernel/time.ts';
 import type { Container } from '../../runtime/container.ts';
 import { ZERO_TIME } from '../convert/time.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
 import { isTrue } from '../filters.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
@@ -30,24 +30,24 @@ export const containerStats: Route = {
   stages: { next, last },
 };
 
-function next(daemon: Dockerd, call: Call): void {
+function next(daemon: Daemon, call: Call): void {
   if (tell(daemon, call)) daemon.later(call, 'next', PERIOD);
   else daemon.endStream(call);
 }
 
-function last(daemon: Dockerd, call: Call): void {
+function last(daemon: Daemon, call: Call): void {
   tell(daemon, call);
   daemon.endStream(call);
 }
 
 /** False: there is no such container any more. */
-function tell(daemon: Dockerd, call: Call): boolean {
+function tell(daemon: Daemon, call: Call): boolean {
   const container = daemon.host.runtime.state.containers.get(call.partial as string);
   if (container) daemon.host.chunk(call.id, { json: reading(container, daemon) });
   return container !== undefined;
 }
 
-function reading(container: Container, daemon: Dockerd): object {
+function reading(container: Container, daemon: Daemon): object {
   const isUp = container.state === 'running' || container.state === 'paused';
   const { cpus, memoryBytes, now } = daemon.host;
   const usage = { cpu_usage: { total_usage: 0, usage_in_kernelmode: 0, usage_in_usermode: 0 } };

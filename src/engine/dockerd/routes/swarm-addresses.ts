@@ -5,7 +5,7 @@
  * Simplified: managers are reached on port 2377 whatever port they listen on, and traffic of containers always goes over `eth0`.
  */
 import { parseAddress, parseCidr } from '../../manager/controlapi/cidr.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
 
 const SWARM_PORT = 2377;
 const DATA_PATH_PORT = 4789;
@@ -23,14 +23,14 @@ export type Resolved<T = string> =
   | { readonly ok: false; readonly message: string };
 
 /** Where the manager listens: `ip:port`. */
-export function resolveListenAddress(given: string | undefined, daemon: Dockerd): Resolved {
+export function resolveListenAddress(given: string | undefined, daemon: Daemon): Resolved {
   const [host, port] = splitPort(given || '0.0.0.0');
   const ip = resolveHost(host, daemon);
   return ip === null ? { ok: false, message: BAD_LISTEN_ADDRESS } : ok(`${ip}:${port || SWARM_PORT}`);
 }
 
 /** Nobody can listen on an address that the host does not have. */
-export function checkOwnAddress(listenAddress: string, daemon: Dockerd): string | null {
+export function checkOwnAddress(listenAddress: string, daemon: Daemon): string | null {
   const [host] = splitPort(listenAddress);
   const own = [
     '0.0.0.0',
@@ -43,7 +43,7 @@ export function checkOwnAddress(listenAddress: string, daemon: Dockerd): string 
 }
 
 /** What the others are told: `ip:port`; the machine's own address and the port it listens on unless others were given. */
-export function resolveAdvertiseAddress(given: string | undefined, listenAddress: string, daemon: Dockerd): Resolved {
+export function resolveAdvertiseAddress(given: string | undefined, listenAddress: string, daemon: Daemon): Resolved {
   const [host, port] = splitPort(given || daemon.host.address);
   const ip = resolveHost(host, daemon);
   if (ip === null || ip === '0.0.0.0') return { ok: false, message: BAD_ADVERTISE_ADDRESS };
@@ -51,7 +51,7 @@ export function resolveAdvertiseAddress(given: string | undefined, listenAddress
 }
 
 /** Whether traffic of containers can go by this address. */
-export function checkDataPathAddress(given: string | undefined, daemon: Dockerd): string | null {
+export function checkDataPathAddress(given: string | undefined, daemon: Daemon): string | null {
   if (!given) return null;
   const ip = resolveHost(given, daemon);
   return ip === null || ip === '0.0.0.0' ? BAD_DATA_PATH_ADDRESS : null;
@@ -91,7 +91,7 @@ export function withSwarmPort(address: string): string {
 }
 
 /** An interface's address, or the address that was given; null if it is neither. */
-function resolveHost(host: string, daemon: Dockerd): string | null {
+function resolveHost(host: string, daemon: Daemon): string | null {
   if (host === 'eth0') return daemon.host.address;
   if (host === 'lo') return '127.0.0.1';
   for (const { name, options, gateway } of daemon.state.disk.networks) {

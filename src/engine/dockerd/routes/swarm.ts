@@ -7,7 +7,7 @@ import type { NodeWithStatus } from '../../manager/controlapi/control-request.ts
 import { DEFAULT_CLUSTER_SPEC } from '../../manager/controlapi/defaults.ts';
 import type { Availability, Cluster } from '../../store/objects.ts';
 import { mergeSwarmSpec, swarmJson } from '../convert/swarm.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
 import { LEAVE_LOCKED, NO_SWARM, NOT_LOCKED, noManager, SWARM_EXISTS } from '../errors.ts';
 import { isTrue } from '../filters.ts';
 import type { SwarmInit, SwarmJoin } from '../host.ts';
@@ -67,7 +67,7 @@ export const initSwarm: Route = {
 };
 
 /** What is asked for with all addresses resolved; or what is wrong with it, in the daemon's order of looking. */
-function readInit(body: Partial<api.SwarmInitRequest>, daemon: Dockerd): Resolved<SwarmInit> {
+function readInit(body: Partial<api.SwarmInitRequest>, daemon: Daemon): Resolved<SwarmInit> {
   const name = body.Spec?.Name;
   if (name && name !== 'default') return { ok: false, message: 'swarm spec must be named "default"' };
   const listen = resolveListenAddress(body.ListenAddr, daemon);
@@ -111,7 +111,7 @@ export const joinSwarm: Route = {
   stages: { joined: (daemon, call) => daemon.reply(call, null) },
 };
 
-function readJoin(body: Partial<api.SwarmJoinRequest>, daemon: Dockerd): Resolved<SwarmJoin> {
+function readJoin(body: Partial<api.SwarmJoinRequest>, daemon: Daemon): Resolved<SwarmJoin> {
   const remotes = body.RemoteAddrs ?? [];
   if (remotes.length === 0) return { ok: false, message: 'at least 1 RemoteAddr is required to join' };
   const listen = resolveListenAddress(body.ListenAddr, daemon);
@@ -179,7 +179,7 @@ export function leavingManager(nodes: readonly NodeWithStatus[], own: string): s
   return `${AS_MANAGER}Removing this node leaves ${reachable.length - 1} managers out of ${reachable.length + unreachable.length}. Without a Raft quorum your swarm will be inaccessible. ${ONLY_WAY}`;
 }
 
-function leave(daemon: Dockerd, call: Call): void {
+function leave(daemon: Daemon, call: Call): void {
   daemon.host.swarmLeave(daemon.token(call, 'left'), isTrue(call.request.query?.force));
 }
 

@@ -2,7 +2,7 @@
 import type { TasksWithNetworks } from '../../manager/controlapi/control-request.ts';
 import { TaskState } from '../../store/objects.ts';
 import { tasksJson } from '../convert/task.ts';
-import type { Dockerd } from '../dockerd.ts';
+import type { Daemon } from '../daemon.ts';
 import { parseFilters } from '../filters.ts';
 import type { Route } from '../route.ts';
 
@@ -36,6 +36,6 @@ export const inspectTask: Route = {
   },
 };
 
-function answer(daemon: Dockerd, { tasks, networks }: TasksWithNetworks) {
+function answer(daemon: Daemon, { tasks, networks }: TasksWithNetworks) {
   return tasksJson(tasks, networks, daemon.host.epochMs);
 }

@@ -28,14 +28,13 @@ import type {
   ResolveResult,
   Transport,
 } from '../../runtime/programs/sockets.ts';
-import type { FabricApi, FlowRequest, LoadRequest, ReplyHandler } from '../api.ts';
+import type { FabricApi, FlowRequest, LoadRequest, ReplyHandler } from '../fabric-api.ts';
 import { publicAddress } from '../internet.ts';
 import type { NodeNetwork } from '../node-network.ts';
 import type { Sandbox } from '../node-state.ts';
 import { resolveName } from '../resolver.ts';
 import { ConnectionLog, type FlowEnds, flowEnds, hopEndOf } from './connection-log.ts';
 import { espSpi } from './esp.ts';
-import { explore, type Go, type Ground, type HopFacts } from './explorer.ts';
 import {
   type Cargo,
   endText,
@@ -48,9 +47,10 @@ import {
   type Wire,
 } from './flow-state.ts';
 import { detailFields, hopRuleText } from './hop-text.ts';
-import { type ClientTargets, Loads } from './loads.ts';
+import { type ClientTargets, Loads } from './load-generators.ts';
 import { noteRequest } from './recent-requests.ts';
 import { RequestTraces } from './request-traces.ts';
+import { explore, type Go, type Ground, type HopFacts } from './routing.ts';
 
 /** Between two rooms of one machine, for flows that are watched. */
 const HOP_TIME: Micros = 10;

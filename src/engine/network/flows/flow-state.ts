@@ -18,7 +18,7 @@ import type {
   FlowTarget,
   Transport,
 } from '../../runtime/programs/sockets.ts';
-import type { LoadRequest, ReplyTo } from '../api.ts';
+import type { LoadRequest, ReplyTo } from '../fabric-api.ts';
 import type { ConnectionRecord, FlowEnds } from './connection-log.ts';
 import type { RecentRequests } from './recent-requests.ts';
 import type { FlowTracing, RequestTrace } from './request-traces.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { endpoint, GossipWorld } from './testing-gossip.ts';
+import { endpoint, GossipWorld } from '../../../testing/fixtures/network/gossip-cluster.ts';
 
 const names = (count: number): string[] => Array.from({ length: count }, (_, i) => `node${i + 1}`);
 

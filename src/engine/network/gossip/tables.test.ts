@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { endpoint } from '../../../testing/fixtures/network/gossip-cluster.ts';
 import { emptyTable, isNews, putEntry, withdrawEntry } from './tables.ts';
-import { endpoint } from './testing-gossip.ts';
 
 const row = (ltime: number) =>
   ({

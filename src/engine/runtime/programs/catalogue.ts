@@ -1,9 +1,9 @@
 /** Which program an image runs when nothing else is asked for, and which one a command line is. */
 
 import { ownValue } from '../../../lib/go-template/own-value.ts';
-import { runcFailed } from '../config-trouble.ts';
 import type { Image } from '../container.ts';
-import { factsOf, isPlainServer, repositoryOf } from '../image-facts.ts';
+import { factsOf, isPlainServer, repositoryOf } from '../image-metadata.ts';
+import { runcFailed } from '../validate-config.ts';
 import { mysql, postgres } from './database.ts';
 import { drupal } from './drupal.ts';
 import { hello } from './hello.ts';

@@ -1,8 +1,8 @@
 /** Programs by what they say and answer. */
 import { describe, expect, it } from 'vitest';
+import { Bench } from '../../../testing/fixtures/runtime/program-harness.ts';
 import { sqlRequest } from './database.ts';
 import { httpGet } from './sockets.ts';
-import { Bench } from './testing-bench.ts';
 
 describe('web servers', () => {
   it.each([

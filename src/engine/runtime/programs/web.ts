@@ -2,7 +2,7 @@
  * Web servers: nginx, httpd, whoami, elasticsearch, the visualizer, and whatever an unknown image may be.
  */
 
-import { factsOf } from '../image-facts.ts';
+import { factsOf } from '../image-metadata.ts';
 import { hash64 } from '../registry.ts';
 import {
   answering,

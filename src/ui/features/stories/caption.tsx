@@ -6,7 +6,7 @@ import { t } from '@lingui/core/macro';
 import { SlidersHorizontal } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { retrying } from '../../../lib/retrying.ts';
+import { retrying } from '../../../lib/retry.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { StoryView } from '../../../protocol/story.ts';
 import { killLeader, useCanFault } from '../../actions/quick-actions.ts';

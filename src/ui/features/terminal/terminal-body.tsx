@@ -1,6 +1,6 @@
 /** Holds one xterm per host, and shows that of the chosen host. */
 import { useEffect, useRef } from 'react';
-import { retrying } from '../../../lib/retrying.ts';
+import { retrying } from '../../../lib/retry.ts';
 import { usePanels } from '../../state/panels.ts';
 import { takeFocusWish } from '../../state/terminal-sessions.ts';
 import { useWorld } from '../../state/world.ts';

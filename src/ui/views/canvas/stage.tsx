@@ -4,7 +4,7 @@
  */
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, Suspense, useEffect, useMemo, useRef, useState } from 'react';
-import { retrying } from '../../../lib/retrying.ts';
+import { retrying } from '../../../lib/retry.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { part } from '../../components/part.tsx';
 import { ownSize } from '../../state/element-scale.ts';

@@ -4,10 +4,10 @@
  * verifyPlatformContainerResources`; `runc: libcontainer/configs/validate`; words as recorded.
  */
 import { type ContainerConfig, carriedList, type Image } from './container.ts';
-import { loggerTrouble, logOptionTrouble } from './log-trouble.ts';
-import { mountTrouble } from './mount-trouble.ts';
 import { stopSignalTrouble } from './signals.ts';
 import { userTrouble } from './users.ts';
+import { loggerTrouble, logOptionTrouble } from './validate-logging.ts';
+import { mountTrouble } from './validate-mounts.ts';
 
 const LEAST_MEMORY_BYTES = 6 * 2 ** 20;
 /** `HOST_NAME_MAX` */
