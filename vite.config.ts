@@ -242,7 +242,7 @@ export default defineConfig({
     // A test that hangs must end some time; how fast anything is, `npm run bench` says. Shared machines may stand still for seconds.
     testTimeout: 120_000,
     hookTimeout: 120_000,
-    // Most of the time goes into simulations. Functions are optimised later than in `src/testing/simulate.ts`: an engine with a planted bug is soon thrown away.
+    // Most of the time goes into simulations. Functions are optimised later than in `src/testing/runner/simulate.ts`: an engine with a planted bug is soon thrown away.
     execArgv: [
       '--max-inlined-bytecode-size-cumulative=250',
       '--interrupt-budget=250000',

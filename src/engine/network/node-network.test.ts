@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { NetworkWorld, outside } from '../../testing/network-world.ts';
+import { NetworkWorld, outside } from '../../testing/fixtures/network-world.ts';
 
 const names = (world: NetworkWorld, machine: string): string =>
   [...world.cluster.machine(machine)!.network.state.present.values()]

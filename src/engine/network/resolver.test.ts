@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { NetworkWorld } from '../../testing/network-world.ts';
+import { NetworkWorld } from '../../testing/fixtures/network-world.ts';
 
 /** Answers of the resolver to a process of a service, as text. */
 function lookUp(world: NetworkWorld, service: string, name: string): string {

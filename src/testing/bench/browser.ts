@@ -8,8 +8,8 @@ import { dirname, join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { type Browser, chromium, type Page, type Request } from '@playwright/test';
 import { build, preview } from 'vite';
-import { aims, others } from './figures.ts';
 import { type Measurement, median, quantile, type Section } from './measurement.ts';
+import { aims, others } from './reference-figures.ts';
 
 /** As much of `window.swarmscope` as is needed here. */
 interface Door {
@@ -76,7 +76,7 @@ export const browser: Section = {
 async function withBuiltPage(
   measure: (chrome: Browser, address: string, outDir: string) => Promise<Measurement[]>,
 ): Promise<Measurement[]> {
-  const root = resolve(dirname(process.argv[1]!), '../..');
+  const root = resolve(dirname(process.argv[1]!), '../../..');
   const outDir = join(root, 'node_modules', '.cache', 'swarmscope', 'bench-page');
   await build({ root, logLevel: 'error', build: { outDir, emptyOutDir: true } });
   const server = await preview({ root, logLevel: 'error', build: { outDir }, preview: { port: 4190 } });

@@ -9,8 +9,8 @@ import { CancelSource } from '../../shell/cancel.ts';
 import { Capture, TextInput } from '../../shell/streams.ts';
 import { CommandRunner } from '../../worker/command-runner.ts';
 import { WorldDriver } from '../../worker/world-driver.ts';
-import { aims } from './figures.ts';
 import { type Measurement, median, type Section } from './measurement.ts';
+import { aims } from './reference-figures.ts';
 
 const RUNS = 5;
 const LIMIT_MICROS = 60_000_000;

@@ -8,9 +8,9 @@ import { defaultStart, startNamed } from '../../content/scenarios/starts.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { TRACE_CAPACITY } from '../../engine/kernel/trace.ts';
 import type { Start } from '../../protocol/start.ts';
-import { applyInput, type TimedInput } from '../timed-inputs.ts';
-import { others } from './figures.ts';
+import { applyInput, type TimedInput } from '../fixtures/timed-inputs.ts';
 import type { Measurement, Section } from './measurement.ts';
+import { others } from './reference-figures.ts';
 
 const SECOND = 1_000_000;
 const HOUR = 3600 * SECOND;

@@ -1,7 +1,7 @@
 /** Placing tasks: scheduler, store transaction and its application together, from an in-memory store, as SwarmKit's own benchmark. */
 import { benchPlacement } from '../../engine/manager/scheduler/scheduler.bench.ts';
-import { aims, others } from './figures.ts';
 import { type Measurement, repeat, type Section } from './measurement.ts';
+import { aims, others } from './reference-figures.ts';
 
 const RUNS = 5;
 

@@ -1,7 +1,7 @@
 /** The consensus module by itself: three members in memory, disk and network free, as etcd's `BenchmarkProposal3Nodes`. */
 import { TestingNetwork } from '../../engine/raft/testing-network.ts';
-import { others } from './figures.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';
+import { others } from './reference-figures.ts';
 
 const RUNS = 5;
 const PROPOSALS = 20_000;

@@ -2,8 +2,8 @@
 
 import { startOfSize } from '../../content/scenarios/starts.ts';
 import { Cluster } from '../../engine/cluster.ts';
-import { aims } from './figures.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';
+import { aims } from './reference-figures.ts';
 
 const RUNS = 7;
 const SECONDS = 5;

@@ -3,10 +3,10 @@
 import { defaultStart, startNamed, startOfSize } from '../../content/scenarios/starts.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Start } from '../../protocol/start.ts';
-import { Invariants } from '../checkers/invariants.ts';
-import { optionsOfSeed, simulate } from '../simulation.ts';
-import { aims, others } from './figures.ts';
+import { Invariants } from '../invariants/invariants.ts';
+import { optionsOfSeed, simulate } from '../simulation/simulation.ts';
 import { type Measurement, milliseconds, repeat, type Section } from './measurement.ts';
+import { aims, others } from './reference-figures.ts';
 
 const SECOND = 1_000_000;
 const RUNS = 5;

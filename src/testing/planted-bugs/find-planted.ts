@@ -3,8 +3,8 @@
  * virtual time; then the true engine runs the same seeds, and must pass.
  */
 
-import { HANDLING } from '../checkers/raft/handling-rules.ts';
-import { optionsOfSeed, type SimulationOptions, type SimulationResult, simulate } from '../simulation.ts';
+import { HANDLING } from '../invariants/raft/handling-rules.ts';
+import { optionsOfSeed, type SimulationOptions, type SimulationResult, simulate } from '../simulation/simulation.ts';
 import { memberBugs } from './member-bugs.ts';
 import { placeBugs } from './place-bugs.ts';
 import { bundleWith } from './plant-bug.ts';

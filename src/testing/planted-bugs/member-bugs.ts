@@ -5,8 +5,8 @@
  * Not planted, since it changes nothing: votes of those that are no members count. The members that a candidate knows stay the same while
  * it is one; nobody else is asked, and nobody else answers.
  */
-import { HANDLING } from '../checkers/raft/handling-rules.ts';
-import { ENGINE_ASSERTION } from '../simulation.ts';
+import { HANDLING } from '../invariants/raft/handling-rules.ts';
+import { ENGINE_ASSERTION } from '../simulation/simulation.ts';
 import type { PlantedBug } from './planted-bug.ts';
 
 const RAFT = 'src/engine/raft';

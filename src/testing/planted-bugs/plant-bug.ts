@@ -7,7 +7,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { rolldown } from 'rolldown';
-import type * as Simulation from '../simulation.ts';
+import type * as Simulation from '../simulation/simulation.ts';
 import type { PlantedBug } from './planted-bug.ts';
 
 type Place = Pick<PlantedBug, 'file' | 'find' | 'replace' | 'also'>;
@@ -29,7 +29,7 @@ export async function bundleWith(bug: Place | null, root: string): Promise<strin
   const output = join(folder, `planted-${randomUUID()}.mjs`);
   let planted = 0;
   const bundle = await rolldown({
-    input: join(root, 'src/testing/simulation.ts'),
+    input: join(root, 'src/testing/simulation/simulation.ts'),
     platform: 'node',
     external: [/^node:/],
     resolve: { alias: { '@lingui/core/macro': join(root, 'src/content/locales/english.ts') } },

@@ -2,7 +2,7 @@
  * A bug to plant in the engine, to test the testers: a change of one place in one file. The checkers must find each, by the
  * invariant named, within the budget of seeds.
  */
-import type { FaultProfile } from '../simulation.ts';
+import type { FaultProfile } from '../simulation/simulation.ts';
 
 export interface PlantedBug {
   /** What the engine then does wrong. */

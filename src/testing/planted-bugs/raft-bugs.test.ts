@@ -5,8 +5,8 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { simulate as simulateBundled } from '../simulation/run-seeds.ts';
-import { optionsOfSeed, type SimulationOptions, simulate } from '../simulation.ts';
+import { simulate as simulateBundled } from '../runner/run-seeds.ts';
+import { optionsOfSeed, type SimulationOptions, simulate } from '../simulation/simulation.ts';
 import { BUDGET, findBug, plantedBugs } from './find-planted.ts';
 import { plant } from './plant-bug.ts';
 import { raftBugs } from './raft-bugs.ts';

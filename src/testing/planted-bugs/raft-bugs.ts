@@ -2,8 +2,8 @@
  * Bugs to plant in Raft, to test the testers: each one a real one that somebody's Raft has had (numbers as in the collection that they
  * are from), as a change of one place in one file. The checkers must find each, by the invariant named, within the budget of seeds.
  */
-import { HANDLING } from '../checkers/raft/handling-rules.ts';
-import { ENGINE_ASSERTION } from '../simulation.ts';
+import { HANDLING } from '../invariants/raft/handling-rules.ts';
+import { ENGINE_ASSERTION } from '../simulation/simulation.ts';
 import type { PlantedBug } from './planted-bug.ts';
 
 const RAFT = 'src/engine/raft';

@@ -5,7 +5,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { simulate } from '../simulation/run-seeds.ts';
+import { simulate } from '../runner/run-seeds.ts';
 import { findBug, optionsFor } from './find-planted.ts';
 import { swarmBugs } from './swarm-bugs.ts';
 

@@ -5,7 +5,7 @@
 import { rmSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import type { SimulationOptions, SimulationResult } from '../simulation.ts';
+import type { SimulationOptions, SimulationResult } from '../simulation/simulation.ts';
 import { DIFFERENCES, SWITCH } from './slips.ts';
 
 type Broken = NonNullable<SimulationResult['violation']>;

@@ -1,6 +1,6 @@
 /** Names with several addresses: what a client does when one of them cannot be reached. */
 import { describe, expect, it } from 'vitest';
-import { NetworkWorld } from '../../../testing/network-world.ts';
+import { NetworkWorld } from '../../../testing/fixtures/network-world.ts';
 
 /** `x` is a web server and a database, one on each of two machines; the client asks for the web server's port. */
 function worldWithTwo(): NetworkWorld {

@@ -1,6 +1,6 @@
 /** Encrypted overlays: keys that all nodes have, what a packet looks like between machines, and who cannot read it any more. */
 import { describe, expect, it } from 'vitest';
-import { NetworkWorld } from '../../../testing/network-world.ts';
+import { NetworkWorld } from '../../../testing/fixtures/network-world.ts';
 import type { NetworkKey } from '../../store/objects.ts';
 import { espSpi } from './esp.ts';
 

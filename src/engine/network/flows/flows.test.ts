@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { host, NetworkWorld, outside } from '../../../testing/network-world.ts';
+import { host, NetworkWorld, outside } from '../../../testing/fixtures/network-world.ts';
 import { Cluster } from '../../cluster.ts';
 import { httpGet } from '../../runtime/programs/sockets.ts';
 

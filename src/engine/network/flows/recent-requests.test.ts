@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RequestView } from '../../../protocol/network-view.ts';
-import { NetworkWorld, outside } from '../../../testing/network-world.ts';
+import { NetworkWorld, outside } from '../../../testing/fixtures/network-world.ts';
 import { httpGet } from '../../runtime/programs/sockets.ts';
 import { REQUESTS_KEPT } from './recent-requests.ts';
 

@@ -49,7 +49,7 @@ async function measureSize(chrome: Browser, size: Size): Promise<Measurement[]> 
 async function withPage(
   measure: (chrome: Browser, page: Pick<Size, 'address' | 'worker'>) => Promise<Measurement[]>,
 ): Promise<Measurement[]> {
-  const root = resolve(dirname(process.argv[1]!), '../..');
+  const root = resolve(dirname(process.argv[1]!), '../../..');
   const cache = join(root, 'node_modules', '.cache', 'swarmscope');
   const outDir = join(cache, 'bench-page');
   await build({ root, logLevel: 'error', build: { outDir, emptyOutDir: true } });
@@ -62,7 +62,7 @@ async function withPage(
     build: {
       outDir: workerDir,
       emptyOutDir: true,
-      lib: { entry: join(root, 'src/testing/bench/drawing/made-up-worker.ts'), formats: ['es'], fileName: 'worker' },
+      lib: { entry: join(root, 'src/testing/bench/drawing/fake-worker.ts'), formats: ['es'], fileName: 'worker' },
     },
   });
   const server = await preview({ root, logLevel: 'error', build: { outDir }, preview: { port: 4191 } });

@@ -15,7 +15,7 @@ import { WatchSession } from '../../../node/watch/watch-session.ts';
 import { type WatchedSwarm, watchSwarm } from '../../../node/watch/watch-swarm.ts';
 import { frames, launchChrome } from '../drawing/drawing.ts';
 import { type Measurement, quantile, type Section } from '../measurement.ts';
-import { MadeUpSwarm, NODES, nodeOf, SERVICES, serviceOf, TASKS_EACH, taskOf } from './made-up-swarm.ts';
+import { MadeUpSwarm, NODES, nodeOf, SERVICES, serviceOf, TASKS_EACH, taskOf } from './fake-swarm.ts';
 
 const PER_SECOND = 200;
 const SECONDS = 20;
@@ -32,7 +32,7 @@ export const watching: Section = {
   name: 'watching',
   title: `Watching a swarm of ${NODES} nodes with ${SERVICES * TASKS_EACH} tasks, ${PER_SECOND} changes per second`,
   run: async () => {
-    const root = resolve(dirname(process.argv[1]!), '../..');
+    const root = resolve(dirname(process.argv[1]!), '../../..');
     const dist = join(root, 'node_modules', '.cache', 'swarmscope', 'bench-page');
     await build({ root, logLevel: 'error', build: { outDir: dist, emptyOutDir: true } });
     const swarm = new MadeUpSwarm();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FlowOrigin } from '../../../protocol/network-view.ts';
-import { NetworkWorld, outside } from '../../../testing/network-world.ts';
+import { NetworkWorld, outside } from '../../../testing/fixtures/network-world.ts';
 import { changeText, hopTableText, hopTitle, inspectCommands } from './hop-text.ts';
 import { routeOf } from './route.ts';
 import { layoutRoute, pathOf } from './route-layout.ts';

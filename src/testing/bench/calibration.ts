@@ -1,0 +1,58 @@
+/**
+ * The machine itself: a loop that does always the same. Held against what it gave when the machine was quiet, it tells how much the
+ * other numbers suffer from neighbours.
+ */
+import { loadavg } from 'node:os';
+import { type PendingEvent, popEvent, pushEvent } from '../../engine/kernel/event-queue.ts';
+import { milliseconds, repeat, type Section } from './measurement.ts';
+import { others } from './reference-figures.ts';
+
+const RUNS = 9;
+const WAITING = 1000;
+const OPERATIONS = 300_000;
+/** Millions per second on a quiet machine. */
+const QUIET_RATE = 5.3;
+
+export const yardstick: Section = {
+  name: 'yardstick',
+  title: 'How quiet the machine is',
+  run: () => [
+    {
+      what: 'event queue, pop and push, 1,000 waiting',
+      unit: 'M per s',
+      values: rates(RUNS),
+      better: 'more',
+      beside: others.queue,
+    },
+    {
+      what: 'others that want a core (load average)',
+      unit: '',
+      values: [loadavg()[0]!],
+      better: 'none',
+      beside: '0 when quiet',
+    },
+  ],
+};
+
+/** Would what has just taken `tookMs` have taken less than `limitMs` on a quiet machine? A faster one gets no shorter limit. */
+export function isWithin(tookMs: number, limitMs: number): boolean {
+  return tookMs < limitMs || (tookMs * Math.max(...rates(3))) / QUIET_RATE < limitMs;
+}
+
+function rates(runs: number): number[] {
+  return repeat(runs, () => {
+    const heap: PendingEvent[] = [];
+    const life = { group: 'world', isOver: false };
+    let seq = 0;
+    let state = 1;
+    const later = (at: number): PendingEvent => {
+      state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+      return { at: at + (state >>> 12), seq: ++seq, kind: 'tick', cause: 0, life, data: null };
+    };
+    for (let i = 0; i < WAITING; i++) pushEvent(heap, later(0));
+    const wall = milliseconds(() => {
+      for (let i = 0; i < OPERATIONS; i++) pushEvent(heap, later(popEvent(heap)!.at));
+    });
+    return OPERATIONS / 1000 / wall;
+  });
+}

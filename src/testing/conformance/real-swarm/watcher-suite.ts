@@ -1,0 +1,181 @@
+/**
+ * The watcher on a real swarm: after each step its picture must come to say what `docker node ls`, `docker service ls` and `docker service ps` say, and in
+ * the end its events must have told of every task once.
+ */
+
+import { type WatchedSwarm, wall, watchSwarm } from '../../../node/watch/watch-swarm.ts';
+import type { TraceEvent } from '../../../protocol/events.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { docker as dockerOn, endSwarm, powerOff, powerOn, raiseSwarm, socketOf } from './real-hosts.ts';
+
+/** So long the picture may take to agree (seconds). */
+const PATIENCE = 90;
+/** The manager whose daemon is watched: a follower, so that the leader can be killed. */
+const WATCHED = 2;
+
+const docker = (...args: string[]): string => dockerOn(WATCHED, ...args);
+
+/** What the command line prints of the swarm, in the order of names. */
+function printed(): string[] {
+  const lines = (...args: string[]) =>
+    docker(...args)
+      .split('\n')
+      .filter(Boolean);
+  const nodes = lines('node', 'ls', '--format', 'node {{.Hostname}} {{.Status}} {{.Availability}} {{.ManagerStatus}}');
+  const services = lines('service', 'ls', '--format', 'service {{.Name}} {{.Mode}} {{.Replicas}}');
+  const names = lines('service', 'ls', '--format', '{{.Name}}');
+  const tasks = names.flatMap((name) =>
+    lines(
+      'service',
+      'ps',
+      '--no-trunc',
+      '--format',
+      'task {{.ID}} {{.DesiredState}} {{.CurrentState}} {{.Node}}',
+      name,
+    ),
+  );
+  return [...nodes, ...services, ...tasks.map((line) => line.replace(/ (an?|about|less|\d+) .* ago/i, ''))]
+    .map((line) => line.trim())
+    .sort();
+}
+
+/** The same lines from the page's picture. */
+function pictured({ nodes, services, tasks }: Snapshot): string[] {
+  const word = (state: string) => state.slice(0, 1).toUpperCase() + state.slice(1);
+  const managerWord = (manager: Snapshot['nodes'][number]['manager']) =>
+    manager ? (manager.leader ? 'Leader' : word(manager.reachability)) : '';
+  return [
+    ...nodes.map(
+      (node) => `node ${node.machine} ${word(node.state)} ${word(node.availability)} ${managerWord(node.manager)}`,
+    ),
+    ...services.map(({ name, mode, running, desired }) => `service ${name} ${mode} ${running}/${desired}`),
+    ...tasks.map((task) => `task ${task.id} ${word(task.desiredState)} ${word(task.state)} ${task.machine ?? ''}`),
+  ]
+    .map((line) => line.trim())
+    .sort();
+}
+
+/** What is wrong with the story that the events tell of these tasks. */
+export function faultsOfStory(events: readonly TraceEvent[], taskIds: Iterable<string>): string[] {
+  const created = new Map<string, number>();
+  const states = new Map<string, string>();
+  const faults: string[] = [];
+  for (const { kind, objects, data } of events) {
+    const id = objects.find((one) => one.startsWith('task:'));
+    if (id === undefined) continue;
+    if (kind === 'task.created') created.set(id, (created.get(id) ?? 0) + 1);
+    if (kind !== 'task.state') continue;
+    // The same state with a reason that was not known before is news.
+    const state = `${String(data?.state)} ${String(data?.err)}`;
+    if (states.get(id) === state) faults.push(`${id} became ${state} twice`);
+    states.set(id, state);
+  }
+  for (const [id, times] of created) if (times > 1) faults.push(`${id} was created ${times} times`);
+  for (const id of taskIds) if (!created.has(`task:${id}`)) faults.push(`task:${id} was never told of`);
+  return faults;
+}
+
+/** A suite's steps, one after the other, and what did not agree. */
+class Steps {
+  failed = 0;
+  /** Every task that docker has printed. */
+  readonly taskIds = new Set<string>();
+  readonly #watched: WatchedSwarm;
+
+  constructor(watched: WatchedSwarm) {
+    this.#watched = watched;
+  }
+
+  /** `until`: what the command line has to say before both are compared. */
+  async step(name: string, act: () => void, until = /^/): Promise<void> {
+    act();
+    const begun = wall.now();
+    let difference: string[] = [];
+    do {
+      await new Promise((resolve) => setTimeout(resolve, 300));
+      difference = this.#difference(until);
+    } while (difference.length > 0 && wall.now() - begun < PATIENCE * 1000);
+    this.report(`${name} (${((wall.now() - begun) / 1000).toFixed(1)} s)`, difference);
+  }
+
+  report(name: string, differences: readonly string[]): void {
+    if (differences.length > 0) this.failed++;
+    console.log(`${differences.length === 0 ? 'ok  ' : 'FAIL'} ${name}`);
+    for (const line of differences) console.log(`     ${line}`);
+  }
+
+  #difference(until: RegExp): string[] {
+    try {
+      const [want, have] = [printed(), pictured(this.#watched.picture.snapshot())];
+      for (const line of want) if (line.startsWith('task ')) this.taskIds.add(line.split(' ')[1]!);
+      if (!until.test(want.join('\n'))) return [`docker does not say ${until} yet`];
+      return [
+        ...want.filter((line) => !have.includes(line)).map((line) => `- ${line}`),
+        ...have.filter((line) => !want.includes(line)).map((line) => `+ ${line}`),
+      ];
+    } catch (error) {
+      // While the manager has no leader or is down docker prints nothing to compare with.
+      return [String((error as { stderr?: unknown }).stderr ?? error).trim()];
+    }
+  }
+}
+
+/** Raises a swarm, plays all steps, and ends it; returns how many did not agree. */
+export async function compareWithWatcher(): Promise<number> {
+  raiseSwarm({ hosts: 5, managers: 3 });
+  const path = socketOf(WATCHED);
+  const watched = await watchSwarm(
+    { endpoint: { kind: 'unix', path }, address: path, port: 0, host: '127.0.0.1', token: null, allowWrite: false },
+    'dist',
+  );
+  const steps = new Steps(watched);
+  try {
+    await playAll(steps);
+    const { tasks, stale } = watched.picture.snapshot();
+    steps.report('the daemon is heard', stale ? [stale.reason] : []);
+    steps.report(
+      `${tasks.length} tasks, each once`,
+      tasks.length === new Set(tasks.map(({ id }) => id)).size ? [] : ['not so'],
+    );
+    const events = watched.session.record.events({ limit: Number.POSITIVE_INFINITY });
+    steps.report(`${steps.taskIds.size} tasks came and went, each told of once`, faultsOfStory(events, steps.taskIds));
+  } finally {
+    watched.close();
+    endSwarm();
+  }
+  return steps.failed;
+}
+
+async function playAll(steps: Steps): Promise<void> {
+  const step = steps.step.bind(steps);
+  await step('a swarm of five', () => {});
+  await step('a service is created', () =>
+    docker('service', 'create', '-d', '--name', 'web', '--replicas', '4', 'nginx:1.25'),
+  );
+  await step('a global one, too', () =>
+    docker('service', 'create', '-d', '--name', 'agent', '--mode', 'global', 'busybox', 'sleep', '100000'),
+  );
+  await step('scaled up', () => docker('service', 'scale', '-d', 'web=7'));
+  await step('scaled down', () => docker('service', 'scale', '-d', 'web=3'));
+  await step('updated', () =>
+    docker('service', 'update', '-d', '--env-add', 'A=1', '--update-parallelism', '2', 'web'),
+  );
+  await step('a node is drained', () => docker('node', 'update', '--availability', 'drain', 'node4'));
+  await step('a worker loses its power', () => powerOff(5), /node5 Down/);
+  await step('and gets it back', () => powerOn(5), /node5 Ready/);
+  await step('the leader loses its power', () => powerOff(1), /node[23] .* Leader/);
+  await step('and gets it back', () => powerOn(1), /node1 Ready Active Reachable/);
+  await step('the watched daemon stops and starts', () => {
+    powerOff(WATCHED);
+    powerOn(WATCHED);
+  });
+  await step('a service is removed', () => docker('service', 'rm', 'web'));
+  await step(
+    'a node is removed',
+    () => {
+      powerOff(5);
+    },
+    /node5 Down/,
+  );
+  await step('for good', () => docker('node', 'rm', '--force', 'node5'));
+}

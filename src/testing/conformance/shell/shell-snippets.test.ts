@@ -1,0 +1,57 @@
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, test } from 'vitest';
+import { quoteForReading } from '../../../shell/quoting.ts';
+import { ShellFixture } from '../../../shell/shell-fixture.ts';
+import { notThereYet } from './known-gaps.ts';
+import { type Answer, hasBash, parseSnippets, runInBash, type Snippet } from './run-snippets.ts';
+
+/** A snippet is known by its source. Written anew where there is a bash, with `RECORD_SNIPPETS=all` or `=new`. */
+const answersPath = fileURLToPath(new URL('./answers.json', import.meta.url));
+const files = ['snippets.txt', 'demanding.txt', 'tools.txt'];
+const read = (name: string): Snippet[] =>
+  parseSnippets(readFileSync(fileURLToPath(new URL(`./${name}`, import.meta.url)), 'utf8'));
+const snippets = files.flatMap(read);
+const answers = JSON.parse(existsSync(answersPath) ? readFileSync(answersPath, 'utf8') : '{}') as Record<
+  string,
+  Answer
+>;
+if (process.env.RECORD_SNIPPETS) {
+  // `new` asks bash only about snippets without an answer.
+  const isKept = (source: string): boolean => process.env.RECORD_SNIPPETS === 'new' && source in answers;
+  const recorded = Object.fromEntries(
+    snippets.map(({ source }) => [source, isKept(source) ? answers[source]! : runInBash(source)]),
+  );
+  Object.assign(answers, recorded);
+  writeFileSync(answersPath, `${JSON.stringify(recorded, null, 2)}\n`);
+}
+
+/** As bash is asked: `bash -c SOURCE bash`. */
+async function inOurs(source: string): Promise<Answer> {
+  const { out, status } = await new ShellFixture().run(`bash -c ${quoteForReading(source)} bash`);
+  return { stdout: out, status };
+}
+
+describe('our shell says what bash says', () => {
+  test.each(snippets.filter(({ source }) => !notThereYet(source)))('$topic: $source', async ({ source }) => {
+    expect(await inOurs(source)).toEqual(answers[source]);
+  });
+
+  test('or the difference is listed, with a reason that still holds', async () => {
+    const listed = snippets.filter(({ source }) => notThereYet(source));
+    const equal: string[] = [];
+    for (const { source } of listed)
+      if (JSON.stringify(await inOurs(source)) === JSON.stringify(answers[source])) equal.push(source);
+    expect(equal).toEqual([]);
+    expect(snippets.length).toBeGreaterThanOrEqual(450);
+  });
+});
+
+// The tools of this machine may be others than those of the recording: only what bash itself does is asked again.
+const ownTopics = ['loops', 'functions', 'case', 'conditions', 'arithmetic', 'quoting', 'expansion', 'heredocs'];
+
+describe.runIf(hasBash())('the recorded answers are those of bash', () => {
+  test.each(snippets.filter(({ topic }) => ownTopics.includes(topic)))('$source', ({ source }) => {
+    expect(runInBash(source)).toEqual(answers[source]);
+  });
+});

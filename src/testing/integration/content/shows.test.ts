@@ -1,0 +1,77 @@
+/** Each scene goes as its notes say, by the same steps that the presenter's key plays. */
+import { expect, test } from 'vitest';
+import { type ShowMove, shows } from '../../../content/scenarios/shows.ts';
+import { Cluster } from '../../../engine/cluster.ts';
+import type { TraceEvent } from '../../../protocol/events.ts';
+import { CommandRunner } from '../../../worker/command-runner.ts';
+import { WorldDriver } from '../../../worker/world-driver.ts';
+
+/** Plays a scene; what it looked like after each step. */
+async function played(id: string) {
+  const { start, steps } = shows.find((show) => show.id === id)!;
+  const world = Cluster.create(start);
+  const driver = new WorldDriver(world, { turn: () => new Promise((resolve) => void setImmediate(resolve)) });
+  const runner = new CommandRunner(driver, start.hosts);
+  const act = async (move: ShowMove): Promise<void> => {
+    if (move.kind === 'wait') await driver.advance(world.now + Math.round(move.seconds * 1e6));
+    else if (move.kind === 'type') void runner.start(move.host, move.command, 120);
+    else expect(world.fault(move.fault)).toEqual({ ok: true });
+  };
+  const after: { leader: string | null; web: number; events: TraceEvent[] }[] = [];
+  for (const { moves } of steps) {
+    world.takeEvents();
+    for (const move of moves) await act(move);
+    const { quorum, services } = world.snapshot();
+    const web = services.find(({ name }) => name === 'web')?.desired ?? 0;
+    after.push({ leader: quorum?.leader ?? null, web, events: world.takeEvents() });
+  }
+  return after;
+}
+
+const elections = (events: readonly TraceEvent[]): number =>
+  events.filter(({ kind }) => kind === 'raft.election.started').length;
+
+test('the leader dies: another one leads, and goes on leading', async () => {
+  const [begun, dead, elected, back] = await played('leader-dies');
+  expect(begun!.leader).toBe('node1');
+  expect(dead).toBeDefined();
+  expect(elected!.leader).toMatch(/node[23]/);
+  expect(back!.leader).toBe(elected!.leader);
+});
+
+test('split vote: the first election has no winner', async () => {
+  const [, , voted] = await played('split-vote');
+  const asked = voted!.events.filter(({ kind }) => kind === 'raft.election.started');
+  expect(asked.map(({ machine }) => machine)).toEqual(['node3', 'node2', 'node3']);
+  // Before the other's question can have come.
+  expect(asked[1]!.at - asked[0]!.at).toBeLessThan(20_000);
+  expect(voted!.leader).toMatch(/node[23]/);
+});
+
+test('the leader is cut off: the others elect their own, and what is typed at the old one is not done', async () => {
+  const [, elected, typed, mended] = await played('leader-isolated');
+  expect(elections(elected!.events)).toBeGreaterThan(0);
+  expect(typed!.web).toBe(4);
+  expect(mended!.leader).toMatch(/node[23]/);
+  expect(mended!.web).toBe(4);
+});
+
+test('the leader dies in mid-commit: what was on a majority is not lost', async () => {
+  const [, dead, elected] = await played('dies-mid-commit');
+  expect(dead!.web).toBe(4);
+  expect(elected!.leader).toMatch(/node[23]/);
+  expect(elected!.web).toBe(6);
+});
+
+test('a follower is far behind, and comes up', async () => {
+  const [, changed, back] = await played('far-behind');
+  expect(changed!.events.filter(({ kind }) => kind.includes('commit')).length).toBeGreaterThanOrEqual(40);
+  expect(back!.leader).toBe('node1');
+});
+
+test('quorum lost: nothing can be changed until a new cluster is made', async () => {
+  const [lost, typed, forced] = await played('quorum-lost');
+  expect(lost!.leader).toBeNull();
+  expect(typed!.web).toBe(4);
+  expect(forced!.leader).toBe('node1');
+});

@@ -1,0 +1,106 @@
+/** A swarm described by `docker ... inspect` is made again by the commands that the description gives: the specifications are the same. */
+import { expect, test } from 'vitest';
+import { objectCommands, quoted, wholeScript } from '../../../content/scenarios/described/swarm-commands.ts';
+import {
+  addInspected,
+  fromBase64,
+  noFacts,
+  type SwarmFacts,
+} from '../../../content/scenarios/described/swarm-facts.ts';
+import { ShellWorld } from '../../fixtures/shell-world.ts';
+
+async function inspected(world: ShellWorld): Promise<SwarmFacts> {
+  const facts = noFacts();
+  const kinds = [
+    ['node', 'docker node inspect $(docker node ls -q)'],
+    ['network', 'docker network inspect $(docker network ls -q --filter driver=overlay)'],
+    ['config', 'docker config inspect $(docker config ls -q)'],
+    ['secret', 'docker secret inspect $(docker secret ls -q)'],
+    ['service', 'docker service inspect $(docker service ls -q)'],
+  ] as const;
+  for (const [, command] of kinds) {
+    const output = await world.run('node1', `${command} > out.json; true`);
+    expect(output).toBe('');
+    for (const value of JSON.parse(world.text('node1', 'out.json')) as unknown[])
+      expect(addInspected(facts, value)).toBe(true);
+  }
+  return facts;
+}
+
+/** Ids of another swarm are others. */
+const specsOf = ({ services }: SwarmFacts): string =>
+  JSON.stringify(
+    services.map(({ spec }) => spec).sort((a, b) => String(a.Name).localeCompare(String(b.Name))),
+    null,
+    1,
+  ).replace(/"(Target|ConfigID|SecretID)": "[a-z0-9]{25}"/g, '"$1": "id"');
+
+const commands = [
+  'docker node update --label-add zone=a --availability drain node3',
+  'docker network create -d overlay --attachable --subnet 10.9.0.0/24 back',
+  'docker network create -d overlay --internal front',
+  'printf "it\'s \\$HOME" | docker config create conf -',
+  'printf x | docker secret create key -',
+  `docker service create -d --name api --replicas 2 -p 80:80 -p published=81,target=82,mode=host --network name=back,alias=db --network front
+   --env 'A=b c' --env "Q=it's" --constraint node.role==worker --placement-pref spread=node.labels.zone --limit-memory 64M --reserve-cpu .1
+   --update-parallelism 2 --update-delay 5s --update-order start-first --update-failure-action rollback --restart-condition on-failure
+   --mount type=volume,source=v,target=/x --config source=conf,target=/c --secret key --health-cmd 'curl x' --health-interval 5s
+   --label a=b --container-label c=d --hostname h --user u --stop-grace-period 3s --rollback-monitor 3s nginx:1.26 sleep 5`,
+  'docker service create -d --name agent --mode global --endpoint-mode dnsrr --network back --restart-max-attempts 3 redis:7',
+  'docker service create -d --name once --mode replicated-job --replicas 3 --max-concurrent 2 busybox:1.36 echo hi',
+].map((command) => command.replace(/\n\s+/g, ' '));
+
+test('commands out of what a swarm says of itself make the same swarm', async () => {
+  const first = new ShellWorld({ machines: 3, managers: 1 });
+  for (const command of commands) await first.all('node1', command);
+  const facts = await inspected(first);
+  const second = new ShellWorld({ machines: 3, managers: 1, seed: 2 });
+  for (const command of objectCommands(facts))
+    expect(await second.run('node1', command), command).not.toMatch(/exit \d/);
+  const again = await inspected(second);
+  expect(specsOf(again)).toBe(specsOf(facts));
+  expect(again.configs).toEqual(facts.configs);
+  expect(again.configs[0]?.text).toBe("it's $HOME");
+  expect(again.networks.map(({ id, ...rest }) => rest)).toEqual(facts.networks.map(({ id, ...rest }) => rest));
+  expect(again.nodes).toEqual(facts.nodes);
+});
+
+test('the script begins with a swarm of real machines', async () => {
+  const facts = noFacts();
+  const node = (name: string, role: string, availability: string) => ({
+    ID: name,
+    Description: { Hostname: name },
+    Spec: { Role: role, Availability: availability },
+    Status: { State: 'ready', Addr: '10.1.1.1' },
+  });
+  addInspected(facts, node('big-one', 'manager', 'active'));
+  addInspected(facts, node('helper', 'worker', 'drain'));
+  expect(facts.nodes.map(({ name, manager, down, availability }) => [name, manager, down, availability])).toEqual([
+    ['big-one', true, false, 'active'],
+    ['helper', false, false, 'drain'],
+  ]);
+  expect(wholeScript(facts, 'test')).toContain('docker swarm init --advertise-addr 10.1.1.1');
+  expect(wholeScript(facts, 'test')).toContain('docker node update --availability drain helper');
+});
+
+test.each([
+  ['nothing', null],
+  ['a number', 7],
+  ['a service without a name', { Spec: { TaskTemplate: {} } }],
+  ['a service whose name is a command', { Spec: { Name: 'a; rm -rf /', TaskTemplate: {} } }],
+  [
+    'a node that is called otherwise than docker lets it',
+    { Description: { Hostname: '<img src=x onerror=alert(1)>' } },
+  ],
+])('%s is left out', (_, value) => {
+  const facts = noFacts();
+  expect(addInspected(facts, value)).toBe(false);
+  expect(facts).toEqual(noFacts());
+});
+
+test('words that mean something to a shell are quoted', () => {
+  expect(quoted('nginx:1.26')).toBe('nginx:1.26');
+  expect(quoted("$(reboot) 'x'")).toBe(`'$(reboot) '\\''x'\\'''`);
+  expect(fromBase64('w7xiZXI=')).toBe('über');
+  expect(fromBase64('/w==')).toBeNull();
+});

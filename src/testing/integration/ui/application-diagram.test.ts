@@ -1,0 +1,124 @@
+/** What the Application view shows and says about real runs of the engine. */
+import { describe, expect, test } from 'vitest';
+import { diagramOf, linksOf, worstPort } from '../../../ui/views/application/diagram.ts';
+import { explainHop } from '../../../ui/views/application/explain-hop.ts';
+import { explainLink } from '../../../ui/views/application/explain-link.ts';
+import { ShellWorld } from '../../fixtures/shell-world.ts';
+
+const diagram = (world: ShellWorld, filter = '') => diagramOf(world.cluster.snapshot(), filter);
+
+function said(world: ShellWorld, from: string | null, to: string): string {
+  const link = linksOf(diagram(world)).find(
+    (one) => (one.from?.name ?? null) === from && (one.to?.name ?? one.toBox) === to,
+  );
+  if (!link) return 'no arrow';
+  const { headline, detail } = explainLink(link);
+  return `${worstPort(link).status}: ${headline} ${detail}`;
+}
+
+/** `web` on node1 shares a network with `api` on node2, and none with `db`. */
+async function threeServices() {
+  const world = new ShellWorld({ machines: 2 });
+  await world.all(
+    'node1',
+    'docker network create -d overlay front',
+    'docker network create -d overlay back',
+    'docker service create -q --name web --network front -p 80:80 --constraint node.hostname==node1 nginx',
+    'docker service create -q --name api --network front --constraint node.hostname==node2 nginx',
+    'docker service create -q --name db --network back nginx',
+  );
+  await world.pass(2);
+  const ask = (url: string) =>
+    world.run('node1', `docker exec $(docker ps -q --filter name=web.) curl -s -o /dev/null -m 2 ${url}`);
+  return { world, ask };
+}
+
+describe('arrows', () => {
+  test('appear only once a connection was opened', async () => {
+    const { world, ask } = await threeServices();
+    expect(said(world, 'web', 'api')).toBe('no arrow');
+    expect(said(world, null, 'web')).toBe('unused: web publishes port 80. No request to it has been seen.');
+    await ask('api');
+    await ask('localhost');
+    await world.run('node2', 'curl -s localhost');
+    expect(said(world, 'web', 'api')).toBe(
+      'ok: web connects to api on port 80, over the network front. 1 request was answered.',
+    );
+    expect(said(world, null, 'web')).toMatch(/^ok: Clients reach web on the published port 80/);
+    expect(linksOf(diagram(world))).toHaveLength(2);
+  });
+
+  test.each([
+    ['db', 'db', 'The name db was not found, because the two share no network.'],
+    ['api:81', 'api', 'The connection was refused: nothing was listening on port 81.'],
+    ['typo', 'address:typo', 'No service or container is named typo.'],
+  ])('to %s fail, and say why', async (url, to, why) => {
+    const { world, ask } = await threeServices();
+    await ask(url);
+    expect(said(world, 'web', to)).toBe(`failing: web cannot reach ${to.replace('address:', '')}. ${why}`);
+  });
+
+  test('name a stopped service, and no longer blame it once it runs again', async () => {
+    const { world, ask } = await threeServices();
+    await world.all('node1', 'docker service scale api=0');
+    await world.pass(15);
+    await ask('api');
+    expect(said(world, 'web', 'api')).toMatch(/^failing.*because api has no running task\.$/);
+    await world.all('node1', 'docker service scale api=1');
+    expect(said(world, 'web', 'api')).toMatch(/^failing.*at the last attempt\.$/);
+    await ask('api');
+    await world.pass(7);
+    expect(said(world, 'web', 'api')).toMatch(/^ok/);
+  });
+
+  test('name a dead node, which the managers have not noticed yet', async () => {
+    const { world, ask } = await threeServices();
+    world.cluster.fault({ kind: 'power-off', machine: 'node2' });
+    await ask('api');
+    expect(said(world, 'web', 'api')).toMatch(/a node on its way was down or disconnected\.$/);
+    expect(diagram(world).shown.find(({ name }) => name === 'api')).toMatchObject({ running: 0, nodes: [] });
+  });
+
+  test('to a mistyped name go away after a while', async () => {
+    const { world, ask } = await threeServices();
+    await ask('typo');
+    await world.pass(100);
+    expect(said(world, 'web', 'address:typo')).toBe('no arrow');
+  });
+});
+
+test('the filter keeps the partners of what it shows, as references', async () => {
+  const { world, ask } = await threeServices();
+  await ask('api');
+  const [group] = diagram(world, 'api').groups;
+  const boxes = [...group!.boxes.values()].map((box) => `${box.kind} ${'workload' in box ? box.workload.name : ''}`);
+  expect(boxes).toEqual(['workload api', 'reference web']);
+});
+
+test('standalone containers and empty networks are shown', async () => {
+  const world = new ShellWorld({ machines: 1 });
+  await world.all(
+    'node1',
+    'docker network create -d overlay spare',
+    'docker network create mine',
+    'docker run -d --name cache --network mine -v saved:/data redis',
+  );
+  await world.pass(2);
+  const { groups, shown, networks } = diagram(world);
+  expect([...groups[0]!.boxes.values()].map(({ kind }) => kind)).toEqual(['workload', 'vacancy']);
+  expect(shown).toMatchObject([{ name: 'cache', replicas: null, mounts: [{ source: 'saved' }] }]);
+  expect(networks.get(shown[0]!.networks[0]!)?.name).toBe('mine');
+});
+
+test('a followed request to a service without tasks ends with the reason', async () => {
+  const { world } = await threeServices();
+  await world.all('node1', 'docker service scale web=0');
+  await world.pass(15);
+  await world.run('node2', 'curl -s node1');
+  const { hops } = world.cluster.snapshot().network!.traces.at(-1)!;
+  expect(explainHop(hops, 0, false, linksOf(diagram(world))[0])).toEqual({
+    sentence: 'A client calls port 80 on node1, and fails.',
+    exchange: 'GET /',
+    failure: 'The connection was refused, because web has no running task.',
+  });
+});

@@ -1,0 +1,120 @@
+/** Differences of two pictures in words, and the settings of two starts. */
+import { describe, expect, it } from 'vitest';
+import { startNamed } from '../../../content/scenarios/starts.ts';
+import { Cluster } from '../../../engine/cluster.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { differences, marked } from '../../../ui/features/comparison/differences.ts';
+import { comparisons, settingWords, withSetting } from '../../../ui/features/comparison/ready-made.ts';
+
+const SECOND = 1_000_000;
+const start = startNamed('first-swarm')!;
+
+function pictureAfter(seconds: number, act: (world: Cluster) => void = () => {}): Snapshot {
+  const world = Cluster.create(start);
+  act(world);
+  world.advance(world.now + seconds * SECOND);
+  return world.snapshot();
+}
+
+const rows = (left: Snapshot, right: Snapshot) =>
+  differences(left, right).map(({ what, left: a, right: b }) => [what, a, b]);
+
+describe('the differences', () => {
+  it('are empty between a cluster and itself', () => {
+    expect(rows(pictureAfter(5), pictureAfter(5))).toEqual([]);
+  });
+
+  it('match objects by name and mark them on both sides', () => {
+    const [left, right] = [
+      pictureAfter(30),
+      pictureAfter(30, (world) => world.fault({ kind: 'power-off', machine: 'node4' })),
+    ];
+    const found = differences(left, right);
+    expect(found.map(({ what }) => what)).toContain('node4');
+    expect(found.find(({ what }) => what === 'node4')).toMatchObject({
+      left: 'worker',
+      right: 'worker, powered off, down',
+    });
+    expect(marked(found, 'left').has('machine:node4')).toBe(true);
+    expect(marked(found, 'right').has('machine:node4')).toBe(true);
+    const moved = found.find(({ what }) => /^web\.\d$/.test(what))!;
+    expect(moved.left).toBe('running on node4');
+    expect(moved.right).toMatch(/^running on node[1235]$/);
+  });
+
+  it('include Raft roles and where the logs diverge', () => {
+    const left = pictureAfter(45, (world) => world.fault({ kind: 'power-off', machine: 'node5' }));
+    const right = pictureAfter(45, (world) => world.fault({ kind: 'power-off', machine: 'node1' }));
+    const found = differences(left, right);
+    const leader = right.quorum!.leader!;
+    expect(found.find(({ what }) => what === `Raft role of ${leader}`)).toMatchObject({
+      left: 'follower',
+      right: 'leader',
+    });
+    const log = found.find(({ what }) => what === 'Raft log')!;
+    const [from] = log.left.split(':');
+    expect(log.right.startsWith(`${from}: `)).toBe(true);
+    expect(log.left).not.toBe(log.right);
+    expect(marked(found, 'left').has(`log:${from}`)).toBe(true);
+    expect(marked(found, 'right').has(`log:${from}`)).toBe(true);
+  });
+
+  it('include published ports, networks and load balancers', () => {
+    const publishing = (mode: 'ingress' | 'host'): Snapshot => {
+      const body = {
+        Name: 'web',
+        TaskTemplate: { ContainerSpec: { Image: 'nginx:1.27' } },
+        Mode: { Replicated: { Replicas: 2 } },
+        EndpointSpec: { Ports: [{ Protocol: 'tcp', PublishedPort: 80, TargetPort: 80, PublishMode: mode }] },
+      };
+      const requests = [{ method: 'POST', path: '/services/create', body }] as const;
+      const world = Cluster.create({ ...start, services: [], requests });
+      world.advance(world.now + 15 * SECOND);
+      return world.snapshot();
+    };
+    const [left, right] = [publishing('ingress'), publishing('host')];
+    const found = differences(left, right);
+    const port = found.find(({ what }) => what === 'Port 80')!;
+    expect(port.left).toBe('open on every node');
+    expect(port.right).toMatch(/^node\d, node\d \(host mode\)$/);
+    const ports = (side: 'left' | 'right') =>
+      [...marked(found, side)].filter((mark) => mark.startsWith('port:')).length;
+    expect([ports('left'), ports('right')]).toEqual([5, 2]);
+  });
+
+  it('include the quorum and the leader', () => {
+    const left = pictureAfter(9);
+    const right = pictureAfter(9, (world) => {
+      world.fault({ kind: 'power-off', machine: 'node1' });
+      world.fault({ kind: 'power-off', machine: 'node2' });
+    });
+    expect(rows(left, right).slice(0, 2)).toEqual([
+      ['Quorum', '3 of 3 managers, 2 needed', '1 of 3 managers, 2 needed'],
+      ['Leader', 'node1', 'none'],
+    ]);
+  });
+});
+
+describe('a setting', () => {
+  it.each([
+    [{ seed: 7 }, 'seed 41', 'seed 7'],
+    [{ managers: 5 }, '3 managers', '5 managers'],
+    [{ seed: 7, managers: 1 }, 'seed 41, 3 managers', 'seed 7, 1 manager'],
+    [{ profile: 'paper' as const }, 'Swarm timing', 'Raft paper timing'],
+    [{ preVote: true }, 'no pre-vote', 'pre-vote'],
+    [{}, 'same settings', 'same settings'],
+  ])('%o', (setting, left, right) => {
+    const other = withSetting(start, setting);
+    expect([settingWords(start, other), settingWords(other, start)]).toEqual([left, right]);
+    expect(other.managers + other.workers).toBe(5);
+  });
+});
+
+it('each preset compares two different clusters that can be started', () => {
+  for (const comparison of comparisons) {
+    expect('left' in comparison.with).toBe(true);
+    if (!('left' in comparison.with)) continue;
+    for (const side of [comparison.with.left, comparison.with.right]) Cluster.create(side.start);
+    expect(comparison.moves.length).toBeGreaterThan(2);
+  }
+});

@@ -1,0 +1,591 @@
+/**
+ * What must be once nothing is broken any more and nobody asks for anything: everything that is wanted and possible runs, nothing else
+ * does, nobody waits without a reason, every part knows the same. S4, S5, S6, S10, S13, S14, N7, N8. What is wanted is read from the
+ * committed history, what is from the machines. Each rule gives what is wrong, or null.
+ *
+ * Source: `design/orchestrators.md`, `design/task_model.md`.
+ */
+
+import type { TaskRun } from '../../engine/agent/agent.ts';
+import type { Cluster } from '../../engine/cluster.ts';
+import type { Machine } from '../../engine/machine.ts';
+import type { Network, Node, Service, Task } from '../../engine/store/objects.ts';
+import type { Micros } from '../../protocol/events.ts';
+import { hasEndpoint, isFull, placesOf } from './address-checker.ts';
+import { agentsKnow } from './agent-sync-checker.ts';
+import type { CommittedHistory } from './committed-history.ts';
+import { filesNeeded } from './dispatcher-checker.ts';
+import { jsonOf, remembered } from './memoize.ts';
+import { claimants, hostPortsOf, isIn, isPerNode, unsatisfied, whyUnfit } from './placement-rules.ts';
+import { historyLimitOf } from './task-history-checker.ts';
+import { Violation } from './violation.ts';
+
+const NEW = 0;
+const PENDING = 64;
+const ASSIGNED = 192;
+const RUNNING = 512;
+const COMPLETE = 576;
+const REMOVE = 800;
+/** Longer than any wait that has a reason: a minute for an old task to stop, restart delays, health checks. */
+const STUCK = 90_000_000;
+/** The reaper gathers for a quarter of a second; a task that is restarted without delay may end dozens of times meanwhile. */
+const REAPED = 1_000_000;
+/** Orders and reports are on their way for so long: what tasks that changed just now need or have is not judged. */
+const JUST_NOW = 5_000_000;
+
+/** The first rule that does not hold, or null. */
+export function unrest(cluster: Cluster, history: CommittedHistory): Violation | null {
+  return (
+    nodesAsWanted(cluster, history) ??
+    disksForget(cluster) ??
+    disksRemember(cluster, history) ??
+    servicesRun(history) ??
+    nothingStuck(cluster, history) ??
+    historyBounded(cluster, history) ??
+    agentsAgree(cluster, history) ??
+    agentsKnow(cluster, history) ??
+    filesWhereNeeded(cluster, history) ??
+    membersAreManagers(cluster, history) ??
+    oneRoot(cluster, history) ??
+    updatesEnd(history)
+  );
+}
+
+// ---- nodes
+
+/** Every machine in the swarm is ready and has the role that is wanted, by its certificate too. */
+function nodesAsWanted(cluster: Cluster, { tables }: CommittedHistory): Violation | null {
+  for (const { name, swarm } of cluster.machines) {
+    const { identity, localState } = swarm.state;
+    if (!identity) continue;
+    const node = tables.node.get(identity.nodeId);
+    const wrong = (what: string): Violation => new Violation('nodes come to rest', `node ${name} ${what}`);
+    // A node that was removed by force goes on by itself; it is no part of the swarm.
+    if (!node) continue;
+    if (localState !== 'active') return wrong(`is ${localState}`);
+    if (node.status.state !== 'ready') return wrong(`is ${node.status.state}`);
+    if (node.role !== node.spec.desiredRole) return wrong(`is not yet a ${node.spec.desiredRole}`);
+    // Who was refused a new certificate several times waits up to an hour before it asks again.
+    if (swarm.state.renewing && swarm.state.renewalFailures > 0) continue;
+    if (identity.role !== node.role)
+      return new Violation('N8 certificates', `node ${name} has a certificate as ${identity.role}`);
+    if ((swarm.manager !== null) !== (node.role === 'manager'))
+      return wrong(`is a ${node.role}, its manager ${swarm.manager ? 'runs' : 'does not run'}`);
+  }
+  return null;
+}
+
+/** A worker has nothing of the managers' log, in which all secrets are. */
+function disksForget({ machines }: Cluster): Violation | null {
+  for (const { name, swarm, hardwareState } of machines) {
+    if (swarm.state.identity?.role !== 'worker') continue;
+    const key = Object.keys(hardwareState.disk.durable).find((one) => one.startsWith('raft.'));
+    if (key) return new Violation('N8 disks forget', `${name} is a worker, and keeps ${key}`);
+  }
+  return null;
+}
+
+/**
+ * N8: who a node is, whom it trusts and where it finds managers would all outlast a power cut. Not where a disk was full: what could not
+ * be written is not tried again. `swarmkit: node/node.go persistentRemotes.save`
+ */
+function disksRemember({ machines }: Cluster, { everFull }: CommittedHistory): Violation | null {
+  for (const { name, swarm, hardwareState } of machines) {
+    const kept = hardwareState.disk.durable['swarm.identity'] ?? null;
+    if (swarm.state.identity !== kept && !everFull.has(name))
+      return new Violation('N8 disks remember', `${name} is somebody else on its disk than in its memory`);
+  }
+  return null;
+}
+
+// ---- services
+
+/** S4, S5, S6 */
+function servicesRun(history: CommittedHistory): Violation | null {
+  for (const service of history.tables.service.values()) {
+    const { mode } = service.spec;
+    const trouble =
+      mode.kind === 'replicated'
+        ? replicasRun(history, service, mode.replicas)
+        : mode.kind === 'global'
+          ? globalRuns(history, service)
+          : mode.kind === 'replicated-job'
+            ? jobCompletes(history, service, mode.totalCompletions)
+            : null;
+    if (trouble) return trouble;
+  }
+  for (const task of history.tables.task.values()) {
+    const node = history.tables.node.get(task.nodeId);
+    if (node?.spec.availability === 'drain' && isRunning(task))
+      return new Violation(
+        'S6 drained nodes are empty',
+        `${nameOf(task)} runs on ${node.description?.hostname}, which is drained`,
+      );
+    if (!history.tables.service.has(task.serviceId))
+      return new Violation('S2 tasks have a service', `${nameOf(task)} is still there, its service is gone`);
+  }
+  return null;
+}
+
+function replicasRun(history: CommittedHistory, service: Service, replicas: number): Violation | null {
+  const slots = slotsOf(history, service);
+  const wrong = (what: string): Violation =>
+    new Violation(
+      'S4 as many as asked for',
+      `${service.spec.annotations.name} is to have ${replicas} replicas: ${what}`,
+    );
+  let filled = 0;
+  for (const [slot, tasks] of slots) {
+    const running = tasks.filter(isRunning);
+    if (running.length > mostInSlot(service)) return wrong(`${running.length} tasks run in slot ${slot}`);
+    const isEmpty = running.length === 0 && !mayBeEmpty(history, service, tasks);
+    // History of a slot that is used no more stays until the service is looked at again.
+    if (isEmpty && tasks.some(({ desiredState }) => desiredState <= COMPLETE))
+      return wrong(`none runs in slot ${slot}: ${describe(tasks)}`);
+    if (!isEmpty) filled++;
+  }
+  if (filled < replicas) return wrong(`${filled} slots are in use`);
+  const running = [...slots.values()].filter((tasks) => tasks.some(isRunning)).length;
+  return running > replicas ? wrong(`${running} tasks run`) : null;
+}
+
+/** A job whose tasks can complete has as many completions as asked for, or still works on it. */
+function jobCompletes(history: CommittedHistory, service: Service, total: number): Violation | null {
+  const tasks = [...history.tasksOfService(service.id)].filter((task) => task.jobIteration === service.jobIteration);
+  const completed = tasks.filter(({ status }) => status.state === COMPLETE).length;
+  const isBusy = tasks.some(({ desiredState, status }) => desiredState <= COMPLETE && status.state !== COMPLETE);
+  const { condition, maxAttempts } = service.spec.task.restart;
+  // Where attempts are used up nothing more is begun.
+  const isGivenUp =
+    (condition === 'none' || maxAttempts > 0) &&
+    tasks.some(({ status }) => status.state > RUNNING && status.state !== COMPLETE);
+  if (completed >= total || isBusy || isGivenUp) return null;
+  const { name } = service.spec.annotations;
+  return new Violation(
+    'S4 jobs',
+    `job ${name} has completed ${completed} times of ${total}, and does nothing: ${describe(tasks)}`,
+  );
+}
+
+function globalRuns(history: CommittedHistory, service: Service): Violation | null {
+  const { name } = service.spec.annotations;
+  const slots = slotsOf(history, service);
+  for (const node of history.tables.node.values()) {
+    const tasks = slots.get(node.id) ?? [];
+    const running = tasks.filter(isRunning).length;
+    const host = node.description?.hostname;
+    const fits = unsatisfied(service.spec.task.placement.constraints, node) === null;
+    const takesPart = node.status.state === 'ready' && node.spec.availability === 'active' && fits;
+    if (running > mostInSlot(service))
+      return new Violation('S5 global services', `${running} tasks of ${name} run on ${host}`);
+    if (
+      running === 0 &&
+      takesPart &&
+      !(tasks.length > 0 ? mayBeEmpty(history, service, tasks) : history.wasReapedBare(service, node))
+    )
+      return new Violation('S5 global services', `${name} does not run on ${host}: ${describe(tasks)}`);
+    const mayStay = node.spec.availability === 'pause' && fits && node.status.state === 'ready';
+    if (running > 0 && !takesPart && !mayStay && node.status.state === 'ready')
+      return new Violation('S5 global services', `${name} runs on ${host}, which is not to have it`);
+  }
+  return null;
+}
+
+/** An update that is paused, or waits for room, has left slots in which it started the new task first: both may be restarted. */
+function mostInSlot(service: Service): number {
+  const { update, rollback } = service.spec;
+  return isHalfway(service) && [update?.order, rollback?.order].includes('start-first') ? 2 : 1;
+}
+
+/**
+ * Is an update at work, or paused. Who asks for the same once more wipes its status, and the update goes on without one: whether it is
+ * paused then nobody can tell.
+ */
+export function isHalfway({ updateStatus, spec, previousSpec }: Service): boolean {
+  if (updateStatus) return !updateStatus.state.endsWith('completed');
+  return previousSpec !== null && jsonOf(spec) === jsonOf(previousSpec);
+}
+
+/** Is there a reason why no task of the slot runs. */
+function mayBeEmpty(history: CommittedHistory, service: Service, tasks: readonly Task[]): boolean {
+  if (
+    isIll(history, service.spec.task) ||
+    tasks.some((task) => isIll(history, task.spec) && task.desiredState <= RUNNING)
+  )
+    return true;
+  const live = tasks.filter(({ desiredState }) => desiredState <= COMPLETE);
+  const newest = newestOf(live.length > 0 ? live : tasks);
+  if (!newest) return false;
+  if (isOnSmallNetwork(history, newest) || isHeldByMesh(history, newest)) return true;
+  // Tasks of a node that has no room for them are rejected again and again: at any moment the newest one may be new.
+  const node = isPerNode(service) ? history.tables.node.get(newest.nodeId) : undefined;
+  if (node && whyUnfit(history, newest, node) !== null) return true;
+  if (newest.desiredState <= COMPLETE && newest.status.state <= PENDING) return waitsForRoom(history, newest);
+  const { condition, maxAttempts } = newest.spec.restart;
+  const ended = newest.status.state > RUNNING || (newest.desiredState > COMPLETE && newest.status.state <= PENDING);
+  if (!ended) return false;
+  return condition === 'none' || (condition === 'on-failure' && newest.status.state === COMPLETE) || maxAttempts > 0;
+}
+
+/** No node can have the task: each for a reason that the rules of placement give; or there is no address left for it. */
+export function waitsForRoom(history: CommittedHistory, task: Task): boolean {
+  const service = history.tables.service.get(task.serviceId);
+  // Whether the service has a reason to wait is asked of the service.
+  if (task.status.state === NEW)
+    return (
+      (service !== undefined && !hasEndpoint(history, service)) ||
+      addressesRunOut(history, task) ||
+      networkGone(history, task)
+    );
+  const own = history.tables.node.get(task.nodeId);
+  if (own) return whyUnfit(history, task, own) !== null;
+  if (isInUnequalGroup(history, task)) return true;
+  return [...history.tables.node.values()].every((node) => whyUnfit(history, task, node, claimants) !== null);
+}
+
+/**
+ * Tasks of one version that wait are all judged by one of them (`swarmkit: scheduler.go scheduleTaskGroup`). One that got its addresses late has
+ * the ports of a newer spec, and waits for those of the others.
+ */
+export function isInUnequalGroup(history: CommittedHistory, task: Task): boolean {
+  return [...history.tasksOfService(task.serviceId)].some(
+    (other) =>
+      other.specVersion === task.specVersion &&
+      other.status.state === PENDING &&
+      other.nodeId === '' &&
+      hostPortsOf(other).join() !== hostPortsOf(task).join(),
+  );
+}
+
+/** Is there no address left on one of the task's networks. */
+function addressesRunOut(history: CommittedHistory, task: Task): boolean {
+  return task.spec.networks.some(({ target }) => {
+    const network = history.tables.network.get(target);
+    return network !== undefined && isSmall(network) && isFull(history, network);
+  });
+}
+
+/** What runs there may lack the address that its node needs, and end, so that there is one for a moment. */
+function isOnSmallNetwork({ tables }: CommittedHistory, { spec }: Task): boolean {
+  return spec.networks.some(({ target }) => {
+    const network = tables.network.get(target);
+    return network !== undefined && isSmall(network);
+  });
+}
+
+/** Tasks that a paused update has left keep the mesh listening on their port, on every node: nobody can have it as a port of the host. */
+function isHeldByMesh({ tables }: CommittedHistory, task: Task): boolean {
+  const wanted = hostPortsOf(task);
+  return [...tables.task.values()]
+    .filter(isRunning)
+    .some(({ endpoint }) =>
+      endpoint?.ports.some(
+        (port) => port.publishMode === 'ingress' && wanted.includes(`${port.protocol}/${port.publishedPort}`),
+      ),
+    );
+}
+
+function isSmall(network: Network): boolean {
+  return placesOf(network).every(([first, last]) => last - first < 100);
+}
+
+/** A network that was removed while the service was being created, or whose subnet another one has already. */
+function networkGone({ tables }: CommittedHistory, task: Task): boolean {
+  return task.spec.networks.some(({ target }) => {
+    const network = tables.network.get(target);
+    return !network || (!network.allocated && subnetTaken({ tables }, network));
+  });
+}
+
+/** Networks are given what they ask for, unless another one has it. */
+export function subnetTaken({ tables }: Pick<CommittedHistory, 'tables'>, { id, spec }: Network): boolean {
+  const wanted = spec.ipam?.configs.map(({ subnet }) => subnet).filter((subnet) => subnet !== '') ?? [];
+  return [...tables.network.values()].some((other) =>
+    other.allocated?.configs.some(
+      ({ subnet }) => other.id !== id && wanted.some((one) => isIn(one, subnet) || isIn(subnet, one)),
+    ),
+  );
+}
+
+/**
+ * A rollback may ask for a port that another service has been given meanwhile. And a service's own automatic port may take one that it asks
+ * for by number: with `-p 80 -p 30000:81` its tasks stay New, on a real swarm too.
+ */
+export function portTaken({ tables }: CommittedHistory, serviceId: string): boolean {
+  const wanted = tables.service.get(serviceId)?.spec.endpoint?.ports ?? [];
+  const mesh = wanted.filter(({ publishMode }) => publishMode === 'ingress');
+  const automatic = mesh.filter(({ publishedPort }) => publishedPort === 0).map(({ protocol }) => protocol);
+  if (mesh.some(({ publishedPort, protocol }) => publishedPort >= 30_000 && automatic.includes(protocol))) return true;
+  for (const other of tables.service.values()) {
+    if (other.id === serviceId) continue;
+    const taken = other.endpoint?.ports.some(
+      (port) =>
+        port.publishMode === 'ingress' &&
+        wanted.some((one) => one.publishedPort === port.publishedPort && one.protocol === port.protocol),
+    );
+    if (taken) return true;
+  }
+  return false;
+}
+
+/** What it is to run fails by itself, or needs a file that was deleted before a rollback asked for it again. */
+function isIll({ tables }: CommittedHistory, { container }: Task['spec']): boolean {
+  if ([...container.secrets, ...container.configs].some(({ id }) => !tables.secret.has(id) && !tables.config.has(id)))
+    return true;
+  const fails = container.health?.test.join(' ').includes('exit 1') ?? false;
+  return container.image.startsWith('nosuch/') || container.command.length > 0 || fails;
+}
+
+// ---- S13
+
+function nothingStuck({ now }: Cluster, history: CommittedHistory): Violation | null {
+  for (const task of history.tables.task.values()) {
+    const { state } = task.status;
+    const since = now - history.changedAt(task);
+    if (state > RUNNING || since < STUCK) continue;
+    const node = history.tables.node.get(task.nodeId);
+    const lost = task.nodeId !== '' && node?.status.state !== 'ready';
+    const stuck = (what: string): Violation =>
+      new Violation('S13 nothing is stuck', `${nameOf(task)} ${what} for ${since / 1e6} s`);
+    if (lost) continue;
+    if (task.desiredState > COMPLETE) {
+      if (state >= ASSIGNED || task.desiredState === REMOVE) return stuck(`is to stop, and has been in state ${state}`);
+    } else if (state <= PENDING) {
+      if (!waitsForRoom(history, task)) return stuck(`has a node to go to, and has been in state ${state}`);
+    } else if (state < RUNNING && state !== task.desiredState) return stuck(`has been in state ${state}`);
+    else if (state < RUNNING && !isKept(history, task)) return stuck(`has been kept in state ${state}`);
+  }
+  return null;
+}
+
+/** A task that waits, ready, for another one of its slot that has not stopped. */
+function isKept(history: CommittedHistory, task: Task): boolean {
+  const service = history.tables.service.get(task.serviceId);
+  return (
+    service !== undefined &&
+    [...history.tasksOfSlot(service, task)].some((other) => other.id !== task.id && other.status.state <= RUNNING)
+  );
+}
+
+// ---- S10
+
+function historyBounded({ now }: Cluster, history: CommittedHistory): Violation | null {
+  for (const service of history.tables.service.values()) {
+    const limit = historyLimitOf(history, service);
+    for (const [slot, tasks] of slotsOf(history, service)) {
+      // A slot is looked at when a task is made in it: what ends after that stays.
+      const looked = Math.max(...tasks.map(({ meta }) => meta.createdAt));
+      if (looked < history.historyLimitSetAt) continue;
+      const ended = tasks.filter(
+        ({ status, desiredState, meta }) =>
+          meta.updatedAt <= looked && (status.state > RUNNING || (desiredState > COMPLETE && status.state < ASSIGNED)),
+      );
+      const most = limit + 1;
+      if (ended.filter((task) => now - history.changedAt(task) > REAPED).length > most)
+        return new Violation(
+          'S10 history',
+          `${tasks.length} tasks of ${service.spec.annotations.name}.${slot} are kept, ${limit} may be`,
+        );
+    }
+  }
+  return null;
+}
+
+// ---- S14
+
+/** Each agent has the tasks that are its node's, and runs what is to run. */
+function agentsAgree(cluster: Cluster, history: CommittedHistory): Violation | null {
+  for (const machine of cluster.machines) {
+    const { agent, identity } = machine.swarm.state;
+    if (!agent || !identity || !history.tables.node.has(identity.nodeId)) continue;
+    const trouble = agentAgrees(
+      history,
+      machine,
+      agent.tasks,
+      [...history.tasksOfNode(identity.nodeId)],
+      cluster.now - JUST_NOW,
+    );
+    if (trouble) return new Violation('S14 agents run what they are told', `on ${machine.name} ${trouble}`);
+  }
+  return null;
+}
+
+function agentAgrees(
+  history: CommittedHistory,
+  { runtime }: Machine,
+  known: ReadonlyMap<string, TaskRun>,
+  wanted: readonly Task[],
+  before: Micros,
+): string | null {
+  const ids = new Set<string>();
+  for (const task of wanted) {
+    if (task.status.state < ASSIGNED) continue;
+    ids.add(task.id);
+    if (history.changedAt(task) > before) continue;
+    const run = known.get(task.id);
+    if (!run) return `the agent does not know ${nameOf(task)} in state ${task.status.state}`;
+    if (run.task.desiredState !== task.desiredState)
+      return `the agent wants ${nameOf(task)} ${run.task.desiredState}, not ${task.desiredState}`;
+  }
+  for (const [id, { task }] of known)
+    if (!ids.has(id) && (history.deletedAt(id) ?? before) <= before)
+      return `the agent has ${nameOf(task)}, which is not there any more`;
+  const running = new Set<string>();
+  for (const { taskId, state } of runtime.state.containers.values())
+    if (taskId && state === 'running') running.add(taskId);
+  for (const task of wanted) {
+    const isResting = history.changedAt(task) <= before;
+    if (isRunning(task) && !running.delete(task.id) && isResting)
+      return `${nameOf(task)} is said to run, and has no container that does`;
+    if (task.status.state <= RUNNING || !isResting) running.delete(task.id);
+  }
+  const [stray] = running;
+  return stray === undefined ? null : `the container of task ${stray} runs, the task does not`;
+}
+
+// ---- N7
+
+/** Nothing is where it is not needed any more. */
+function filesWhereNeeded(cluster: Cluster, history: CommittedHistory): Violation | null {
+  for (const { name, swarm, network } of cluster.machines) {
+    const { agent, identity } = swarm.state;
+    if (!agent || !identity || !history.tables.node.has(identity.nodeId)) continue;
+    const own = [...history.tasksOfNode(identity.nodeId)];
+    const needed = filesNeeded(own, identity.nodeId);
+    const changing = own.filter((task) => history.changedAt(task) > cluster.now - JUST_NOW);
+    for (const { spec } of changing)
+      for (const { id } of [...spec.container.secrets, ...spec.container.configs]) needed.add(id);
+    for (const id of [...Object.keys(agent.secrets), ...Object.keys(agent.configs)])
+      if (!needed.has(id))
+        return new Violation('N7 files only where needed', `${name} still has ${id}, which no task there needs`);
+    const networks = new Set<string>();
+    for (const task of own)
+      if (task.status.state <= RUNNING || changing.includes(task))
+        for (const { networkId } of task.networks) networks.add(networkId);
+    for (const overlay of network.state.present.values())
+      if (!overlay.ingress && !networks.has(overlay.id))
+        return new Violation(
+          'N7 networks only where needed',
+          `${name} still has network ${overlay.name}, which no task there needs`,
+        );
+  }
+  return null;
+}
+
+// ---- managers
+
+/** Whoever decides is a manager of the swarm, and the other way round. */
+function membersAreManagers({ machines }: Cluster, { tables }: CommittedHistory): Violation | null {
+  const leader = machines.find(({ swarm }) => swarm.manager?.isLeading)?.swarm.manager;
+  if (!leader) return null;
+  const members = new Set<string>();
+  for (const context of leader.raftNode.raft.state.configuration.members.values())
+    members.add((context as { nodeId: string }).nodeId);
+  const wrong = (what: string): Violation => new Violation('N8 roles', what);
+  if (members.size < leader.raftNode.raft.state.configuration.members.size)
+    return wrong('one node is a member of the raft group twice');
+  for (const id of members)
+    if (tables.node.get(id)?.role !== 'manager') return wrong(`${id} is a member of the raft group, and no manager`);
+  for (const { id, role, description, status } of tables.node.values())
+    if (role === 'manager' && status.state === 'ready' && !members.has(id))
+      return wrong(`${description?.hostname} is a manager, and no member of the raft group`);
+  return null;
+}
+
+/** Where all nodes are there no change of the root certificate goes on, and each node has a certificate by the root and trusts it. */
+function oneRoot({ machines }: Cluster, { tables }: CommittedHistory): Violation | null {
+  const [swarm] = tables.cluster.values();
+  const wrong = (what: string): Violation => new Violation('N8 root certificate', what);
+  if (!swarm || [...tables.node.values()].some(({ status }) => status.state !== 'ready')) return null;
+  if (swarm.rootRotation) return wrong('the root certificate is still being changed');
+  for (const { name, swarm: node } of machines) {
+    const { identity } = node.state;
+    if (!identity || !tables.node.has(identity.nodeId)) continue;
+    if (identity.rootCa.digest !== swarm.rootCa.digest) return wrong(`${name} trusts another root`);
+    if (identity.certificate.issuer.publicKey !== swarm.rootCa.publicKey)
+      return wrong(`${name} has a certificate by another root`);
+  }
+  return null;
+}
+
+// ---- S11
+
+/** No update goes on for ever: at rest every task that runs is what its service asks for, unless the update was paused. */
+function updatesEnd(history: CommittedHistory): Violation | null {
+  for (const service of history.tables.service.values()) {
+    const { spec, specVersion, updateStatus } = service;
+    const isPaused = updateStatus?.state.endsWith('paused') ?? isHalfway(service);
+    const tasks = [...history.tasksOfService(service.id)];
+    const waits = tasks.some((task) => task.desiredState <= RUNNING && task.status.state <= PENDING);
+    if (isPaused || waits || isIll(history, spec.task)) continue;
+    for (const task of tasks) {
+      if (!isRunning(task)) continue;
+      const node = history.tables.node.get(task.nodeId);
+      const wrong = (what: string): Violation => new Violation('S11 updates end', `${nameOf(task)} runs ${what}`);
+      if (node && isActive(node) && unsatisfied(spec.task.placement.constraints, node))
+        return wrong(`on ${node.description?.hostname}, to which its service does not go`);
+      if (task.specVersion !== specVersion && node && isActive(node) && isOtherThan(task, service))
+        return wrong(`by version ${task.specVersion}, its service is at ${specVersion}`);
+    }
+  }
+  return null;
+}
+
+/**
+ * Where of the task's own spec only the placement has changed, tasks that are in place stay, also if the ports of the service have changed
+ * with it. How a client spelled a spec does not matter.
+ */
+export function isOtherThan(task: Task, { spec }: Service): boolean {
+  if (bare(task.spec) !== bare(spec.task)) return true;
+  const ports = (one: Service['spec']['endpoint'] | undefined): string =>
+    JSON.stringify(one ?? { mode: 'vip', ports: [] });
+  const isMoved = JSON.stringify(task.spec.placement) !== JSON.stringify(spec.task.placement);
+  return !isMoved && ports(task.endpoint?.spec) !== ports(spec.endpoint);
+}
+
+function isActive({ status, spec }: Node): boolean {
+  return status.state === 'ready' && spec.availability === 'active';
+}
+
+// ---- words
+
+function isRunning({ status, desiredState }: Task): boolean {
+  return status.state === RUNNING && desiredState === RUNNING;
+}
+
+/** Tasks by slot number, or by node for services that run once per node. */
+export function slotsOf(history: CommittedHistory, service: Service): Map<number | string, Task[]> {
+  const slots = new Map<number | string, Task[]>();
+  for (const task of history.tasksOfService(service.id)) {
+    const key = isPerNode(service) ? task.nodeId : task.slot;
+    const tasks = slots.get(key);
+    if (tasks) tasks.push(task);
+    else slots.set(key, [task]);
+  }
+  return slots;
+}
+
+function newestOf(tasks: readonly Task[]): Task | undefined {
+  return tasks.toSorted((a, b) => b.meta.createdAt - a.meta.createdAt || b.desiredState - a.desiredState)[0];
+}
+
+function nameOf({ serviceAnnotations, slot, id }: Task): string {
+  return `task ${id} (${serviceAnnotations.name}.${slot})`;
+}
+
+function describe(tasks: readonly Task[]): string {
+  if (tasks.length === 0) return 'there is no task';
+  return tasks
+    .map(({ id, status, desiredState }) => `${id.slice(0, 6)} is ${status.state}, wanted ${desiredState} ${status.err}`)
+    .join('; ');
+}
+
+/** Nodes that a fresh service may use. */
+export function eligible(history: CommittedHistory): Node[] {
+  return [...history.tables.node.values()].filter(
+    ({ status, spec }) => status.state === 'ready' && spec.availability === 'active',
+  );
+}
+
+/** A task's spec, wherever it is placed and however the client spelled it. */
+const bare = remembered((spec: Task['spec']) => JSON.stringify({ ...spec, placement: null, present: null }));

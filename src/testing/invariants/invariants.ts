@@ -1,0 +1,167 @@
+/** All checkers together: what must hold after every event of a simulated world. */
+
+import type { Cluster } from '../../engine/cluster.ts';
+import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
+import type { Micros } from '../../protocol/events.ts';
+import { AddressChecker } from './address-checker.ts';
+import { ReuseChecker } from './address-reuse-checker.ts';
+import { AgentChecker } from './agent-checker.ts';
+import { ApiChecker } from './api-response-checker.ts';
+import { DoorChecker } from './api-rules-checker.ts';
+import { CertificateChecker } from './certificate-checker.ts';
+import { CommittedHistory } from './committed-history.ts';
+import { WireChecker } from './dispatcher-checker.ts';
+import { DurabilityChecker } from './durability-checker.ts';
+import { GossipChecker } from './gossip-checker.ts';
+import { HealthChecker } from './health-checker.ts';
+import { BeatChecker } from './heartbeat-checker.ts';
+import { JobChecker } from './job-checker.ts';
+import { KeyChecker } from './key-checker.ts';
+import { PacketChecker } from './packet-checker.ts';
+import { PlacementChecker } from './placement-checker.ts';
+import { IdleChecker } from './progress-checker.ts';
+import { RaftChecker } from './raft-checker.ts';
+import { ChoiceChecker } from './ranking-checker.ts';
+import { VerdictChecker } from './rejection-checker.ts';
+import { ReplicaChecker } from './replica-checker.ts';
+import { isGossip, Roster } from './running-managers.ts';
+import { SlotChecker } from './slot-checker.ts';
+import { SlotLedger } from './slot-ledger.ts';
+import { SnapshotChecker } from './snapshot-checker.ts';
+import { ReasonChecker } from './stop-reason-checker.ts';
+import { TaskChecker } from './task-checker.ts';
+import { HistoryChecker } from './task-history-checker.ts';
+import { UpdateChecker } from './update-checker.ts';
+
+export class Invariants {
+  /** What the swarm has decided so far. */
+  readonly history: CommittedHistory;
+  readonly addresses: AddressChecker;
+  readonly packets: PacketChecker;
+  private readonly api: ApiChecker;
+  private readonly keys: KeyChecker;
+  private readonly roster: Roster;
+  private readonly replicas: ReplicaChecker;
+  private readonly snapshots: SnapshotChecker;
+  private readonly wire: WireChecker;
+  private readonly agents: AgentChecker;
+  private readonly health: HealthChecker;
+  private readonly beats: BeatChecker;
+  private readonly idle: IdleChecker;
+  private readonly gossip: GossipChecker;
+  private readonly cluster: Cluster;
+  private readonly raft: RaftChecker;
+  private readonly disks: DurabilityChecker | null;
+  /** Storms of the raft group: what runs on the machines is looked at in other profiles, with clocks that are right. */
+  private readonly raftOnly: boolean;
+
+  constructor(cluster: Cluster, options: { ignoreDisks?: boolean; ignoreSteps?: boolean; raftOnly?: boolean } = {}) {
+    this.cluster = cluster;
+    this.raftOnly = options.raftOnly ?? false;
+    const unwatched = cluster.hardware.onMessage;
+    this.roster = new Roster(cluster);
+    this.raft = new RaftChecker(cluster, this.roster, options.ignoreSteps);
+    this.disks = options.ignoreDisks ? null : new DurabilityChecker(cluster, this.roster);
+    const history = new CommittedHistory(cluster, this.roster, this.raft.record.committed);
+    this.history = history;
+    this.addresses = new AddressChecker(cluster, history);
+    this.replicas = new ReplicaChecker(cluster, this.roster, history);
+    this.snapshots = new SnapshotChecker(cluster, this.roster);
+    this.api = new ApiChecker(cluster, this.roster, history);
+    this.packets = new PacketChecker(cluster, history);
+    this.wire = new WireChecker(cluster, this.roster, history);
+    this.beats = new BeatChecker(cluster, history);
+    this.gossip = new GossipChecker(cluster, history);
+    this.keys = new KeyChecker(cluster);
+    const ledger = new SlotLedger(history);
+    const verdicts = new VerdictChecker(history);
+    this.idle = new IdleChecker(cluster, history, ledger, verdicts);
+    this.agents = new AgentChecker(cluster, history, ledger);
+    this.health = new HealthChecker(cluster, history);
+    if (this.raftOnly) {
+      history.listen(new DoorChecker(cluster, history));
+      history.listen(this.replicas);
+      history.listen(this.api);
+      return;
+    }
+    for (const rule of [
+      ledger,
+      this.replicas,
+      new TaskChecker(history),
+      new PlacementChecker(history),
+      new SlotChecker(history, ledger),
+      new ReasonChecker(history, ledger),
+      verdicts,
+      new UpdateChecker(history, ledger),
+      new JobChecker(history),
+      new ChoiceChecker(history, ledger),
+      new DoorChecker(cluster, history),
+      new CertificateChecker(cluster, history),
+      new ReuseChecker(history),
+      new HistoryChecker(history),
+      this.keys,
+      this.agents,
+      this.beats,
+      this.addresses,
+      this.api,
+    ])
+      history.listen(rule);
+    const watched = cluster.hardware.onMessage;
+    cluster.hardware.onMessage = (envelope) => {
+      if (!isGossip(envelope)) return watched(envelope);
+      this.roster.gossipArrives();
+      unwatched(envelope);
+    };
+  }
+
+  /** To be told of what users ask. */
+  asked(id: number, host: string, request: ApiRequest): void {
+    this.api.asked(id, host, request);
+    this.keys.asked(host, request);
+  }
+
+  /** And of what they are answered; null: nothing. */
+  answered(id: number, response: ApiResponse | null): void {
+    this.api.answered(id, response);
+  }
+
+  /** To be called after every event. Throws `Violation`. */
+  observe(): void {
+    this.roster.observe();
+    if (this.roster.wasIdleGossip) {
+      if (!this.raftOnly && !this.raft.record.hasForked) this.gossip.observe();
+      return;
+    }
+    const hasLogMoved = this.raft.observe();
+    this.disks?.observe();
+    if (this.raft.record.hasForked) return;
+    // These go by what members have committed and applied.
+    if (hasLogMoved) {
+      this.history.observe();
+      this.replicas.observe();
+      this.snapshots.observe();
+    }
+    this.api.observe();
+    if (this.raftOnly) return;
+    this.wire.observe();
+    this.agents.observe();
+    this.health.observe();
+    this.beats.observe();
+    this.keys.observe();
+    this.idle.observe();
+    this.gossip.observe();
+    this.packets.observe();
+  }
+
+  /** For when there is time: everything on every manager that has caught up. */
+  compare(): void {
+    if (!this.raft.record.hasForked) this.replicas.compare();
+  }
+
+  /** As `Cluster.advance`, with a look after every event. */
+  advance(until: Micros): void {
+    const { kernel } = this.cluster;
+    while (kernel.runNext(until)) this.observe();
+    kernel.passTo(until);
+  }
+}

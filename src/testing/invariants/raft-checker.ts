@@ -1,0 +1,106 @@
+/**
+ * The rules of Raft (figure 3 of the paper, and what follows from it), watched from outside after every event. A second statement of
+ * the rules: it reads members' recorded state, their disks and the messages that leave, and calls no engine code. The rules themselves
+ * are in `raft/`: elections (I1, I2, I9), the log (I3-I7, I10), replication (I8, I11), members and snapshots (I13, I14), leadership (R1-R7), single messages (R8).
+ */
+import type { Cluster } from '../../engine/cluster.ts';
+import type { Message, RaftId } from '../../engine/raft/types.ts';
+import { ElectionRules } from './raft/election-rules.ts';
+import { HandlingRules } from './raft/handling-rules.ts';
+import { LeadershipRules } from './raft/leadership-rules.ts';
+import { LogRules } from './raft/log-rules.ts';
+import { MembershipRules } from './raft/membership-rules.ts';
+import { isUnchanged, remember, type SeenMember, unseen } from './raft/observed-member.ts';
+import { type Member, RaftRecord } from './raft/raft-record.ts';
+import { ReplicationRules } from './raft/replication-rules.ts';
+import type { Roster } from './running-managers.ts';
+
+export class RaftChecker {
+  /** Looks taken at members whose state had changed. */
+  checks = 0;
+  readonly record: RaftRecord;
+  private readonly roster: Roster;
+  private readonly elections: ElectionRules;
+  private readonly logs: LogRules;
+  private readonly replication: ReplicationRules;
+  private readonly membership: MembershipRules;
+  private readonly leadership: LeadershipRules;
+  private readonly handling: HandlingRules | null;
+  /** The list of running managers whose members are looked at while they handle messages. */
+  private watched: Roster['running'] | null = null;
+  private readonly seen = new Map<RaftId, SeenMember>();
+
+  /** `ignoreSteps`: does not look at how members handle single messages. */
+  constructor(cluster: Cluster, roster: Roster, ignoreSteps = false) {
+    this.roster = roster;
+    this.handling = ignoreSteps ? null : new HandlingRules();
+    this.record = new RaftRecord(cluster, roster);
+    this.elections = new ElectionRules(this.record);
+    this.logs = new LogRules(this.record);
+    this.replication = new ReplicationRules(this.record);
+    this.membership = new MembershipRules(this.record);
+    this.leadership = new LeadershipRules(this.record);
+  }
+
+  /** To be called after every event. Returns whether the state of a member is another one. Throws `Violation`. */
+  observe(): boolean {
+    const { checks } = this;
+    if (this.handling && this.watched !== this.roster.running) {
+      this.watched = this.roster.running;
+      for (const { manager } of this.watched) this.handling.watch(manager.raftNode.raft);
+    }
+    const members = this.record.refresh();
+    for (const member of members) this.look(member);
+    this.checkMessages();
+    for (const member of members) {
+      if (member.state.role !== 'leader') continue;
+      this.replication.checkLeader(member);
+      this.membership.checkHeir(member);
+    }
+    this.leadership.observe(members);
+    return this.checks > checks;
+  }
+
+  private checkMessages(): void {
+    for (const { payload } of this.roster.sentByRaft) {
+      const { message } = payload as { message?: Message };
+      if (!message || this.record.forsaken.has(message.from)) continue;
+      this.elections.sent(message);
+      this.membership.sent(message);
+    }
+  }
+
+  private look(member: Member): void {
+    let seen = member.seen ?? this.seen.get(member.id);
+    if (!seen || (seen.life !== member.state && this.record.configurations.length === 0)) {
+      this.record.adopt(member);
+      seen = unseen();
+      this.seen.set(member.id, seen);
+    } else if (isUnchanged(seen, member)) return;
+    member.seen = seen;
+    this.checks++;
+    const isNewLife = seen.life !== member.state;
+    if (isNewLife) this.begins(member);
+    this.membership.appended(member, seen);
+    this.leadership.changed(member, seen);
+    this.elections.changed(member, seen);
+    const truncated = this.logs.changed(member, seen);
+    const before = this.record.configurationAt(seen.configurationIndex);
+    const fresh = this.logs.newlyCommitted(member, seen);
+    const newest = fresh.at(-1);
+    if (newest && seen.life !== null) this.replication.committed(newest, [before, member.state.configuration]);
+    this.membership.changed(member, seen);
+    remember(seen, member);
+    if (newest || truncated || isNewLife) this.elections.checkUpToDate();
+    if (!truncated && !isNewLife) return;
+    this.replication.checkStillThere();
+    this.replication.checkCounted(member.id);
+  }
+
+  private begins({ id, machine }: Member): void {
+    // A member that comes back with an empty disk has to answer for what it promised.
+    this.record.lost.delete(id);
+    this.record.machineOf.delete(id);
+    this.record.machineOf.set(id, machine);
+  }
+}

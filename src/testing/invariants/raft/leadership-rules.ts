@@ -1,0 +1,305 @@
+/**
+ * What keeps a good leader in office and takes a bad one out (Raft 5.2; thesis 4.2.3, 6.2, 9.6), by what really arrived:
+ *
+ * - an election is begun only after an election time without a leader's word, a vote given, or a start of one's own (or if told to);
+ * - no vote is given away from a leader that is heard, unless that leader asked for it;
+ * - a leader that reaches no majority steps down within two election times (CheckQuorum), and no leader steps down that does;
+ * - with pre-vote, terms rise only if a majority hears no leader;
+ * - who serves leads, and is caught up.
+ *
+ * Times are counted in ticks of the member's own clock, and a tick less than the rule says, since a timer begins between two ticks.
+ */
+import type { Envelope } from '../../../engine/hardware/hardware.ts';
+import { RAFT_TIMING } from '../../../engine/manager/raft-node.ts';
+import type { Message, RaftId } from '../../../engine/raft/types.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import { Violation } from '../violation.ts';
+import type { SeenMember } from './observed-member.ts';
+import { type Member, majority, type RaftRecord, termIn } from './raft-record.ts';
+
+/** What has reached one member of late. */
+interface Heard {
+  /** When this life began. */
+  began: Micros;
+  /** The last word of a leader of its term, and that term. */
+  leader: Micros;
+  leaderTerm: number;
+  /** When it last gave a vote to another. */
+  voted: Micros;
+  /** When it last began an election. */
+  campaigned: Micros;
+  /** The term in which it was told to lead. */
+  told: number;
+  /** Since when it leads. */
+  leads: Micros;
+  /** As leader: when each member was last heard in this term; added ones since they are members. */
+  peers: Map<RaftId, Micros>;
+  /** Until when its daemon was held still. */
+  still: Micros;
+}
+
+const NEVER = Number.NEGATIVE_INFINITY;
+/** An answer counts for so long. `swarmkit: transport/peer.go` */
+const HEALTH_TIME: Micros = 3_000_000;
+
+const answers = ({ type }: Message): boolean => type === 'append-reply' || type === 'heartbeat-reply';
+
+export class LeadershipRules {
+  private readonly record: RaftRecord;
+  private readonly heard = new Map<RaftId, Heard>();
+  /** Candidacies that a leader asked for, by candidate and term. */
+  private readonly forced = new Set<string>();
+  /** Who was asked for a pre-vote and heard no leader just then, by candidate and the term that it would move to. */
+  private readonly unled = new Map<string, Set<RaftId>>();
+  /** The fastest clock that each machine has had. */
+  private readonly fastest = new Map<string, number>();
+  private nextLook: Micros = 0;
+  private readonly serving = new Map<string, object>();
+  /** When a machine last answered to another one that it is there. */
+  private readonly answered = new Map<string, Micros>();
+  private readonly firstLook: Micros;
+
+  constructor(record: RaftRecord) {
+    this.firstLook = record.cluster.now;
+    this.record = record;
+    const { hardware, kernel } = record.cluster;
+    const deliver = hardware.onMessage;
+    hardware.onMessage = (envelope) => {
+      this.arrived(envelope);
+      deliver(envelope);
+    };
+    kernel.onEventOf('input.fault', ({ machine, data }) => {
+      if (data?.kind === 'clock-rate')
+        this.fastest.set(machine!, Math.max(data.rate as number, this.fastest.get(machine!) ?? 1));
+    });
+    kernel.onEventOf('daemon.resumed', ({ machine }) => {
+      for (const member of record.running()) if (member.machine === machine) this.of(member.id).still = kernel.now;
+    });
+  }
+
+  private get now(): Micros {
+    return this.record.cluster.now;
+  }
+
+  private of(id: RaftId): Heard {
+    let heard = this.heard.get(id);
+    if (!heard) {
+      heard = {
+        began: this.now,
+        leader: NEVER,
+        leaderTerm: 0,
+        voted: NEVER,
+        campaigned: NEVER,
+        told: 0,
+        leads: this.now,
+        peers: new Map(),
+        still: NEVER,
+      };
+      this.heard.set(id, heard);
+    }
+    return heard;
+  }
+
+  private arrived({ kind, payload, from, to: machine }: Envelope): void {
+    if (!kind.startsWith('raft.')) return;
+    if (kind === 'raft.health-reply') this.answered.set(`${machine} ${from}`, this.now);
+    const { message } = payload as { message?: Message };
+    if (!message) return;
+    if (message.type === 'vote-request' && message.force) this.forced.add(`${message.from},${message.term}`);
+    const member = this.record.running().find(({ id }) => id === message.to);
+    if (member?.machine !== machine) return;
+    const heard = this.of(message.to);
+    const { term, role } = member.state;
+    if (message.type === 'append' || message.type === 'heartbeat' || message.type === 'snapshot') {
+      if (message.term < term || role === 'leader') return;
+      heard.leader = this.now;
+      heard.leaderTerm = message.term;
+    } else if (message.type === 'timeout-now') heard.told = message.term;
+    else if (message.type === 'pre-vote-request') this.askedForPreVote(member, message);
+    else if (role === 'leader' && message.term === term && answers(message)) heard.peers.set(message.from, this.now);
+  }
+
+  /** Ticks of an election time, and what one of them takes at most and at least. */
+  private timing(machine: string): { ticks: number; longest: Micros; shortest: Micros } {
+    const { cluster } = this.record;
+    const { tick, electionTicks } = RAFT_TIMING[cluster.start.profile];
+    const rate = cluster.kernel.state.rates.get(machine)?.rate ?? 1;
+    return {
+      ticks: electionTicks,
+      longest: tick / Math.min(rate, 1),
+      shortest: tick / (this.fastest.get(machine) ?? 1),
+    };
+  }
+
+  changed(member: Member, seen: SeenMember): void {
+    const { id, state } = member;
+    const heard = this.of(id);
+    // Of what was before the first look nothing is known.
+    if (seen.life === null) heard.began = NEVER;
+    else if (seen.life !== state)
+      this.heard.set(id, { ...heard, began: this.now, leader: NEVER, told: 0, peers: new Map() });
+    const mine = this.of(id);
+    const isNewVote = seen.life === state && state.vote !== null && state.vote !== id;
+    if (isNewVote && (state.vote !== seen.vote || state.term !== seen.term)) this.gaveVote(member, seen, mine);
+    const campaigns = state.role === 'candidate' || state.role === 'pre-candidate';
+    const wasAsking = seen.role === 'pre-candidate' && state.role === 'candidate' && seen.life === state;
+    if (state.role === 'candidate' && seen.life === state && seen.term < state.term) this.movesOn(member, seen);
+    if (campaigns && !wasAsking && (seen.term !== state.term || seen.role !== state.role)) this.campaigns(member, mine);
+    if (state.role === 'leader' && (seen.role !== 'leader' || seen.term !== state.term)) {
+      mine.leads = this.now;
+      mine.peers = new Map();
+    }
+    this.checkRemoval(member, seen);
+    if (seen.life === state && seen.role === 'leader' && state.role !== 'leader' && seen.term === state.term)
+      this.steppedDown(member, mine);
+    if (state.role === 'leader')
+      for (const peer of state.configuration.members.keys()) if (!mine.peers.has(peer)) mine.peers.set(peer, this.now);
+  }
+
+  private campaigns({ id, machine, state }: Member, heard: Heard): void {
+    const quiet = this.now - Math.max(heard.began, heard.leader, heard.voted, heard.campaigned);
+    heard.campaigned = this.now;
+    const { ticks, shortest } = this.timing(machine);
+    const wasTold = heard.told === state.term || heard.told === state.term - 1;
+    if (wasTold || state.configuration.members.size === 1 || quiet >= (ticks - 1) * shortest) return;
+    throw new Violation(
+      'R1 elections have a cause',
+      `${id} begins an election in term ${state.term} after ${quiet / 1e6} s of quiet`,
+    );
+  }
+
+  private askedForPreVote(member: Member, { from, term }: Message): void {
+    if (member.state.role === 'leader' || this.isLed(member)) return;
+    const key = `${from},${term}`;
+    const unled = this.unled.get(key);
+    if (unled) unled.add(member.id);
+    else this.unled.set(key, new Set([member.id]));
+  }
+
+  /** Has the leader of its term spoken to it within an election time. */
+  private isLed({ id, machine, state }: Member): boolean {
+    const { leader, leaderTerm } = this.of(id);
+    const { ticks, shortest } = this.timing(machine);
+    return state.leader !== null && leaderTerm === state.term && this.now - leader < (ticks - 1) * shortest;
+  }
+
+  /** With pre-vote: a majority, itself included, was asked and heard no leader then. Old leaders may be heard again since. */
+  private movesOn({ id, state }: Member, seen: SeenMember): void {
+    if (!this.record.cluster.start.preVote || this.of(id).told === seen.term) return;
+    const { members } = state.configuration;
+    let unled = 1;
+    for (const other of this.unled.get(`${id},${state.term}`) ?? []) if (other !== id && members.has(other)) unled++;
+    if (unled >= majority(members.size)) return;
+    throw new Violation(
+      'R5 terms rise only with a majority',
+      `${id} moves to term ${state.term}, though only ${unled} of ${members.size} members heard no leader when it asked them`,
+    );
+  }
+
+  private gaveVote({ id, machine, state }: Member, seen: SeenMember, heard: Heard): void {
+    heard.voted = this.now;
+    this.checkReachable(machine, state.vote!);
+    const { ticks, shortest } = this.timing(machine);
+    const isHearing = heard.leaderTerm === seen.term && this.now - heard.leader < (ticks - 1) * shortest;
+    if (!isHearing || this.forced.has(`${state.vote},${state.term}`)) return;
+    throw new Violation(
+      'R2 no vote away from a leader that is heard',
+      `${id} votes for ${state.vote} in term ${state.term}; it heard the leader of term ${seen.term} ${(this.now - heard.leader) / 1e6} s ago`,
+    );
+  }
+
+  /** Who cannot hear others must not be elected by them: it is asked whether it is there before it gets a vote. */
+  private checkReachable(machine: string, candidate: RaftId): void {
+    const other = this.record.machineOf.get(candidate);
+    if (other === undefined || this.now - (this.answered.get(`${machine} ${other}`) ?? NEVER) < HEALTH_TIME) return;
+    throw new Violation(
+      'R7 votes go to those that can be reached',
+      `${machine} votes for ${candidate} on ${other}, which has not told it that it is there`,
+    );
+  }
+
+  /**
+   * A member is taken out only if those that are left, and have answered of late, are a majority without it. SwarmKit counts whoever took the
+   * last message it was sent (`raft.go CanRemoveMember`, `transport/peer.go`), as this leader knows it when the removal is proposed, not who
+   * is there in truth: so an election time's grace is given here. A candidate's wish for a vote is no answer.
+   */
+  private checkRemoval({ id, machine, state }: Member, seen: SeenMember): void {
+    const { log, configuration } = state;
+    if (seen.life !== state || seen.role !== 'leader' || seen.term !== state.term) return;
+    for (let index = seen.last + 1; index <= log.offset + log.entries.length; index++) {
+      const entry = log.entries[index - log.offset - 1];
+      if (entry?.type !== 'conf' || entry.change.type !== 'remove') continue;
+      const { raftId } = entry.change;
+      const left = new Map([...configuration.members].filter(([peer]) => peer !== raftId));
+      const { ticks, longest } = this.timing(machine);
+      // Who was held still goes by what it had heard before.
+      if (this.now - this.of(id).still < 2 * ticks * longest) continue;
+      if (this.reached(id, left, this.of(id), ticks * longest) >= majority(left.size)) continue;
+      throw new Violation(
+        'I13 a removal leaves a majority',
+        `${id} takes out ${raftId}, and hears no majority of the ${left.size} members that are left`,
+      );
+    }
+  }
+
+  /** CheckQuorum looks at the last election time; a member that was only just added counts. */
+  private steppedDown({ id, machine, state }: Member, heard: Heard): void {
+    const { members } = state.configuration;
+    if (state.toldRemoved || !members.has(id)) return;
+    const { ticks, shortest } = this.timing(machine);
+    // Whom it had heard before the first look is not known.
+    if (this.now - this.firstLook < ticks * shortest) return;
+    const reached = this.reached(id, members, heard, (ticks - 1) * shortest);
+    if (reached < majority(members.size) || this.now - heard.still < 2 * ticks * shortest) return;
+    throw new Violation(
+      'R3 a leader with a majority stays',
+      `${id} steps down in term ${state.term}, having heard ${reached} of ${members.size} members of late`,
+    );
+  }
+
+  private reached(id: RaftId, members: ReadonlyMap<RaftId, unknown>, { peers }: Heard, within: Micros): number {
+    let reached = 0;
+    for (const peer of members.keys()) if (peer === id || this.now - (peers.get(peer) ?? NEVER) < within) reached++;
+    return reached;
+  }
+
+  /** I16: who serves reads and writes leads, and has applied all that was committed before its term. */
+  private checkServing(): void {
+    for (const { name, manager, raft: state } of this.record.roster.running) {
+      const { leading } = manager.state;
+      if (!leading || this.serving.get(name) === leading) continue;
+      this.serving.set(name, leading);
+      if (termIn(state, state.log.applied) !== leading.term)
+        throw new Violation(
+          'I16 leaders are caught up',
+          `${name} begins to serve in term ${leading.term}, and has applied nothing of that term`,
+        );
+    }
+  }
+
+  /** Every now and then: who leads must reach a majority. */
+  observe(members: readonly Member[]): void {
+    this.checkServing();
+    if (this.now < this.nextLook) return;
+    const { cluster } = this.record;
+    this.nextLook = this.now + RAFT_TIMING[cluster.start.profile].tick;
+    for (const { id, machine, state } of members) {
+      if (state.role !== 'leader' || cluster.kernel.isFrozen(machine)) continue;
+      const heard = this.of(id);
+      const { ticks, longest } = this.timing(machine);
+      const within = (2 * ticks + 2) * longest;
+      if (this.now - Math.max(heard.leads, heard.still, this.clockChanged(machine)) < within) continue;
+      const reached = this.reached(id, state.configuration.members, heard, within);
+      if (reached >= majority(state.configuration.members.size)) continue;
+      throw new Violation(
+        'R4 a leader without a majority steps down',
+        `${id} has heard ${reached} of ${state.configuration.members.size} members for ${within / 1e6} s and still leads term ${state.term}`,
+      );
+    }
+  }
+
+  /** When the machine's clock last got its present rate. */
+  private clockChanged(machine: string): Micros {
+    return this.record.cluster.hardware.state.machines[machine]!.clock.since;
+  }
+}

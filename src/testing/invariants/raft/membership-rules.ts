@@ -1,0 +1,159 @@
+/**
+ * I13: at most one change of the members is under way; none is accepted before an entry of the leader's own term is committed; the
+ * members in force are those of the last applied change; nobody is told to lead that is leaving. (Raft thesis 4; raft-dev 2015)
+ * I14: a snapshot stands for exactly the applied prefix: index and term, members, removed members. (Raft 7)
+ */
+import type { Configuration } from '../../../engine/raft/configuration.ts';
+import type { RaftState } from '../../../engine/raft/state.ts';
+import type { Entry, Message, RaftId, Snapshot } from '../../../engine/raft/types.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import { Violation } from '../violation.ts';
+import type { SeenMember } from './observed-member.ts';
+import { type Member, type RaftRecord, termIn } from './raft-record.ts';
+
+export class MembershipRules {
+  private readonly record: RaftRecord;
+  private readonly judged = new WeakSet<Snapshot>();
+  private readonly removals = new Map<
+    RaftId,
+    { at: Micros; removed: ReadonlySet<RaftId>; before: ReadonlySet<RaftId> }
+  >();
+  /** Made before their sender knew of a removal, and waiting for its disk since. */
+  private readonly older = new WeakSet<Message>();
+
+  constructor(record: RaftRecord) {
+    this.record = record;
+  }
+
+  /** Before the entries of this look are recorded: a change of the members that its leader has just appended. */
+  appended({ id, state }: Member, seen: SeenMember): void {
+    if (state.role !== 'leader' || seen.life === null) return;
+    const { log, term } = state;
+    const from = seen.term === term && seen.role === 'leader' ? seen.last + 1 : log.offset + log.entries.length;
+    for (let index = Math.max(from, log.offset + 1); index <= log.offset + log.entries.length; index++) {
+      const entry = log.entries[index - log.offset - 1]!;
+      if (entry.type === 'conf' && entry.term === term) this.accepted(id, state, entry);
+    }
+  }
+
+  private accepted(id: RaftId, state: RaftState, entry: Entry): void {
+    const { log, term } = state;
+    for (let index = log.commit + 1; index < entry.index; index++) {
+      if (index > log.offset && log.entries[index - log.offset - 1]?.type === 'conf')
+        throw new Violation(
+          'I13 membership',
+          `${id} accepts a change of the members at ${entry.index} while that at ${index} is not committed`,
+        );
+    }
+    if (entry.type === 'conf' && isRemovalOf(entry, id))
+      throw new Violation('I13 membership', `${id} leads, and takes itself out of the group at ${entry.index}`);
+    const own = Math.min(log.commit, entry.index - 1);
+    if (termIn(state, own) !== term)
+      throw new Violation(
+        'I13 membership',
+        `${id} accepts a change of the members at ${entry.index} in term ${term}, in which it has committed nothing`,
+      );
+  }
+
+  changed(member: Member, seen: SeenMember): void {
+    const { id, state } = member;
+    const { configuration, log } = state;
+    this.noteRemoved(member, seen.life !== state);
+    if (
+      log.pendingSnapshot === null &&
+      (seen.applied !== log.applied || seen.configurationIndex !== configuration.index)
+    )
+      this.checkInForce(id, configuration, log.applied);
+    const { snapshot } = log;
+    if (snapshot !== null && !this.judged.has(snapshot)) {
+      this.judged.add(snapshot);
+      this.checkSnapshot(id, snapshot);
+    }
+  }
+
+  /** Whom a member took for removed before the event that is over: what it sent with the change it sent before. */
+  private knewRemoved(id: RaftId): ReadonlySet<RaftId> {
+    const known = this.removals.get(id);
+    return known ? (known.at === this.record.cluster.now ? known.before : known.removed) : new Set();
+  }
+
+  private noteRemoved({ id, state }: Member, isNewLife: boolean): void {
+    const { removed } = state.configuration;
+    const known = isNewLife ? undefined : this.removals.get(id);
+    if (known?.removed.size === removed.size) return;
+    const open = this.record.roster.running.find(({ raft }) => raft === state)?.manager.raftNode.state.open;
+    for (const message of open?.ready.messages ?? []) this.older.add(message);
+    this.removals.set(id, {
+      at: this.record.cluster.now,
+      removed: new Set(removed),
+      before: known?.removed ?? new Set(),
+    });
+  }
+
+  private checkInForce(id: RaftId, { members, removed }: Configuration, applied: number): void {
+    const known = this.record.configurationAt(applied);
+    if (known && !(sameIds(known.members, members) && sameIds(known.removed, removed)))
+      throw new Violation(
+        'I13 membership',
+        `${id} goes by ${list(members.keys())} without ${list(removed)} at ${applied}; the log says ${list(known.members)} without ${list(known.removed)}`,
+      );
+  }
+
+  private checkSnapshot(id: RaftId, { index, term, members, removed }: Snapshot): void {
+    const { committed } = this.record;
+    const wrong = (what: string): Violation =>
+      new Violation('I14 snapshot', `the snapshot of ${id} at ${index} ${what}`);
+    if (index > this.record.highestCommitted)
+      throw wrong(`is beyond what is committed (${this.record.highestCommitted})`);
+    const entry = committed.get(index)?.entry;
+    if (entry && entry.term !== term) throw wrong(`has term ${term}, the entry there ${entry.term}`);
+    const known = this.record.configurationAt(index);
+    if (!known) return;
+    const ids = members.map(({ raftId }) => raftId);
+    if (!sameIds(known.members, new Set(ids)))
+      throw wrong(`has the members ${list(ids)}, the log ${list(known.members)}`);
+    if (!sameIds(known.removed, new Set(removed)))
+      throw wrong(`has the removed members ${list(removed)}, the log ${list(known.removed)}`);
+  }
+
+  /** A leader hands over only to a member that stays one. To be called after every event. */
+  checkHeir({ id, state: { leadTransferee, configuration, log } }: Member): void {
+    if (leadTransferee === null) return;
+    if (configuration.members.has(leadTransferee) && !isLeaving(log, leadTransferee)) return;
+    throw new Violation('I13 membership', `${id} hands over to ${leadTransferee}, which is leaving the group`);
+  }
+
+  /** A message that has just left. */
+  sent(message: Message): void {
+    if (this.knewRemoved(message.from).has(message.to) && message.type !== 'member-removed' && !this.older.has(message))
+      throw new Violation(
+        'R6 who was removed is told so',
+        `${message.from} sends a ${message.type} to ${message.to}, which is out of the group`,
+      );
+    if (message.type !== 'timeout-now') return;
+    const leader = this.record.running().find(({ id }) => id === message.from);
+    if (!leader) return;
+    const { configuration, log } = leader.state;
+    if (isLeaving(log, message.to) || !configuration.members.has(message.to))
+      throw new Violation('I13 membership', `${message.from} tells ${message.to} to lead, which is leaving the group`);
+  }
+}
+
+/** Is there a removal of the member that is not applied yet. */
+function isLeaving({ entries, applied }: RaftState['log'], id: RaftId): boolean {
+  return entries.some((entry) => entry.index > applied && isRemovalOf(entry, id));
+}
+
+function isRemovalOf(entry: Entry, id: RaftId): boolean {
+  return entry.type === 'conf' && entry.change.type === 'remove' && entry.change.raftId === id;
+}
+
+function sameIds(a: ReadonlySet<RaftId>, b: { readonly size: number; has(id: RaftId): boolean }): boolean {
+  if (a.size !== b.size) return false;
+  for (const id of a) if (!b.has(id)) return false;
+  return true;
+}
+
+function list(ids: Iterable<RaftId>): string {
+  return `{${[...ids].map((id) => id.slice(0, 5)).join(' ')}}`;
+}

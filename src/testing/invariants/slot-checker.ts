@@ -1,0 +1,219 @@
+/**
+ * S3, S12: one task per slot is meant to run (two while an update starts the new one first); a replacement starts only when its
+ * delay is over and the task before it has stopped; restarts stay within the policy. Source: `design/task_model.md`,
+ * `docker service create --help` (restart-condition, restart-delay, restart-max-attempts, restart-window).
+ */
+import type { Service, Task } from '../../engine/store/objects.ts';
+import type { Micros } from '../../protocol/events.ts';
+import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
+import { LONGEST_WAIT } from './deadline-rules.ts';
+import { isPerNode } from './placement-rules.ts';
+import { heardOfAt, isLetGo, type SlotLedger, type TaskRecord } from './slot-ledger.ts';
+import { broken } from './task-checker.ts';
+
+const RUNNING = 512;
+const COMPLETE = 576;
+const REMOVE = 800;
+/** Timers of clocks that run at another rate are rounded. */
+const ROUNDED = 1000;
+
+/** Restarts of a slot under one spec. `more`: so many more may have been counted that cannot be told from updates, or from times before a rollback. */
+interface Restarts {
+  readonly specVersion: number;
+  readonly made: TaskRecord[];
+  readonly more: number;
+}
+
+export class SlotChecker implements HistoryListener {
+  private readonly history: CommittedHistory;
+  private readonly ledger: SlotLedger;
+  /** Restarts by service and slot, of the leader in power and the spec that is in force there. */
+  private restarts = new Map<string, Restarts>();
+  private term = 0;
+  /** Tasks that an update has found waiting, and kept in place of another one: they start when that one has stopped. */
+  private readonly kept = new Set<string>();
+
+  constructor(history: CommittedHistory, ledger: SlotLedger) {
+    this.history = history;
+    this.ledger = ledger;
+  }
+
+  before({ term }: CommittedEntry): void {
+    if (term !== this.term) this.restarts = this.found();
+    this.term = term;
+  }
+
+  after(entry: CommittedEntry): void {
+    for (const { object } of entry.changes)
+      if (object.kind === 'task' && this.ledger.record(object.id)?.stopped?.index === entry.index)
+        this.noteKept(object);
+    for (const { kind, action, object, old } of entry.changes) {
+      if (kind !== 'task' || action === 'remove') continue;
+      const task = object as Task;
+      const service = this.history.tables.service.get(task.serviceId);
+      if (!service) continue;
+      if (action === 'create') this.checkRestart(service, task);
+      if (action === 'create' || task.desiredState !== (old as Task).desiredState) this.checkNumber(service, task);
+      if (isLetGo(task, old as Task | undefined)) this.checkStart(service, task, entry);
+      if (action === 'update') this.checkReplaced(service, task, old as Task, entry.index);
+    }
+  }
+
+  /** S3 */
+  private checkNumber(service: Service, task: Task): void {
+    const meant = this.history
+      .tasksOfSlot(service, task)
+      .filter(
+        ({ desiredState, status, jobIteration }) =>
+          (desiredState === RUNNING || desiredState === COMPLETE) &&
+          status.state <= RUNNING &&
+          jobIteration === task.jobIteration,
+      );
+    const most = this.ledger.mayOverlap(service.id) ? 2 : 1;
+    if (meant.length > most)
+      throw broken('S3 one task per slot', task, `is one of ${meant.length} that are meant to run in the slot`);
+  }
+
+  /** S12: does the policy allow the restart. */
+  private checkRestart(service: Service, task: Task): void {
+    const record = this.ledger.record(task.id)!;
+    const { replaces } = record;
+    const key = keyOf(service, task);
+    // Another spec: restarts are counted anew, also by one that a rollback has brought back.
+    if (record.how === 'replacement' || record.how === 'update') {
+      const isBack = (replaces?.specVersion ?? 0) > task.specVersion;
+      const known = this.restarts.get(key);
+      const earlier = known?.specVersion === task.specVersion ? known.made.length + known.more : 0;
+      const more = isBack ? Number.POSITIVE_INFINITY : earlier + (record.how === 'replacement' ? 1 : 0);
+      this.restarts.set(key, { specVersion: task.specVersion, made: [], more });
+    }
+    if (record.how !== 'restart' || !replaces) return;
+    // A rollback counts no slot whose task has ended, and fills it as one that is missing. `swarmkit: restart.go UpdatableTasksInSlot`
+    if (task.desiredState === RUNNING && service.updateStatus?.state === 'rollback_started') return;
+    const { condition, maxAttempts, delay } = replaces.spec.restart;
+    const isJob = replaces.jobIteration !== null;
+    if (condition === 'none')
+      throw broken('S12 restart policy', task, `replaces ${replaces.id}, which is never to be restarted`);
+    if (replaces.status.state === COMPLETE && (condition === 'on-failure' || isJob))
+      throw broken('S12 restart policy', task, `replaces ${replaces.id}, which has completed`);
+    const startsAtOnce = task.desiredState >= RUNNING && task.desiredState <= COMPLETE;
+    if (startsAtOnce && delay > 0 && !record.fromDrained && service.spec.mode.kind === 'replicated')
+      throw broken('S12 restart delay', task, `replaces ${replaces.id}, and is to start at once`);
+    if (maxAttempts === 0) return;
+    const counted = this.counted(key, replaces);
+    const known = this.restarts.get(key);
+    const earlier = known?.specVersion === task.specVersion ? known : { made: [], more: 0 };
+    this.restarts.set(key, { ...earlier, specVersion: task.specVersion, made: [...earlier.made, record] });
+    if (counted.least >= maxAttempts)
+      throw broken(
+        'S12 restart attempts',
+        task,
+        `is restart ${counted.least + 1} of its slot, ${maxAttempts} are allowed`,
+      );
+  }
+
+  /** Restarts of the slot before this task ended that count for it. */
+  private counted(key: string, task: Task): { least: number; most: number } {
+    const known = this.restarts.get(key);
+    if (known?.specVersion !== task.specVersion) return { least: 0, most: 0 };
+    const { made, more } = known;
+    const { window } = task.spec.restart;
+    if (window === 0) return { least: made.length, most: made.length + more };
+    if (!this.history.hasTrueClocks) return { least: 0, most: made.length + more };
+    const failedAt = heardOfAt(task);
+    const within = made.filter(({ created: { at } }) => at > failedAt - window && at < failedAt).length;
+    return { least: within, most: within + more };
+  }
+
+  /**
+   * S12: what has ended, and may be restarted, is: no slot is given up with it. The same write may scale the service down, and take
+   * the replacement away that it has just made.
+   */
+  private checkReplaced(service: Service, task: Task, old: Task, index: number): void {
+    const { condition, maxAttempts } = task.spec.restart;
+    if (service.spec.mode.kind !== 'replicated' || condition === 'none') return;
+    // Where the new task of an update starts first, a slot has two that may be restarted.
+    if (this.ledger.mayOverlap(service.id)) return;
+    if (task.status.state <= RUNNING || old.desiredState > RUNNING || task.desiredState <= COMPLETE) return;
+    if (condition === 'on-failure' && task.status.state === COMPLETE) return;
+    if (maxAttempts > 0 && this.counted(keyOf(service, task), task).most >= maxAttempts) return;
+    if (task.desiredState >= REMOVE) return;
+    for (const other of this.history.tasksOfSlot(service, task))
+      if (other.desiredState <= RUNNING || this.ledger.record(other.id)?.created.index === index) return;
+    throw broken('S12 restart policy', task, 'has ended, and nothing takes its place');
+  }
+
+  /**
+   * What a new leader takes for restarts, since nobody tells it: in each slot all tasks of the newest spec that are still there, but the
+   * first. After a rollback that spec is not the one in force, and nothing is known of the restarts under that one.
+   */
+  private found(): Map<string, Restarts> {
+    const bySlot = new Map<string, Restarts>();
+    for (const task of this.history.tables.task.values()) {
+      const service = this.history.tables.service.get(task.serviceId);
+      const record = this.ledger.record(task.id);
+      if (!service || !record) continue;
+      const key = keyOf(service, task);
+      const known = bySlot.get(key);
+      if (known?.specVersion === task.specVersion) known.made.push(record);
+      else if (!known || known.specVersion < task.specVersion)
+        bySlot.set(key, { specVersion: task.specVersion, made: [record], more: 0 });
+    }
+    for (const { made } of bySlot.values()) made.sort((a, b) => a.created.index - b.created.index).shift();
+    return bySlot;
+  }
+
+  /** S3, S12: is it time for a replacement to start. */
+  private checkStart(service: Service, task: Task, { at: truly }: CommittedEntry): void {
+    const record = this.ledger.record(task.id);
+    if (!record) return;
+    const now = { at: task.meta.updatedAt, truly };
+    if (!this.kept.has(task.id)) this.checkDelay(task, record, now);
+    // A new leader does not know what its predecessor was waiting for.
+    if (record.term !== this.term) return;
+    // Beside a task that an update has started first, one that is kept waits for that one alone.
+    if (this.ledger.mayOverlap(service.id) && (record.how !== 'restart' || this.kept.has(task.id))) return;
+    // What had ended is not waited for; an outdated task may have been stopped in the same write.
+    if (record.how === 'restart' && record.replaces!.status.state > RUNNING) return;
+    const others = [...this.history.tasksOfSlot(service, task)].filter(
+      (other) => other.id !== task.id && other.status.state <= RUNNING && other.desiredState > COMPLETE,
+    );
+    const [other] = others;
+    const stopped = other && this.ledger.record(other.id)?.stopped;
+    if (others.length !== 1 || !other || stopped?.index !== record.created.index) return;
+    const unreachable = record.fromDown || (other.nodeId !== '' && this.ledger.lastDown(other.nodeId) >= stopped.index);
+    if (!unreachable && this.ledger.passed(stopped, now) < LONGEST_WAIT)
+      throw broken(
+        'S3 stop before start',
+        task,
+        `is to start ${this.ledger.passed(stopped, now) / 1e6} s after ${other.id} was told to stop, which still runs`,
+      );
+  }
+
+  /** A task is told to stop: the others of its slot, but for its own replacement, may have been kept in its place. */
+  private noteKept(task: Task): void {
+    const service = this.history.tables.service.get(task.serviceId);
+    for (const { id, desiredState } of service ? this.history.tasksOfSlot(service, task) : [])
+      if (desiredState <= RUNNING && this.ledger.record(id)?.replaces?.id !== task.id) this.kept.add(id);
+  }
+
+  private checkDelay(
+    task: Task,
+    { how, replaces, fromDrained, created }: TaskRecord,
+    now: { at: Micros; truly: Micros },
+  ): void {
+    if (how !== 'restart' || !replaces || fromDrained) return;
+    // The delay of either: a new leader takes that of the replacement.
+    const delay = Math.min(replaces.spec.restart.delay, task.spec.restart.delay);
+    if (this.ledger.passed(created, now) < delay - ROUNDED)
+      throw broken(
+        'S12 restart delay',
+        task,
+        `is to start after ${this.ledger.passed(created, now) / 1e6} s, the delay is ${delay / 1e6} s`,
+      );
+  }
+}
+
+function keyOf(service: Service, { slot, nodeId }: Task): string {
+  return `${service.id}/${isPerNode(service) ? nodeId : slot}`;
+}

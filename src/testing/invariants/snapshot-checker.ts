@@ -1,0 +1,71 @@
+/**
+ * I14: a manager makes a snapshot when it has applied as many entries since its last one as the swarm's settings say, no sooner and no
+ * later, and keeps as many behind it as they say. Source: `swarmkit: manager/state/raft/storage.go triggerSnapshot`.
+ */
+import type { Cluster } from '../../engine/cluster.ts';
+import type { RaftState } from '../../engine/raft/state.ts';
+import type { Roster, RunningManager } from './running-managers.ts';
+import { Violation } from './violation.ts';
+
+const RULE = 'I14 snapshots as set';
+
+/** Where a member's log stood at the last look. */
+interface Seen {
+  readonly running: RunningManager;
+  applied: number;
+  offset: number;
+  snapshot: number;
+}
+
+export class SnapshotChecker {
+  private readonly cluster: Cluster;
+  private readonly roster: Roster;
+  private listed: Roster['running'] = [];
+  private seen: Seen[] = [];
+  /** Machines that have been given a snapshot in this event. */
+  private readonly restored = new Set<string>();
+
+  constructor(cluster: Cluster, roster: Roster) {
+    this.cluster = cluster;
+    this.roster = roster;
+    cluster.kernel.onEventOf('raft.snapshot.restored', ({ machine }) => this.restored.add(machine!));
+  }
+
+  /** To be called after every event. Throws `Violation`. */
+  observe(): void {
+    if (this.listed !== this.roster.running) {
+      this.listed = this.roster.running;
+      this.seen = this.listed.map((running) => ({ running, ...placeOf(running.raft) }));
+    }
+    for (const seen of this.seen) {
+      const { name, raft } = seen.running;
+      if (seen.applied === raft.log.applied && seen.snapshot === (raft.log.snapshot?.index ?? 0)) continue;
+      if (!this.restored.delete(name)) this.check(seen);
+      ({ applied: seen.applied, offset: seen.offset, snapshot: seen.snapshot } = placeOf(raft));
+    }
+  }
+
+  private check(before: Seen): void {
+    const { name, manager, raft } = before.running;
+    const [swarm] = manager.state.store.tables.cluster.values();
+    if (!swarm || raft.log.pendingSnapshot !== null || this.cluster.hardware.machine(name).disk.full) return;
+    const { snapshotInterval: interval, logEntriesForSlowFollowers: kept } = swarm.spec.raft;
+    const { applied, offset, snapshot } = placeOf(raft);
+    const wrong = (what: string): Violation =>
+      new Violation(
+        RULE,
+        `${name} ${what}; snapshots are due every ${interval} entries, with ${kept} kept behind them`,
+      );
+    if (interval > 0 && applied - snapshot >= interval)
+      throw wrong(`has applied ${applied}, its snapshot is at ${snapshot}`);
+    if (snapshot === before.snapshot) return;
+    if (interval === 0 || snapshot - before.snapshot < interval)
+      throw wrong(`makes a snapshot at ${snapshot}, after one at ${before.snapshot}`);
+    if (offset !== Math.max(before.offset, snapshot - kept))
+      throw wrong(`keeps the entries after ${offset} for a snapshot at ${snapshot}`);
+  }
+}
+
+function placeOf({ log }: RaftState): Omit<Seen, 'running'> {
+  return { applied: log.applied, offset: log.offset, snapshot: log.snapshot?.index ?? 0 };
+}

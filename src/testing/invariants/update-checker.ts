@@ -1,0 +1,393 @@
+/**
+ * S11: rolling updates. Never more slots at once than `parallelism`, and none again before `delay`; with `start-first` a slot
+ * that runs goes on running; once more tasks have failed than the ratio allows, no more are replaced and the failure action
+ * is taken; a rollback restores the spec before, exactly. Source: `docker service update --help`, `design/orchestrators.md`.
+ */
+import type { Node, Service, ServiceSpec, Task, UpdateConfig } from '../../engine/store/objects.ts';
+import type { Micros } from '../../protocol/events.ts';
+import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
+import { isHalfway, isOtherThan } from './convergence-checker.ts';
+import type { SlotLedger } from './slot-ledger.ts';
+import { broken } from './task-checker.ts';
+import { Violation } from './violation.ts';
+
+const READY = 384;
+const RUNNING = 512;
+const COMPLETE = 576;
+
+/** Docker's defaults. */
+const DEFAULTS: UpdateConfig = {
+  parallelism: 1,
+  delay: 0,
+  monitor: 5_000_000,
+  failureAction: 'pause',
+  maxFailureRatio: 0,
+  order: 'stop-first',
+};
+
+/** The leader judges by when it has applied what was reported, which a slow disk puts off. */
+const UNSURE = 1_000_000;
+
+const FAILURE = 'due to failure or early termination of task ID';
+/** What an update that has ended may begin again, when a slot has become dirty: a node that fits no more, a second task. */
+const ENDED = ['completed', 'rollback_completed'];
+/** From which states an update comes to each, and what it then says: a rollback is paused in the words of the action taken. */
+const STEPS: Readonly<Record<string, { from: readonly (string | null)[]; says: readonly string[] }>> = {
+  updating: { from: [null], says: ['update in progress'] },
+  paused: { from: ['updating', ...ENDED], says: [`update paused ${FAILURE}`] },
+  completed: { from: ['updating', ...ENDED], says: ['update completed'] },
+  rollback_started: { from: ['updating', ...ENDED], says: [`update rolled back ${FAILURE}`] },
+  rollback_paused: { from: ['rollback_started'], says: [`update paused ${FAILURE}`, `rollback paused ${FAILURE}`] },
+  rollback_completed: { from: ['rollback_started'], says: ['rollback completed'] },
+};
+
+/** What one leader has replaced because of one version of the spec. */
+interface Campaign {
+  readonly key: string;
+  /** Tasks that were made. */
+  readonly tasks: string[];
+  readonly failed: Set<string>;
+  /** Slots of the service when it began, no fewer than have to be changed, and those with a task of another spec, no more than that. */
+  readonly slots: number;
+  readonly outdated: number;
+  /** More have failed than the ratio allows. */
+  exhausted: boolean;
+}
+
+export class UpdateChecker implements HistoryListener {
+  private readonly history: CommittedHistory;
+  private readonly ledger: SlotLedger;
+  private readonly campaigns = new Map<string, Campaign>();
+  /** What each service was asked to be before its present spec. */
+  private readonly previous = new Map<string, { spec: ServiceSpec; before: ServiceSpec | null }>();
+  /**
+   * Services that were rolled back to the very spec they had, as after an update that changed nothing. An update that is under way has the
+   * same aim and goes on, with the settings of updates, though the status tells of a rollback: which of the two is at work cannot be seen.
+   * The same holds the other way round, for an update that changes nothing in the midst of a rollback.
+   */
+  private readonly rolledNowhere = new Set<string>();
+  /** By service and version of its spec: tasks that have ended, and were made by an update or by a restart, nobody can tell. */
+  private readonly endedReplacements = new Map<string, number>();
+  /** Tasks that were held back in a slot with nothing left to run: updates make such. */
+  private readonly revivals = new Set<string>();
+  /** When nodes that were down or drained were last ready for tasks again: the orchestrator may not have heard of it yet. */
+  private readonly backAt = new Map<string, Micros>();
+  /** Slots that run, of services whose tasks change with the entry. */
+  private runningBefore = new Map<string, Set<number>>();
+  /** Slots with nothing but a task of another spec, of services that get a task with the entry. */
+  private outdatedBefore = new Map<string, Set<number>>();
+
+  constructor(history: CommittedHistory, ledger: SlotLedger) {
+    this.history = history;
+    this.ledger = ledger;
+  }
+
+  before(entry: CommittedEntry): void {
+    this.runningBefore = new Map();
+    this.outdatedBefore = new Map();
+    for (const { kind, action, object, old } of entry.changes) {
+      if (kind === 'service') this.serviceChanged(entry, object as Service, old as Service | undefined, action);
+      if (kind === 'task' && action === 'update') this.noteRunning(object as Task);
+      if (kind === 'task' && action === 'create' && entry.writer === 'replicated') this.noteOutdated(object as Task);
+      if (kind === 'node' && old && isOff(old as Node) && !isOff(object as Node)) this.backAt.set(object.id, entry.at);
+    }
+  }
+
+  after(entry: CommittedEntry): void {
+    const begun = new Set<Campaign>();
+    for (const { kind, action, object, old } of entry.changes) {
+      if (kind !== 'task' || action === 'remove') continue;
+      if (action !== 'create') this.taskChanged(object as Task, old as Task);
+      else if (this.taskMade(entry, object as Task)) begun.add(this.campaigns.get((object as Task).serviceId)!);
+    }
+    for (const campaign of begun) this.checkBegin(campaign, entry);
+    this.checkStartFirst(entry);
+  }
+
+  // ---- the spec
+
+  private serviceChanged(entry: CommittedEntry, service: Service, old: Service | undefined, action: string): void {
+    const { writer } = entry;
+    const known = this.previous.get(service.id);
+    if (action === 'remove') {
+      this.previous.delete(service.id);
+      this.rolledNowhere.delete(service.id);
+      this.campaigns.delete(service.id);
+    } else if (!old || !known) this.previous.set(service.id, { spec: service.spec, before: null });
+    else if (service.updateStatus !== old.updateStatus && writer !== 'controlapi')
+      this.statusChanged(entry, service, old);
+    const isRollback = service.updateStatus?.state === 'rollback_started';
+    const isTurned = isRollback && old?.updateStatus?.state !== 'rollback_started';
+    if (old && known && action === 'update' && (service.spec !== old.spec || isTurned)) {
+      this.campaigns.delete(service.id);
+      const wasRollback = old.updateStatus?.state === 'rollback_started' || this.rolledNowhere.has(service.id);
+      if ((isRollback || wasRollback) && equal(service.spec, old.spec)) this.rolledNowhere.add(service.id);
+      else this.rolledNowhere.delete(service.id);
+      if (isRollback && !equal(service.spec, known.before))
+        throw new Violation(
+          'S11 rollback restores',
+          `${nameOf(service)} is rolled back to another spec than it had before`,
+        );
+      // By it the tasks of that spec are known, and their restarts counted.
+      if (isRollback && service.specVersion !== old.previousSpecVersion)
+        throw new Violation('S11 rollback restores', `${nameOf(service)} is rolled back, but not to its version`);
+      if (writer !== 'controlapi' && !isRollback)
+        throw new Violation('S11 rollback restores', `${writer} changes the spec of ${nameOf(service)}`);
+      // Automatic rollbacks leave nothing to roll back to.
+      const before = isRollback && writer !== 'controlapi' ? null : known.spec;
+      this.previous.set(service.id, { spec: service.spec, before });
+    }
+  }
+
+  // ---- the status
+
+  /** An update takes the way that its status tells: it begins, and ends well, or by the failure action that was asked for. */
+  private statusChanged(entry: CommittedEntry, service: Service, old: Service): void {
+    const from = old.updateStatus?.state ?? null;
+    const { state, message } = service.updateStatus ?? { state: null, message: '' };
+    const wrong = (what: string): Violation =>
+      new Violation('S11 update status', `${nameOf(service)}: ${from} becomes ${state} (${message}), ${what}`);
+    const isEither = from === 'rollback_started' && this.rolledNowhere.has(service.id);
+    const steps: readonly (string | null)[] = isEither ? [from, 'updating'] : [from];
+    if (from === state && message === old.updateStatus?.message) return;
+    if (state === null || !STEPS[state]?.from.some((step) => steps.includes(step)))
+      throw wrong('which is no step of an update');
+    if (!STEPS[state]!.says.includes(message.replace(/task \w+$/, 'task ID')))
+      throw wrong('which is no message of that state');
+    if (state === 'updating' || isEither) return;
+    const config = (from === 'rollback_started' ? old.spec.rollback : old.spec.update) ?? DEFAULTS;
+    const campaign = this.campaigns.get(service.id);
+    const own = campaign?.key === `${entry.term}/${old.specVersion}` ? campaign : null;
+    if (state.endsWith('completed') && own?.exhausted) throw wrong(`and ${own.failed.size} of its tasks have failed`);
+    if (state.endsWith('completed')) this.checkWatched(entry, own, config, wrong);
+    else this.checkAction(old, state, message, own, config, wrong);
+  }
+
+  /** What was replaced has run for the time that it is watched, if the same leader has begun it. */
+  private checkWatched(
+    { at: truly }: CommittedEntry,
+    campaign: Campaign | null,
+    { monitor }: UpdateConfig,
+    wrong: (what: string) => Violation,
+  ): void {
+    for (const id of campaign?.tasks ?? []) {
+      const record = this.ledger.record(id);
+      if (!record || record.stopped) continue;
+      const done = record.ran ?? record.ended;
+      if (!done) throw wrong(`and task ${id} does not run yet`);
+      if (truly - done.truly < monitor - UNSURE && this.history.hasTrueClocks)
+        throw wrong(`${(truly - done.truly) / 1e6} s after task ${id} began to run`);
+    }
+  }
+
+  /** The action is the one that was asked for, and taken because of a task of the update that has ended, of enough of them. */
+  private checkAction(
+    { id: serviceId, specVersion: version, updateStatus }: Service,
+    state: string,
+    message: string,
+    campaign: Campaign | null,
+    { failureAction, maxFailureRatio, delay, monitor }: UpdateConfig,
+    wrong: (what: string) => Violation,
+  ): void {
+    const isRollback = updateStatus?.state === 'rollback_started';
+    const taken =
+      state === 'rollback_started' ? 'rollback' : isRollback && failureAction === 'rollback' ? 'rollback' : 'pause';
+    if (failureAction !== taken) throw wrong(`the action asked for is ${failureAction}`);
+    const id = /task (\w+)$/.exec(message)?.[1] ?? '';
+    const task = this.history.tables.task.get(id);
+    if (task && task.status.state <= RUNNING) throw wrong('and that task goes on');
+    if (task && task.specVersion !== version) throw wrong('and that task is not of its spec');
+    // One that was made in place of a task that had ended may have been made by a restart as well: what else is not known is not judged.
+    if (!campaign?.tasks.includes(id)) return;
+    // What began anew after its end is about the slots that were dirty then.
+    if (ENDED.includes(updateStatus?.state ?? '')) return;
+    const perhaps = this.endedReplacements.get(`${serviceId}/${version}`) ?? 0;
+    const ended = campaign.tasks.filter((one) => this.ledger.record(one)?.ended !== null).length + perhaps;
+    const slots = Math.max(campaign.tasks.length + perhaps, campaign.outdated);
+    if (ended / slots <= maxFailureRatio)
+      throw wrong(`${ended} of ${slots} tasks have ended, ${maxFailureRatio} is the ratio allowed`);
+    // With a delay as long as the time for which tasks are watched, they are until after it.
+    const watched = delay >= monitor ? delay + 1_000_000 : monitor;
+    const { ran, ended: end } = this.ledger.record(id) ?? {};
+    if (ran && end && this.history.hasTrueClocks && end.truly - ran.truly > watched + UNSURE)
+      throw wrong(`that task has run for ${(end.truly - ran.truly) / 1e6} s, ${watched / 1e6} s are watched`);
+  }
+
+  // ---- tasks that were replaced
+
+  /** Returns whether an update begins with it. */
+  private taskMade(entry: CommittedEntry, task: Task): boolean {
+    const record = this.ledger.record(task.id);
+    const service = this.history.tables.service.get(task.serviceId);
+    if (record?.how === 'new' && task.desiredState === READY) this.revivals.add(task.id);
+    // A global service's tasks are also replaced, all at once, when their node changes.
+    if (record?.how !== 'update' || service?.spec.mode.kind !== 'replicated') return false;
+    if (this.rolledNowhere.has(service.id)) return false;
+    const key = `${entry.term}/${task.specVersion}`;
+    let campaign = this.campaigns.get(service.id);
+    const isNew = campaign?.key !== key;
+    if (!campaign || isNew) {
+      const slots = new Set([...this.history.tasksOfService(service.id)].map(({ slot }) => slot)).size;
+      const outdated = this.outdatedBefore.get(service.id)?.size ?? 0;
+      campaign = { key, tasks: [], failed: new Set(), slots, outdated, exhausted: false };
+      this.campaigns.set(service.id, campaign);
+    }
+    const config = configOf(service);
+    if (campaign.exhausted)
+      throw broken(
+        'S11 failures stop an update',
+        task,
+        `is made by an update of which ${campaign.failed.size} tasks have failed`,
+      );
+    this.checkPace(task, campaign, config, entry.at);
+    campaign.tasks.push(task.id);
+    return isNew;
+  }
+
+  /**
+   * An update begins with as many slots as it may change at a time; some may have been restarted in the same write. It has begun before if
+   * there are tasks of the new spec already.
+   */
+  private checkBegin({ tasks, outdated }: Campaign, { changes, index }: CommittedEntry): void {
+    const task = this.history.tables.task.get(tasks[0]!)!;
+    const begun = new Set<number>();
+    for (const { kind, object } of changes)
+      if (kind === 'task' && (object as Task).serviceId === task.serviceId) begun.add((object as Task).slot);
+    for (const { id, specVersion } of this.history.tasksOfService(task.serviceId))
+      if (specVersion === task.specVersion && this.ledger.record(id)?.created.index !== index) return;
+    const service = this.history.tables.service.get(task.serviceId)!;
+    // The same was asked for once more: the update goes on under another version.
+    if (!service.updateStatus && isHalfway(service)) return;
+    const { parallelism } = configOf(service);
+    const most = parallelism === 0 ? outdated : Math.min(parallelism, outdated);
+    if (begun.size < most)
+      throw broken(
+        'S11 parallelism and delay',
+        task,
+        `is in one of ${begun.size} slots with which an update begins, ${most} may be changed at a time`,
+      );
+  }
+
+  private noteOutdated({ serviceId, specVersion }: Task): void {
+    if (this.outdatedBefore.has(serviceId)) return;
+    const service = this.history.tables.service.get(serviceId);
+    const slots = new Map<number, boolean>();
+    for (const task of this.history.tasksOfService(serviceId)) {
+      if (task.desiredState > RUNNING) continue;
+      const isOutdated = task.specVersion !== specVersion && service !== undefined && isOtherThan(task, service);
+      slots.set(task.slot, isOutdated && task.status.state <= RUNNING && slots.get(task.slot) !== false);
+    }
+    this.outdatedBefore.set(serviceId, new Set([...slots].flatMap(([slot, isOld]) => (isOld ? [slot] : []))));
+  }
+
+  private checkPace(task: Task, { tasks }: Campaign, { parallelism, delay }: UpdateConfig, truly: Micros): void {
+    if (parallelism === 0) return;
+    const now = { at: task.meta.createdAt, truly };
+    let busy = 0;
+    for (const id of tasks) {
+      const one = this.history.tables.task.get(id);
+      const record = this.ledger.record(id);
+      if (!one || !record) continue;
+      const done = record.ran ?? record.ended;
+      if (done === null ? one.desiredState <= COMPLETE : this.ledger.passed(done, now) < delay) busy++;
+    }
+    if (busy >= parallelism)
+      throw broken(
+        'S11 parallelism and delay',
+        task,
+        `is made by an update that is at ${busy} slots already, ${parallelism} are allowed`,
+      );
+  }
+
+  private taskChanged(task: Task, old: Task): void {
+    if (task.status.state <= RUNNING || old.status.state > RUNNING) return;
+    const campaign = this.campaigns.get(task.serviceId);
+    const service = this.history.tables.service.get(task.serviceId);
+    const record = this.ledger.record(task.id);
+    if (record?.how === 'replacement' || this.revivals.delete(task.id)) {
+      const key = `${task.serviceId}/${task.specVersion}`;
+      this.endedReplacements.set(key, (this.endedReplacements.get(key) ?? 0) + 1);
+    }
+    if (!campaign?.tasks.includes(task.id) || !service || !record) return;
+    const { failureAction, monitor, maxFailureRatio } = configOf(service);
+    const inTime = record.ran === record.ended || this.ledger.passed(record.ran!, record.ended!) <= monitor - UNSURE;
+    if (failureAction === 'continue' || !inTime || campaign.key !== `${record.term}/${service.specVersion}`) return;
+    campaign.failed.add(task.id);
+    if (campaign.failed.size / campaign.slots > maxFailureRatio) campaign.exhausted = true;
+  }
+
+  // ---- start-first
+
+  private noteRunning({ serviceId }: Task): void {
+    if (this.runningBefore.has(serviceId) || !this.ledger.mayOverlap(serviceId)) return;
+    if (this.rolledNowhere.has(serviceId)) return;
+    const service = this.history.tables.service.get(serviceId);
+    if (service?.spec.mode.kind !== 'replicated' || configOf(service).order !== 'start-first') return;
+    // A slot that is dirty again after a rollback is updated as by an update, not by a rollback.
+    const isOver = service.updateStatus?.state === 'rollback_completed';
+    if (isOver && (service.spec.update ?? DEFAULTS).order !== 'start-first') return;
+    this.runningBefore.set(serviceId, this.runningSlots(serviceId));
+  }
+
+  private runningSlots(serviceId: string): Set<number> {
+    const slots = new Set<number>();
+    for (const { slot, status, desiredState } of this.history.tasksOfService(serviceId))
+      if (status.state === RUNNING && desiredState === RUNNING) slots.add(slot);
+    return slots;
+  }
+
+  /** Who stops the task that ran in a slot because of its spec has started another one in its place. */
+  private checkStartFirst({ writer, changes, index, at }: CommittedEntry): void {
+    if (writer !== 'replicated') return;
+    for (const [serviceId, before] of this.runningBefore) {
+      const now = this.runningSlots(serviceId);
+      for (const { object, old, action } of changes) {
+        const [task, was] = [object as Task, old as Task | undefined];
+        if (action !== 'update' || task.serviceId !== serviceId || was?.desiredState !== RUNNING) continue;
+        const isUpdate = task.desiredState > COMPLETE && task.desiredState < 800 && !this.isLost(task, at);
+        if (!isUpdate || was.status.state !== RUNNING || !before.has(task.slot) || now.has(task.slot)) continue;
+        if (!this.hasOther(task, index))
+          throw broken('S11 start-first', task, 'is told to stop before another one runs in its slot');
+      }
+    }
+  }
+
+  /**
+   * The slot had another task of the new spec already: an update keeps that one, whether it runs yet or not, also if it only waits
+   * for its restart. One that is restarted in the very same write counts if no update had made what it replaces: else the update gives
+   * up the task that ran because its own has failed.
+   */
+  private hasOther({ id, serviceId, slot }: Task, index: number): boolean {
+    for (const other of this.history.tasksOfService(serviceId)) {
+      if (other.slot !== slot || other.id === id || other.desiredState > RUNNING) continue;
+      if (other.desiredState === RUNNING && other.status.state > RUNNING) continue;
+      const record = this.ledger.record(other.id);
+      if (!record || record.created.index < index) return true;
+      if (record.how === 'restart' && this.ledger.record(record.replaces!.id)?.stopsIt) return true;
+    }
+    return false;
+  }
+
+  private isLost({ nodeId }: Task, at: Micros): boolean {
+    const node = this.history.tables.node.get(nodeId);
+    return !node || isOff(node) || at - (this.backAt.get(nodeId) ?? Number.NEGATIVE_INFINITY) <= UNSURE;
+  }
+}
+
+/** Tasks are taken from such a node. */
+function isOff({ status, spec }: Node): boolean {
+  return status.state === 'down' || spec.availability === 'drain';
+}
+
+function configOf({ spec, updateStatus }: Service): UpdateConfig {
+  return (updateStatus?.state.startsWith('rollback') ? spec.rollback : spec.update) ?? DEFAULTS;
+}
+
+function nameOf({ spec }: Service): string {
+  return `service ${spec.annotations.name}`;
+}
+
+/** Specs as they are written down: how the client spelled them does not matter. */
+function equal(a: ServiceSpec, b: ServiceSpec | null): boolean {
+  return a === b || (b !== null && JSON.stringify(a) === JSON.stringify(b));
+}

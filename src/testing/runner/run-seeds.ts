@@ -1,0 +1,27 @@
+/** Seeds in a row, for tests: what failed, with what to type to see it again, and how eventful they were. */
+import { fileURLToPath } from 'node:url';
+import { bundledSimulation } from '../planted-bugs/plant-bug.ts';
+import { type FaultProfile, optionsOfSeed, replayCommand } from '../simulation/options.ts';
+
+/** The true engine in one file, as `npm run simulate` has it: the test runner makes a call of every use of an import. */
+export const { simulate } = await bundledSimulation(fileURLToPath(new URL('../../..', import.meta.url)));
+
+export interface Totals {
+  troubles: string[];
+  elections: number;
+  faults: number;
+  commands: number;
+  answers: number;
+}
+
+/** Runs seeds `from..from+count-1`, and tells of each that failed. */
+export function runSeeds(from: number, count: number, profile?: FaultProfile): Totals {
+  const totals: Totals = { troubles: [], elections: 0, faults: 0, commands: 0, answers: 0 };
+  for (let seed = from; seed < from + count; seed++) {
+    const options = optionsOfSeed(seed, profile);
+    const result = simulate(options);
+    for (const key of ['elections', 'faults', 'commands', 'answers'] as const) totals[key] += result[key];
+    if (result.violation) totals.troubles.push(`${result.violation.message}\n  ${replayCommand(options)}`);
+  }
+  return totals;
+}

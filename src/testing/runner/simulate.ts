@@ -1,0 +1,174 @@
+/**
+ * `npm run simulate -- [--seeds N] [--from SEED] [--minutes M] [--managers K] [--workers W] [--profile NAME] [--out DIR] [--whole]`: seeded
+ * runs with faults and checkers, each with the next profile in turn unless one or a size is named. A failing seed prints what broke, when,
+ * and the command that shows it again, and is cut down to a short script, which is printed and kept as a session that the page opens
+ * (`--whole`: not cut down). Exit 1 if any failed.
+ *
+ * `npm run simulate -- --planted [--only TEXT]`: plants every known bug in turn, and prints after which seed, event and time it was found.
+ *
+ * `npm run simulate -- --mutate PATH [--only TEXT] [--seeds N]`: plants a slip at every place of a file or folder in turn, and prints those
+ * that no checker notices.
+ */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
+import { findPlanted } from '../planted-bugs/find-planted.ts';
+import { findSlips } from '../planted-bugs/find-slips.ts';
+import { bundleWith } from '../planted-bugs/plant-bug.ts';
+import { PATIENCE, type WatchedThread, watching } from '../planted-bugs/watched.ts';
+import {
+  type FaultProfile,
+  optionsOfSeed,
+  PROFILES,
+  replayCommand,
+  type SimulationOptions,
+  type SimulationResult,
+} from '../simulation/simulation.ts';
+import { describeStep } from '../simulation/step.ts';
+import { canBeOpened, linkOf, momentOf } from './session-export.ts';
+import { shrink } from './shrink.ts';
+
+// The whole engine runs, no part of it for long: half of the processor's time went into optimising functions with all that they call
+// folded in. Smaller pieces cost less than they save.
+setFlagsFromString('--max-inlined-bytecode-size-cumulative=250');
+setFlagsFromString('--interrupt-budget=120000');
+setFlagsFromString('--no-turbo-loop-peeling');
+// Nearly all of a world is gone with its seed, and need never leave the young heap (which `package.json` makes large); the code of rare
+// scenes is needed again some seeds later.
+setFlagsFromString('--no-allocation-site-pretenuring');
+setFlagsFromString('--no-flush-bytecode');
+
+const USAGE = `usage: npm run simulate -- [--seeds N] [--from SEED] [--minutes M] [--managers K] [--workers W]
+                           [--profile ${PROFILES.join('|')}] [--out DIR] [--whole]
+       npm run simulate -- --planted [--only TEXT]
+       npm run simulate -- --mutate PATH [--only TEXT] [--seeds N]`;
+
+/** Wall time for cutting one failing seed down. */
+const SHRINK_MS = 60_000;
+
+interface Flags {
+  numbers: Partial<Record<'seeds' | 'from' | 'minutes' | 'managers' | 'workers', number>>;
+  profile?: FaultProfile;
+  out: string;
+  whole: boolean;
+  planted: boolean;
+  mutate?: string;
+  only: string;
+}
+
+function readFlags(args: readonly string[]): Flags | null {
+  const flags: Flags = { numbers: {}, out: 'test-results/simulate', whole: false, planted: false, only: '' };
+  for (let i = 0; i < args.length; i++) {
+    const name = args[i]!;
+    if (name === '--whole') flags.whole = true;
+    else if (name === '--planted') flags.planted = true;
+    else {
+      const value = args[++i];
+      if (value === undefined) return null;
+      const number = /^--(seeds|from|minutes|managers|workers)$/.exec(name)?.[1] as keyof Flags['numbers'] | undefined;
+      if (number && /^\d+(\.\d+)?$/.test(value)) flags.numbers[number] = Number(value);
+      else if (name === '--profile' && (PROFILES as readonly string[]).includes(value))
+        flags.profile = value as FaultProfile;
+      else if (name === '--out') flags.out = value;
+      else if (name === '--only') flags.only = value;
+      else if (name === '--mutate') flags.mutate = value;
+      else return null;
+    }
+  }
+  return flags;
+}
+
+async function runSeeds(flags: Flags, thread: WatchedThread): Promise<boolean> {
+  const { seeds = 200, from = 1, ...size } = flags.numbers;
+  // In seconds, without what it takes to cut failing seeds down.
+  let [wall, busy] = [0, 0];
+  const totals = { virtual: 0, events: 0, faults: 0, commands: 0, requests: 0, answers: 0, elections: 0 };
+  let failed = 0;
+  for (let seed = from; seed < from + seeds; seed++) {
+    const options = { ...optionsOfSeed(seed, flags.profile ?? profileOf(seed, size)), ...size };
+    const [begin, started] = [performance.now(), process.cpuUsage()];
+    const { result, violation } = await thread.run(options);
+    const { user, system } = process.cpuUsage(started);
+    wall += (performance.now() - begin) / 1000;
+    busy += (user + system) / 1e6;
+    totals.virtual += result?.virtualSeconds ?? 0;
+    for (const key of ['events', 'faults', 'commands', 'requests', 'answers', 'elections'] as const)
+      totals[key] += result?.[key] ?? 0;
+    if (!violation) continue;
+    failed++;
+    const { message, at, event } = violation;
+    console.log(
+      `seed ${seed}: ${message}\n  at ${at.toFixed(6)} s, event ${event}\n  again: ${replayCommand(options)}`,
+    );
+    // A run that does not end cannot be cut down.
+    if (result) await explain(options, result, flags);
+  }
+  const { virtual, events, faults, commands, requests, answers, elections } = totals;
+  console.log(
+    `${seeds} seeds, ${Math.round(virtual)} virtual seconds, ${events} events, ${faults} faults, ${commands} commands, ` +
+      `${requests} requests (${answers} answered), ${elections} elections`,
+  );
+  console.log(
+    `in ${wall.toFixed(1)} s: ${Math.round(virtual / wall)} virtual seconds per second, ${Math.round(virtual / busy)} per second of processor time`,
+  );
+  console.log(`${seeds - failed} passed, ${failed} failed`);
+  return failed === 0;
+}
+
+/**
+ * Each kind of trouble in turn: what one of them hardly ever leads to happens in another one all the time. Each has swarms of its own size:
+ * where one is asked for, it gets a bit of everything.
+ */
+function profileOf(seed: number, { managers, workers }: Flags['numbers']): FaultProfile {
+  return managers === undefined && workers === undefined ? PROFILES[(seed - 1) % PROFILES.length]! : 'mixed';
+}
+
+/** The shortest script that is found for what broke, as a test and for the page. */
+async function explain(options: SimulationOptions, result: SimulationResult, { out, whole }: Flags): Promise<void> {
+  const shrunk = whole ? null : shrink(options, result, SHRINK_MS);
+  if (shrunk) {
+    const { violation } = shrunk.result;
+    console.log(
+      `  ${result.steps.length} steps cut down to ${shrunk.steps.length} in ${shrunk.runs} runs; then it breaks at ${violation!.at.toFixed(6)} s:`,
+    );
+    for (const step of shrunk.steps) console.log(`    ${describeStep(step)}`);
+    console.log(`  ${violation!.message}`);
+  }
+  const folder = resolve(out);
+  mkdirSync(folder, { recursive: true });
+  const name = `${options.profile ?? 'mixed'}-${options.seed}`;
+  const script = join(folder, `${name}.steps.json`);
+  const { minutes } = shrunk ?? options;
+  writeFileSync(script, JSON.stringify({ options: { ...options, minutes }, steps: (shrunk ?? result).steps }, null, 1));
+  console.log(
+    `  to keep it as a test, put this into src/testing/testdata/failing-seeds: ${relative(process.cwd(), script)}`,
+  );
+  const moment = momentOf(shrunk?.result ?? result);
+  if (!canBeOpened(moment)) {
+    console.log(`  the page cannot show it: profile ${options.profile} changes what no input changes`);
+    return;
+  }
+  const file = join(folder, `${name}.json`);
+  writeFileSync(file, JSON.stringify(moment));
+  console.log(`  for the page, under Share > Open: ${relative(process.cwd(), file)}`);
+  const link = await linkOf(moment);
+  if (link) console.log(`  or behind its address: ${link}`);
+}
+
+async function run(flags: Flags): Promise<boolean> {
+  const { mutate: path, only, numbers } = flags;
+  const root = resolve(dirname(process.argv[1]!), '../../..');
+  if (path !== undefined) return findSlips({ path, only, seeds: numbers.seeds ?? 2 }, root);
+  if (flags.planted) return findPlanted(only, root);
+  return watching(await bundleWith(null, root), PATIENCE, (thread) => runSeeds(flags, thread));
+}
+
+const flags = readFlags(process.argv.slice(2));
+if (!flags) {
+  console.error(USAGE);
+  process.exitCode = 2;
+} else {
+  const passed = await run(flags);
+  // Not `process.exit`: whoever started this program has something to clean up.
+  process.exitCode = passed ? 0 : 1;
+}

@@ -1,0 +1,142 @@
+/**
+ * What operators do who leave nothing at its default: they change heartbeats, histories and the life of certificates, lock the swarm and
+ * rotate its key, give machines labels and graphics cards and take them away; their services ask for all that, and have volumes and templates.
+ */
+import type { Random } from '../../../engine/kernel/random.ts';
+import type { Machine } from '../../../engine/machine.ts';
+import type { Command } from '../commands.ts';
+import type { Act } from '../step.ts';
+import {
+  changeAvailability,
+  changeRole,
+  createFile,
+  createService,
+  type Draw,
+  type Ground,
+  join,
+  labelNode,
+  leave,
+  ofService,
+  pick,
+  removeFile,
+  updateService,
+} from './random-command.ts';
+
+const SECOND = 1_000_000_000;
+const DISKS = ['ssd', 'hdd'];
+const WRONG_KEY = `SWMKEY-1-${'A'.repeat(43)}`;
+
+export const SETTINGS_DRAWS: readonly (readonly [number, Draw])[] = [
+  [14, changeSetting],
+  [3, () => ({ op: 'key rotate' })],
+  [30, unlockSome],
+  [2, ({ dice }) => ({ op: 'token rotate', role: pick(dice, ['Worker', 'Manager'] as const) })],
+  [1, () => ({ op: 'root rotate' })],
+  [10, createDemanding],
+  [10, updateService],
+  [2, (ground) => ofService(ground, (service) => ({ op: 'service rollback', service }))],
+  [4, (ground) => ofService(ground, (service) => ({ op: 'service rm', service }))],
+  [2, changeAvailability],
+  [3, labelNode],
+  [3, changeRole],
+  [1, leave],
+  [6, join],
+  [2, createFile],
+  [2, removeFile],
+];
+
+/** A daemon is restarted with other labels and resources; or a worker gets an empty disk. */
+export function drawRefit(ground: Ground): Act {
+  const { cluster, dice } = ground;
+  // Who may leave may be lost as well.
+  const worker = dice.chance(0.15) ? leave(ground) : null;
+  if (worker?.op === 'swarm leave')
+    return { kind: 'fault', fault: { kind: 'disk-lost', machine: worker.machine, what: 'everything' } };
+  const cards = ['A', 'B', 'C'].filter(() => dice.chance(0.6)).map((value) => ({ kind: 'card', value }));
+  const engine = {
+    labels: { disk: pick(dice, DISKS) },
+    resources: [...cards, { kind: 'licence', value: dice.between(1, 4) }],
+  };
+  return { kind: 'fault', fault: { kind: 'daemon-restart', machine: pick(dice, cluster.machines).name, engine } };
+}
+
+/** Unlocks a locked machine with the key that it was locked with: operators keep them all. Null if it is not locked. */
+export function unlock({ name, swarm }: Machine): Extract<Command, { op: 'swarm unlock' }> | null {
+  const { localState, identity } = swarm.state;
+  return localState === 'locked' && identity ? { op: 'swarm unlock', machine: name, key: identity.unlockKey } : null;
+}
+
+function unlockSome({ cluster, dice }: Ground): Command | null {
+  const commands = cluster.machines.flatMap((machine) => (machine.answers && unlock(machine)) || []);
+  return commands.length === 0 ? null : { ...pick(dice, commands), ...(dice.chance(0.2) && { key: WRONG_KEY }) };
+}
+
+function changeSetting({ dice }: Ground): Command {
+  const op = 'swarm set';
+  return pick<Command>(dice, [
+    { op, part: 'Dispatcher', fields: { HeartbeatPeriod: pick(dice, [1, 2, 5, 15]) * SECOND } },
+    { op, part: 'Orchestration', fields: { TaskHistoryRetentionLimit: pick(dice, [-1, 0, 1, 2, 8]) } },
+    { op, part: 'CAConfig', fields: { NodeCertExpiry: dice.between(1, 100) * 3600 * SECOND } },
+    { op, part: 'EncryptionConfig', fields: { AutoLockManagers: dice.chance(0.75) } },
+  ]);
+}
+
+function createDemanding(ground: Ground): Command | null {
+  const { dice } = ground;
+  const command = createService(ground);
+  if (command?.op !== 'service create') return command;
+  const { spec } = command.wish;
+  const template = spec.TaskTemplate as { ContainerSpec: object };
+  const generic = { DiscreteResourceSpec: { Kind: pick(dice, ['card', 'licence']), Value: dice.between(1, 2) } };
+  const TaskTemplate = {
+    ...template,
+    ContainerSpec: { ...template.ContainerSpec, ...drawFurnishing(dice) },
+    Placement: drawPlacement(ground),
+    Resources: {
+      Limits: { NanoCPUs: pick(dice, [0, 5e8]), MemoryBytes: pick(dice, [0, 2 ** 27]) },
+      ...(dice.chance(0.4) && { Reservations: { GenericResources: [generic] } }),
+    },
+    ...(dice.chance(0.15) && { LogDriver: { Name: pick(dice, ['json-file', 'none', 'loki']) } }),
+  };
+  return { ...command, wish: { ...command.wish, spec: { ...spec, TaskTemplate } } };
+}
+
+function drawFurnishing(dice: Random): object {
+  const driver = { DriverConfig: { Name: dice.chance(0.15) ? 'rexray' : 'local' } };
+  return {
+    Hostname: pick(dice, ['', '{{.Node.Hostname}}-{{.Task.Slot}}']),
+    Env: ['OF={{.Service.Name}}'],
+    User: pick(dice, ['', 'nobody']),
+    StopSignal: pick(dice, ['', 'SIGQUIT', 'SIGUSR1']),
+    Mounts: [
+      { Type: 'volume', Source: 'data-{{.Task.Slot}}', Target: '/data', VolumeOptions: driver },
+      { Type: 'volume', Target: '/scratch' },
+      { Type: 'bind', Source: '/etc', Target: '/host', ReadOnly: true },
+      { Type: 'tmpfs', Target: '/fast' },
+    ].filter(() => dice.chance(0.5)),
+  };
+}
+
+function drawPlacement({ cluster, dice }: Ground): object {
+  const { name, hardwareState } = pick(dice, cluster.machines);
+  const is = (): string => pick(dice, ['==', '==', '!=']);
+  return {
+    Constraints: [
+      `engine.labels.disk${is()}${pick(dice, DISKS)}`,
+      `node.ip${is()}${hardwareState.address}${pick(dice, ['', '/31'])}`,
+      `node.hostname ${is()} ${name.toUpperCase()}`,
+      `node.platform.os${is()}linux`,
+      `node.platform.arch${is()}x86_64`,
+    ].filter(() => dice.chance(0.18)),
+    Preferences: ['engine.labels.disk', 'node.labels.zone']
+      .filter(() => dice.chance(0.3))
+      .map((SpreadDescriptor) => ({ Spread: { SpreadDescriptor } })),
+    Platforms: [
+      { Architecture: 'amd64', OS: 'linux' },
+      pick(dice, [
+        { Architecture: 'arm64', OS: 'linux' },
+        { Architecture: 'amd64', OS: 'windows' },
+      ]),
+    ].filter(() => dice.chance(0.2)),
+  };
+}

@@ -1,0 +1,169 @@
+/** Scenes about the raft group as users meet it: changes of members that cannot be made at once, and a majority that is lost. */
+import type { Machine } from '../../../engine/machine.ts';
+import type { Node } from '../../../engine/store/objects.ts';
+import type { ApiRequest, ApiResponse } from '../../../protocol/api.ts';
+import type * as api from '../../../protocol/engine-api.ts';
+import { Violation } from '../../invariants/violation.ts';
+import type { RunContext } from '../run-context.ts';
+import { machineOf, nodeIdOf, pass } from './lookups.ts';
+
+const SECOND = 1_000_000;
+const QUORUM = 'Q1 users are told of the majority';
+const NODES: ApiRequest = { method: 'GET', path: '/nodes' };
+
+/** Gives the swarm three managers first, if it has the machines. Throws `Violation`. */
+export function probeMembers(run: RunContext): void {
+  const ready = (): Node[] => [...run.history.tables.node.values()].filter(({ status }) => status.state === 'ready');
+  // Who was removed has to leave before it can join.
+  for (let rounds = 0; rounds < 4 && ready().length < 3; rounds++) {
+    run.tidy();
+    pass(run, 12);
+  }
+  const nodes = ready();
+  if (nodes.length < 3 || !run.leader()) return;
+  const own = nodeIdOf(run.leader()!);
+  const others = nodes.filter(({ id }) => id !== own).toSorted((a, b) => a.role.localeCompare(b.role));
+  for (const { id } of others.slice(2)) setRole(run, id, 'worker');
+  setRole(run, others[0]!.id, 'manager');
+  if (others[1]!.role === 'worker') promoteBehindFirewall(run, machineOf(run, others[1]!.id));
+  if (!run.settle()) return;
+  const [follower] = followers(run);
+  if (followers(run).length !== 2) return;
+  for (const fault of [{ kind: 'disk-lost', what: 'raft' }, { kind: 'power-on' }] as const)
+    run.hand.fault({ ...fault, machine: follower!.name });
+  for (const scene of [loseQuorum, holdUpDemotion]) if (run.settle() && followers(run).length === 2) scene(run);
+}
+
+/** Who cannot be reached is not made a member: it would count, and never answer. `swarmkit: raft.go Join, checkHealth` */
+function promoteBehindFirewall(run: RunContext, node: Machine): void {
+  const door = { machine: node.name, port: 2377, protocol: 'tcp' } as const;
+  run.hand.fault({ kind: 'port-close', ...door });
+  setRole(run, nodeIdOf(node), 'manager');
+  pass(run, 12);
+  if (
+    run
+      .leader()
+      ?.swarm.manager?.raftNode.members()
+      .some(({ nodeId }) => nodeId === nodeIdOf(node))
+  )
+    throw new Violation('N8 roles', `${node.name} is made a member, and its port is closed`);
+  run.hand.fault({ kind: 'port-open', ...door });
+}
+
+/**
+ * The leader of three is demoted just as another manager has stopped. The next leader cannot take it out without losing the
+ * majority, and has to try again by itself when the third is back; every other time the node is removed meanwhile. `swarmkit: role_manager.go`
+ */
+function holdUpDemotion(run: RunContext): void {
+  const [leader, { name: machine, hardwareState }] = [run.leader()!, followers(run)[0]!];
+  const id = nodeIdOf(leader);
+  run.hand.fault({ kind: 'daemon-stop', machine });
+  run.advance(run.cluster.now + 20 * SECOND, () => !hardwareState.listening);
+  setRole(run, id, 'worker');
+  pass(run, 20);
+  if (run.cluster.start.seed % 4 === 3) run.onManager({ op: 'node rm', node: id, force: true });
+  pass(run, 5);
+  run.hand.fault({ kind: 'daemon-start', machine });
+  pass(run, 20);
+  const isMember = run
+    .leader()
+    ?.swarm.manager?.raftNode.members()
+    .some(({ nodeId }) => nodeId === id);
+  if (isMember && run.history.tables.node.get(id)?.spec.desiredRole !== 'manager')
+    throw new Violation('nodes come to rest', `${leader.name} could be taken out since ${machine} is back, and is not`);
+}
+
+/**
+ * Q1, what users are told while managers are lost one by one: who is unreachable; that nobody can be spared; an error for a write that
+ * cannot be decided; and for reads too, after a wait at first, and at once when there has been no leader for ten ticks.
+ * `swarmkit: raft.go LeaderConn, CanRemoveMember`, `moby: daemon/cluster/cluster.go swarmRequestTimeout`
+ */
+function loseQuorum(run: RunContext): void {
+  const leader = run.leader()!;
+  const [first, second] = followers(run) as [Machine, Machine];
+  const { raft } = leader.swarm.manager!.raftNode;
+  const cables = (kind: 'cable-cut' | 'cable-mend', ...machines: Machine[]): void => {
+    for (const { name: machine } of machines) run.hand.fault({ kind, machine });
+  };
+  const stepDown = (): void => run.advance(run.cluster.now + 25 * SECOND, () => raft.state.role !== 'leader');
+  cables('cable-cut', first);
+  pass(run, 4);
+  expectUnreachable(run, leader, first);
+  setRole(run, nodeIdOf(second), 'worker');
+  if (run.history.tables.node.get(nodeIdOf(second))?.spec.desiredRole !== 'manager')
+    throw new Violation(QUORUM, `${second.name} is demoted, and the leader would be left without a majority`);
+  cables('cable-cut', second);
+  const write = ask(run, leader, {
+    method: 'POST',
+    path: '/configs/create',
+    body: { Name: 'unsure', Data: btoa('x') },
+  });
+  stepDown();
+  const early = ask(run, leader, NODES);
+  pass(run, 1);
+  expectAnswer(write, /lost leader status|deadline exceeded/, 0, 20);
+  pass(run, 12);
+  const late = ask(run, leader, NODES);
+  pass(run, 8);
+  expectAnswer(early, /deadline exceeded/, 20, 20);
+  expectAnswer(late, /does not have a leader/, 0, 0);
+  cables('cable-mend', first, second);
+  if (run.settle()) outwaitElection(run);
+}
+
+/** A manager that has just lost its leader keeps a call, and brings it to the next one. */
+function outwaitElection(run: RunContext): void {
+  const leader = run.leader()!;
+  const others = followers(run);
+  const isLeaderless = ({ swarm }: Machine): boolean => swarm.manager?.raftNode.raft.state.leader === null;
+  run.hand.fault({ kind: 'cable-cut', machine: leader.name });
+  run.advance(run.cluster.now + 25 * SECOND, () => others.some(isLeaderless));
+  const call = ask(run, others.find(isLeaderless) ?? others[0]!, NODES);
+  pass(run, 0.1);
+  // Votes may be split.
+  const isElected = others.some(({ swarm }) => swarm.manager?.isLeading);
+  pass(run, 2);
+  if (isElected) expectAnswer(call, /^200 /, 0, 1.1);
+  run.hand.fault({ kind: 'cable-mend', machine: leader.name });
+}
+
+function expectUnreachable(run: RunContext, leader: Machine, lost: Machine): void {
+  const call = ask(run, leader, NODES);
+  pass(run, 0.1);
+  for (const { ID, ManagerStatus } of (call.answer?.response.body ?? []) as api.Node[])
+    if (ManagerStatus && (ManagerStatus.Reachability === 'unreachable') !== (ID === nodeIdOf(lost)))
+      throw new Violation(QUORUM, `${lost.name} is cut off, and ${ID} is said to be ${ManagerStatus.Reachability}`);
+}
+
+/** A request, and what has come of it so far. */
+interface Call {
+  readonly request: ApiRequest;
+  answer: { response: ApiResponse; seconds: number } | null;
+}
+
+function ask({ hand, cluster }: RunContext, { name }: Machine, request: ApiRequest): Call {
+  const call: Call = { request, answer: null };
+  const { now } = cluster;
+  hand.request(name, request, (response) => {
+    call.answer = response && { response, seconds: (cluster.now - now) / SECOND };
+  });
+  hand.deliver();
+  return call;
+}
+
+/** `words`: of status and body. It has taken `least` to `most` seconds, give or take the daemon's own time. */
+function expectAnswer({ request, answer }: Call, words: RegExp, least: number, most: number): void {
+  const said = answer && `${answer.response.status} ${JSON.stringify(answer.response.body).slice(0, 200)}`;
+  if (said && words.test(said) && answer.seconds >= least && answer.seconds <= most + 0.1) return;
+  const got = answer ? `${said} after ${answer.seconds} s` : 'nothing';
+  throw new Violation(QUORUM, `${request.method} ${request.path} gets ${got}, not ${words} after ${least}-${most} s`);
+}
+
+function setRole(run: RunContext, node: string, role: 'manager' | 'worker'): void {
+  run.onManager({ op: 'node update', node, change: { role } });
+  pass(run, 3);
+}
+
+function followers({ cluster }: RunContext): Machine[] {
+  return cluster.machines.filter(({ swarm }) => swarm.manager && !swarm.manager.isLeading);
+}
