@@ -13,17 +13,17 @@ import type { Decisions, DirectoryEntry } from '../protocol/replay.ts';
 import type { MessageView, Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
 import { type Checkpoint, stateOf, takeCheckpoint } from './checkpoint.ts';
-import { clientTargets } from './client-targets.ts';
 import {
   Connections,
   type ConnectionsState,
   hostNetworkFacts,
   hostProcess,
   initialConnections,
-} from './connections.ts';
+} from './client-connections.ts';
+import { clientTargets } from './client-targets.ts';
 import { directoryOf, idLocator } from './directory.ts';
 import { applyFault } from './faults.ts';
-import { formWorld, type OnFormed } from './form-world.ts';
+import { formWorld, type OnFormed } from './form-cluster.ts';
 import { Hardware, type HardwareState, initialHardware } from './hardware/hardware.ts';
 import { hex32 } from './kernel/ids.ts';
 import { initialKernel, Kernel, type KernelState } from './kernel/kernel.ts';
@@ -36,10 +36,10 @@ import { type FabricState, initialFabric } from './network/flows/flow-state.ts';
 import { GOSSIP_EVENTS, type GossipTimer } from './network/gossip/network-db.ts';
 import { registerContainerReplies } from './network/process-sockets.ts';
 import { peek } from './peek.ts';
+import { speakerOf } from './reference-manager.ts';
 import { httpGet } from './runtime/programs/sockets.ts';
 import { initialRegistry } from './runtime/registry.ts';
 import { messageView, SnapshotBuilder } from './snapshot-builder.ts';
-import { speakerOf } from './speaker.ts';
 
 /** All that a world is: plain data. */
 export interface ClusterState {

@@ -4,7 +4,7 @@ import { BASE36, HEX, letters } from './kernel/ids.ts';
 import type { KernelState } from './kernel/kernel.ts';
 import { drawn, streamAt } from './kernel/random.ts';
 import type { Machine } from './machine.ts';
-import { speakerOf } from './speaker.ts';
+import { speakerOf } from './reference-manager.ts';
 
 /** Uses the store of the swarm that `host` manages, or else the one that stands for the cluster. */
 export function directoryOf(machines: readonly Machine[], host: string): DirectoryEntry[] {

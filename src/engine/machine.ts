@@ -31,8 +31,8 @@ import { initialRuntime, Runtime, type RuntimeState } from './runtime/runtime.ts
 import type { RuntimeResult } from './runtime/runtime-host.ts';
 import { initialTaskExecutor, TaskExecutor, type TaskExecutorState } from './runtime/task-executor.ts';
 import type { NodeDescription } from './store/objects.ts';
-import { SwarmNode } from './swarm-node.ts';
-import { initialSwarmNode, type SwarmNodeState } from './swarm-node-state.ts';
+import { SwarmNode } from './swarm-node/swarm-node.ts';
+import { initialSwarmNode, type SwarmNodeState } from './swarm-node/swarm-node-state.ts';
 
 export interface MachineState {
   name: string;

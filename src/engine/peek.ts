@@ -10,8 +10,8 @@ import type { Hardware } from './hardware/hardware.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { ANSWER_TIME, type Machine } from './machine.ts';
 import { type ControlApi, isRead } from './manager/controlapi/control-api.ts';
+import { NO_LEADER } from './manager/controlapi/control-errors.ts';
 import type { ControlRequest, ControlResult } from './manager/controlapi/control-request.ts';
-import { NO_LEADER } from './manager/manager.ts';
 import { MANAGER_PORT } from './manager/messages.ts';
 
 interface PeekedCluster {

@@ -38,9 +38,9 @@ import { RAFT_TIMING, type RaftNode } from './manager/raft-node.ts';
 import type { Fabric } from './network/flows/fabric.ts';
 import { NetworkViewBuilder } from './network/view-builder.ts';
 import type { Entry } from './raft/types.ts';
+import { speakerOf } from './reference-manager.ts';
 import type { Container, Volume } from './runtime/container.ts';
 import { ANONYMOUS_VOLUME } from './runtime/volumes.ts';
-import { speakerOf } from './speaker.ts';
 import {
   type Config,
   type Node,

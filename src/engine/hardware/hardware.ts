@@ -21,8 +21,8 @@ import { milliseconds, seconds } from '../kernel/time.ts';
 import type { Channel } from './channel.ts';
 import { type ClockState, monotonicTime, trueClock, wallTime } from './clock.ts';
 import { type DiskState, diskFlush, diskLosePower, diskSynced, diskWipe, emptyDisk } from './disk.ts';
-import { endConnections, isStalled, mendWire, type Stalls, stall } from './lasting-connections.ts';
 import { linkFailureText } from './link-failure.ts';
+import { endConnections, isStalled, mendWire, type Stalls, stall } from './tcp-stalls.ts';
 
 /** What a machine is made of and the state it is in. */
 export interface MachineHardware {

@@ -11,7 +11,7 @@ import type { StoreEvent, Transaction } from '../store/store.ts';
 import { tokenDigestHex } from './ca/root-certificate.ts';
 import { issuerOf, ROTATION_INTERVAL, reconcileRotation } from './ca/root-rotation.ts';
 import { DEFAULT_CLUSTER_SPEC } from './controlapi/defaults.ts';
-import type { ManagerContext } from './manager.ts';
+import type { ManagerContext } from './manager-context.ts';
 import type { CertificateReply, CertificateRequest } from './messages.ts';
 import type { Subsystem } from './subsystem.ts';
 

@@ -3,11 +3,11 @@ import { CaServer } from './ca-server.ts';
 import { ControlApi, type ControlApiState } from './controlapi/control-api.ts';
 import { Dispatcher } from './dispatcher/dispatcher.ts';
 import { LogBroker } from './logbroker/log-broker.ts';
-import type { ManagerContext } from './manager.ts';
+import type { ManagerContext } from './manager-context.ts';
+import { orchestrationSubsystems } from './orchestration-subsystems.ts';
 import { ResourceApi } from './resourceapi/resource-api.ts';
 import { RoleManager } from './role-manager.ts';
 import type { Subsystem } from './subsystem.ts';
-import { orchestrationSubsystems } from './subsystems.ts';
 
 export const leaderSubsystems: readonly {
   readonly name: string;

@@ -20,11 +20,14 @@ import type { Cluster } from '../store/objects.ts';
 import type { Store as StoreType } from '../store/store.ts';
 import { Store, type StoreChange, type StoreEvent, type StoreState, Transaction } from '../store/store.ts';
 import { type BootstrapOptions, bootstrapCluster } from './bootstrap.ts';
+import { Present } from './context-clock.ts';
 import type { ControlApi } from './controlapi/control-api.ts';
 import { isRead } from './controlapi/control-api.ts';
+import { NO_LEADER } from './controlapi/control-errors.ts';
 import type { ControlError, ControlRequest, ControlResult } from './controlapi/control-request.ts';
 import { describeChanges } from './describe-entry.ts';
 import { leaderSubsystems } from './leader-subsystems.ts';
+import type { AgentDirectory, ManagerContext, MessageReceiver, Silence } from './manager-context.ts';
 import { type JoinAsker, MembershipChanges, type MembershipState } from './membership.ts';
 import {
   MANAGER_PORT,
@@ -34,11 +37,10 @@ import {
   type Relayed,
   type RemoteManager,
 } from './messages.ts';
-import { Present } from './present.ts';
 import { DEFAULT_LOG_SETTINGS, type LogSettings, RaftNode } from './raft-node.ts';
 import type { RaftNodeState } from './raft-node-state.ts';
 import { sizeOfStore } from './snapshot-size.ts';
-import type { LeaderContext, RaftMember, Subsystem } from './subsystem.ts';
+import type { RaftMember, Subsystem } from './subsystem.ts';
 import { traceChanges } from './trace-changes.ts';
 
 /** What every entry of the raft log carries. */
@@ -92,28 +94,6 @@ export interface ManagerState {
   bootstrap: BootstrapOptions | null;
 }
 
-/** What a manager's subsystems may do beyond the store: send messages and change the raft group. */
-export interface ManagerContext extends LeaderContext {
-  readonly raftId: string;
-  readonly tickLength: Micros;
-  /** Since which event nothing can be heard of a host, or 0. Only for the trace. */
-  silenceOf(host: string): EventId;
-  /** Sends to an agent or joining host, through the manager that passed its request on. */
-  answer<K extends ManagerMessageKind>(to: Relayed, kind: K, payload: ManagerMessages[K], label?: MessageLabel): void;
-  /** Whether a node is about to become a member: one that has lost its log is taken out first, and joins anew. */
-  isJoining(nodeId: string): boolean;
-  removeMember(raftId: string): void;
-  transferLeadership(): void;
-  /** Where a node's agent is, if it has a session. */
-  agentOf(nodeId: string): Relayed | null;
-  /** Whether a node that has no session any more has left its connection open: its machine fell silent. */
-  leftOpen(nodeId: string): boolean;
-  /** Does a host answer to its address? */
-  isThere(host: string): boolean;
-  /** In a turn: this object is changed because of that event. `begin` says so of all the objects it names. */
-  attribute(object: ObjectRef, event: EventId): void;
-}
-
 /** What a manager's machine offers it. */
 export interface ManagerHost {
   /** A control call of this machine's own daemon has its answer. */
@@ -145,12 +125,6 @@ const STREAMED = /^(relay\.)?dispatcher\.(assignments|session-message|status)$/;
 /** Broken sessions remembered: an agent that was not heard of for so many has another session long since. */
 const BROKEN_KEPT = 1000;
 
-export const NO_LEADER: ControlError = {
-  code: 'Unknown',
-  message:
-    "The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.",
-  wrapped: true,
-};
 const DEADLINE: ControlError = { code: 'DeadlineExceeded', message: 'context deadline exceeded', wrapped: true };
 const LOST_LEADERSHIP: ControlError = {
   code: 'Unknown',
@@ -761,23 +735,4 @@ function byCause(events: readonly StoreEvent[]): (readonly StoreEvent[])[] {
     from = to;
   }
   return groups;
-}
-
-/** A subsystem that takes messages of agents. */
-export interface MessageReceiver {
-  receive(kind: ManagerMessageKind, payload: unknown): void;
-}
-
-/** A subsystem that knows where agents are. */
-export interface AgentDirectory {
-  agentOf(nodeId: string): Relayed | null;
-  leftOpen(nodeId: string): boolean;
-  silenceOf(nodeId: string): Silence | null;
-}
-
-/** A node whose heartbeat is overdue: when it was last heard, and when it counts as Down, so many periods later. */
-export interface Silence {
-  heardAt: Micros;
-  downAt: Micros;
-  periods: number;
 }

@@ -3,12 +3,12 @@
  * once things have settled at the end. A seed that fails stays in the list.
  */
 import { expect, test } from 'vitest';
+import { TestLeader } from '../../testing/fixtures/manager/test-leader.ts';
+import { testNetwork, testNode, testService } from '../../testing/fixtures/manager/test-objects.ts';
 import { Random, seedStream } from '../kernel/random.ts';
 import { seconds } from '../kernel/time.ts';
 import type { Task } from '../store/objects.ts';
 import { TaskState } from '../store/objects.ts';
-import { TestLeader } from './testing-leader.ts';
-import { testNetwork, testNode, testService } from './testing-objects.ts';
 
 const NODES = ['n1', 'n2', 'n3', 'n4'];
 const MEMORY = 1e9;

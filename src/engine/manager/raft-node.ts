@@ -31,7 +31,7 @@ import type {
   Ready,
   Snapshot,
 } from '../raft/types.ts';
-import { refusalFields } from '../raft/vote-refusal.ts';
+import { refusalFields } from '../raft/vote-rejection.ts';
 import { MANAGER_PORT, type RaftJoinRequest } from './messages.ts';
 import { DISK, type MemberContext, type Peer, type RaftNodeState } from './raft-node-state.ts';
 import type { RaftMember } from './subsystem.ts';

@@ -9,7 +9,7 @@
 import { milliseconds, seconds } from '../kernel/time.ts';
 import type { Node } from '../store/objects.ts';
 import type { StoreEvent, Transaction } from '../store/store.ts';
-import type { ManagerContext } from './manager.ts';
+import type { ManagerContext } from './manager-context.ts';
 import type { Subsystem } from './subsystem.ts';
 
 interface RoleManagerState {

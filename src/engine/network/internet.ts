@@ -5,7 +5,7 @@
  * Simplified: what it answers is a line that says so; nothing can be fetched from it. Images come from the simulated registry.
  */
 
-import { parseAddress } from '../manager/allocator/address-book.ts';
+import { parseAddress } from '../manager/allocator/ipam.ts';
 import type { AppRequest, AppResponse } from '../runtime/programs/sockets.ts';
 import { isAddress, isWithin } from './ipv4.ts';
 

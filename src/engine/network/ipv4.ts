@@ -1,5 +1,5 @@
 /** IPv4 addresses as text: which block they are in, their MAC, their name for reverse look-ups, the lowest free one. */
-import { formatAddress, parseAddress, parseSubnet } from '../manager/allocator/address-book.ts';
+import { formatAddress, parseAddress, parseSubnet } from '../manager/allocator/ipam.ts';
 
 /** `10.0.1.5/24` without its mask length. */
 export function bare(address: string): string {

@@ -2,7 +2,7 @@
  * What one node knows of an overlay, for `docker network inspect` and for the page. `moby: daemon/network.go buildPeerInfo,
  * buildServiceAttachments`, `daemon/libnetwork/agent.go Services`: told by gossip alone.
  */
-import { parseAddress } from '../manager/allocator/address-book.ts';
+import { parseAddress } from '../manager/allocator/ipam.ts';
 import type { EndpointRecord } from './gossip/messages.ts';
 import type { NodeNetwork } from './node-network.ts';
 

@@ -17,7 +17,7 @@ import {
   send,
 } from './roles.ts';
 import type { PreVoteReply, PreVoteRequest, RaftId, RequestResult, VoteReply, VoteRequest } from './types.ts';
-import { refusalFields, type VoteRefusal } from './vote-refusal.ts';
+import { refusalFields, type VoteRefusal } from './vote-rejection.ts';
 
 /** Starts an election, unless this member may not lead now. `transfer`: the leader asked for it. */
 export function startElection(raft: RaftContext, transfer: boolean): RequestResult {

@@ -3,7 +3,6 @@
  * The idea is etcd's `raft_paper_test.go`.
  */
 import { describe, expect, test } from 'vitest';
-import { lastIndex } from './log.ts';
 import {
   createDice,
   logOf,
@@ -12,7 +11,8 @@ import {
   TestingNetwork,
   type TestingNode,
   termsOf,
-} from './testing-network.ts';
+} from '../../testing/fixtures/raft/test-network.ts';
+import { lastIndex } from './log.ts';
 import type { Entry, Message, Role } from './types.ts';
 
 const THREE = ['n1', 'n2', 'n3'];

@@ -1,6 +1,6 @@
 /** Many short random lives of small clusters; the seed in a failing test's name brings the same life back. */
 import { describe, expect, test } from 'vitest';
-import { type SimulationResult, simulate } from './testing-simulation.ts';
+import { type SimulationResult, simulate } from '../../testing/fixtures/raft/random-simulation.ts';
 
 const SEEDS = 400;
 const STEPS = 3000;

@@ -3,7 +3,7 @@
  * Theory and Practice"); the cases are those on which etcd's `raft_test.go` found bugs.
  */
 import { describe, expect, test } from 'vitest';
-import { createDice, memberWith, TestingNetwork, termsOf } from './testing-network.ts';
+import { createDice, memberWith, TestingNetwork, termsOf } from '../../testing/fixtures/raft/test-network.ts';
 
 const THREE = ['n1', 'n2', 'n3'];
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];

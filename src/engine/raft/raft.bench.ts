@@ -1,6 +1,6 @@
 /** What a proposal costs through three members in memory, disk and network free; and a tick in the steady state. */
 import { bench, describe } from 'vitest';
-import { TestingNetwork } from './testing-network.ts';
+import { TestingNetwork } from '../../testing/fixtures/raft/test-network.ts';
 
 const THREE = ['n1', 'n2', 'n3'];
 

@@ -1,9 +1,9 @@
 /** The contract with the host: what a `Ready` holds, when there is one, what a crash or a clone of the world in between does. */
 import { describe, expect, test } from 'vitest';
+import { emptyDisk, logOf, memberWith, TestingNetwork, writeReady } from '../../testing/fixtures/raft/test-network.ts';
 import { forceNewCluster } from './force-new-cluster.ts';
 import { Raft } from './raft.ts';
 import { initialState, restoredState } from './state.ts';
-import { emptyDisk, logOf, memberWith, TestingNetwork, writeReady } from './testing-network.ts';
 import type { Member } from './types.ts';
 
 // Node.js has it; the engine's library does not name it.

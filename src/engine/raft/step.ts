@@ -10,12 +10,12 @@ import {
   handleVoteRequest,
   isInLease,
 } from './elections.ts';
-import { handleAppend, handleHeartbeat, handleSnapshot } from './following.ts';
+import { handleAppend, handleHeartbeat, handleSnapshot } from './follower.ts';
 import { handleAppendReply, handleHeartbeatReply } from './replication.ts';
 import { becomeFollower, type RaftContext, send } from './roles.ts';
 import { handleTimeoutNow } from './transfer.ts';
 import type { AppendRequest, Heartbeat, InstallSnapshot, Message } from './types.ts';
-import { refusalFields } from './vote-refusal.ts';
+import { refusalFields } from './vote-rejection.ts';
 
 /** Returns null, or in words why the message had no effect. */
 export function step(raft: RaftContext, message: Message): string | null {

@@ -3,7 +3,7 @@
  * Source: the Raft paper (extended version) and etcd-io/raft `raftpb/raft.proto`, `node.go`.
  * Everything here is immutable plain data: it can be shared between simulated machines, cloned, and drawn.
  */
-import type { VoteRefusal } from './vote-refusal.ts';
+import type { VoteRefusal } from './vote-rejection.ts';
 
 /** Identifies one membership. Opaque, drawn anew for each join, never used again after a removal. */
 export type RaftId = string;

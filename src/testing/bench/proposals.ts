@@ -1,5 +1,5 @@
 /** The consensus module by itself: three members in memory, disk and network free, as etcd's `BenchmarkProposal3Nodes`. */
-import { TestingNetwork } from '../../engine/raft/testing-network.ts';
+import { TestingNetwork } from '../fixtures/raft/test-network.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';
 import { others } from './reference-figures.ts';
 

@@ -6,7 +6,7 @@
 import type { Cluster as World } from '../../engine/cluster.ts';
 import type { Machine } from '../../engine/machine.ts';
 import type { Cluster } from '../../engine/store/objects.ts';
-import type { Identity } from '../../engine/swarm-node-state.ts';
+import type { Identity } from '../../engine/swarm-node/swarm-node-state.ts';
 import type { ApiRequest } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommittedEntry, HistoryListener } from './committed-history.ts';

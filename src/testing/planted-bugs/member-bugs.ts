@@ -224,7 +224,7 @@ export const memberBugs: readonly PlantedBug[] = [
   // ---- certificates
   bug(
     'who gets another role with a certificate by the new root does not tell of that',
-    'src/engine/swarm-node.ts',
+    'src/engine/swarm-node/swarm-node.ts',
     "if (isNewIssuer) this.agent?.reregister({ code: 'certificate-changed' });",
     "else if (isNewIssuer) this.agent?.reregister({ code: 'certificate-changed' });",
     ['N8 root certificate'],

@@ -111,7 +111,7 @@ const slips: readonly Omit<PlantedBug, 'source'>[] = [
   },
   {
     name: 'tasks are given named resources that are not there',
-    file: 'src/engine/manager/scheduler/generic-resource.ts',
+    file: 'src/engine/manager/genericresource/generic-resource.ts',
     find: 'return ofKind.slice(0, count);',
     replace: 'return ofKind.slice(0, count).map((one) => ({ ...one, value: `${one.value}-` }));',
     invariants: ['S7 tasks fit their node'],
@@ -288,7 +288,7 @@ const slips: readonly Omit<PlantedBug, 'source'>[] = [
   },
   {
     name: 'who has left is in the swarm again after a restart',
-    file: 'src/engine/swarm-node.ts',
+    file: 'src/engine/swarm-node/swarm-node.ts',
     find: '    this.saveIdentity(null);\n',
     replace: '',
     invariants: ['N8 disks forget'],
@@ -297,7 +297,7 @@ const slips: readonly Omit<PlantedBug, 'source'>[] = [
   },
   {
     name: 'a demoted manager keeps its log',
-    file: 'src/engine/swarm-node.ts',
+    file: 'src/engine/swarm-node/swarm-node.ts',
     find: 'forgetRaft(this.hardware, this.machine);',
     replace: '',
     invariants: ['N8 disks forget'],

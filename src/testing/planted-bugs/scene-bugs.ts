@@ -162,7 +162,7 @@ const slips: readonly Omit<PlantedBug, 'source'>[] = [
   },
   {
     name: 'a new root is not written to the disk',
-    file: 'src/engine/swarm-node.ts',
+    file: 'src/engine/swarm-node/swarm-node.ts',
     find: 'this.saveIdentity({ ...identity, rootCa });',
     replace: 'this.state.identity = { ...identity, rootCa };',
     invariants: ['N8 disks remember'],
@@ -224,7 +224,7 @@ const slips: readonly Omit<PlantedBug, 'source'>[] = [
   },
   {
     name: 'a node that leaves keeps its tasks on its disk',
-    file: 'src/engine/swarm-node.ts',
+    file: 'src/engine/swarm-node/swarm-node.ts',
     find: '    forgetAgent(this.hardware, this.machine);\n',
     replace: '',
     invariants: ['N8 disks forget'],
@@ -233,7 +233,7 @@ const slips: readonly Omit<PlantedBug, 'source'>[] = [
   },
   {
     name: 'a renewed certificate is not written to the disk',
-    file: 'src/engine/swarm-node.ts',
+    file: 'src/engine/swarm-node/swarm-node.ts',
     find: 'this.saveIdentity({ ...identity, certificate });',
     replace: 'this.state.identity = { ...identity, certificate };',
     invariants: ['N8 disks remember'],
@@ -242,7 +242,7 @@ const slips: readonly Omit<PlantedBug, 'source'>[] = [
   },
   {
     name: 'a daemon that has restarted never renews its certificate',
-    file: 'src/engine/swarm-node.ts',
+    file: 'src/engine/swarm-node/swarm-node.ts',
     find: '    this.scheduleRenewal();\n    this.startManagerFromDisk();',
     replace: '    this.startManagerFromDisk();',
     invariants: ['N8 renewal'],
@@ -251,7 +251,7 @@ const slips: readonly Omit<PlantedBug, 'source'>[] = [
   },
   {
     name: 'a daemon starts with a certificate that has run out',
-    file: 'src/engine/swarm-node.ts',
+    file: 'src/engine/swarm-node/swarm-node.ts',
     find: 'if (identity.certificate.expiresAt <= this.hardware.wallClock(this.machine)) return this.expired(identity);',
     replace: '',
     invariants: ['N8 expired is expired'],
@@ -260,7 +260,7 @@ const slips: readonly Omit<PlantedBug, 'source'>[] = [
   },
   {
     name: 'a join where nobody is never ends',
-    file: 'src/engine/swarm-node.ts',
+    file: 'src/engine/swarm-node/swarm-node.ts',
     find: "this.schedule(JOIN_TIMEOUT, 'swarm.join-timeout', { token });",
     replace: '',
     invariants: ['A7 what cannot be is refused'],

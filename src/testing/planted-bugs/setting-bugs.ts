@@ -1,7 +1,7 @@
 /** Slips that show only where something is not at its default: locks, keys, heartbeats, histories, resources, volumes, templates. */
 import type { PlantedBug } from './planted-bug.ts';
 
-const NODE = 'src/engine/swarm-node.ts';
+const NODE = 'src/engine/swarm-node/swarm-node.ts';
 const CLUSTER = 'src/engine/manager/controlapi/cluster.ts';
 const DISPATCHER = 'src/engine/manager/dispatcher/dispatcher.ts';
 const REAPER = 'src/engine/manager/taskreaper/task-reaper.ts';
@@ -95,7 +95,7 @@ const slips: readonly Omit<PlantedBug, 'source' | 'profile'>[] = [
   },
   {
     name: 'counted resources are never used up',
-    file: 'src/engine/manager/scheduler/generic-resource.ts',
+    file: 'src/engine/manager/genericresource/generic-resource.ts',
     find: 'resource.value > value ? [{ kind, value: resource.value - value }] : []',
     replace: '[resource]',
     invariants: ['S7 tasks fit their node'],

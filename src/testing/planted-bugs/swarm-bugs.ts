@@ -170,12 +170,12 @@ const bugs: readonly PlantedBug[] = [
   {
     name: 'W24: an agent goes on taking assignments while its node leaves',
     source: 'SwarmKit 26d89fed5',
-    file: 'src/engine/swarm-node.ts',
+    file: 'src/engine/swarm-node/swarm-node.ts',
     find: '    this.forget();\n    this.host.removeTaskContainers();',
     replace: '    this.host.removeTaskContainers();',
     also: [
       {
-        file: 'src/engine/swarm-node.ts',
+        file: 'src/engine/swarm-node/swarm-node.ts',
         find: "      case 'swarm.left':",
         replace: "      case 'swarm.left':\n        this.forget();",
       },

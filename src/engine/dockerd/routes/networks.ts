@@ -10,7 +10,7 @@ import {
 } from '../../../lib/go-types/requests.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import { hexId } from '../../kernel/ids.ts';
-import { overlaps, parseSubnet, type Subnet } from '../../manager/allocator/address-book.ts';
+import { overlaps, parseSubnet, type Subnet } from '../../manager/allocator/ipam.ts';
 import { parseCidr } from '../../manager/controlapi/cidr.ts';
 import type { Filters } from '../../manager/controlapi/control-request.ts';
 import { hasLabels } from '../../manager/controlapi/list-filters.ts';

@@ -1,9 +1,15 @@
 import { describe, expect, test } from 'vitest';
+import { TestLeader } from '../../../testing/fixtures/manager/test-leader.ts';
+import {
+  testCluster,
+  testNetwork,
+  testNode,
+  testService,
+  testTask,
+} from '../../../testing/fixtures/manager/test-objects.ts';
 import { seconds } from '../../kernel/time.ts';
 import type { Task } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
-import { TestLeader } from '../testing-leader.ts';
-import { testCluster, testNetwork, testNode, testService, testTask } from '../testing-objects.ts';
 
 const leader = (): TestLeader => new TestLeader({ only: ['allocator'], agents: false }).run(seconds(1));
 const fresh = (id: string, l: TestLeader, service: string, changes: Partial<Task> = {}): Task => {

@@ -23,21 +23,13 @@ import type {
 } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
 import type { StoreEvent, StoreReader, Transaction } from '../../store/store.ts';
-import { same } from '../orchestrator/same.ts';
+import { same } from '../orchestrator/deep-equal.ts';
 import { CHANGES_PER_TURN } from '../orchestrator/service.ts';
 import { DEFAULT_ENDPOINT, isTerminal, taskRefs } from '../orchestrator/task.ts';
 import type { LeaderContext, Subsystem } from '../subsystem.ts';
-import {
-  AddressBook,
-  type Cursors,
-  formatAddress,
-  freeSubnet,
-  overlaps,
-  parseSubnet,
-  type Subnet,
-} from './address-book.ts';
 import { type Blocked, blocked, networkPending, subnetFull } from './blocked.ts';
-import { PortBook, type PortCursors, portsAllocated } from './port-book.ts';
+import { AddressBook, type Cursors, formatAddress, freeSubnet, overlaps, parseSubnet, type Subnet } from './ipam.ts';
+import { PortBook, type PortCursors, portsAllocated } from './port-allocator.ts';
 
 const RETRY_INTERVAL: Micros = seconds(5 * 60);
 const FIRST_VNI = 4096;

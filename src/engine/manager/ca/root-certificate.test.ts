@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { sha256 } from '../../../lib/sha256.ts';
 import { Random, seedStream } from '../../kernel/random.ts';
-import { normalizePem, readCertificates } from './certificate-text.ts';
 import { newJoinToken, newRootCertificate, tokenDigestHex } from './root-certificate.ts';
+import { normalizePem, readCertificates } from './x509.ts';
 
 const JUNE = 1_780_000_000_000;
 const dice = (): Random => new Random(seedStream(1, 'certificates'));

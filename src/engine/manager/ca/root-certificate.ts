@@ -8,7 +8,7 @@ import { sha256 } from '../../../lib/sha256.ts';
 import { letters } from '../../kernel/ids.ts';
 import type { Random } from '../../kernel/random.ts';
 import type { RootCertificate } from '../../store/objects.ts';
-import { publicKeyOf, type ReadCertificate, subjectOf, writeCertificate } from './certificate-text.ts';
+import { publicKeyOf, type ReadCertificate, subjectOf, writeCertificate } from './x509.ts';
 
 const ROOT_NAME = 'swarm-ca';
 const ROOT_DAYS = 20 * 365;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { testNode } from '../testing-objects.ts';
+import { testNode } from '../../../testing/fixtures/manager/test-objects.ts';
 import { nodeMatches, parseConstraints } from './constraint.ts';
 
 describe('parsing', () => {

@@ -6,10 +6,10 @@
  */
 import { WORLD_EPOCH_MS } from '../../kernel/time.ts';
 import type { Cluster, ClusterSpec, RootCertificate } from '../../store/objects.ts';
-import { holdsPrivateKey, normalizePem, readCertificates } from '../ca/certificate-text.ts';
 import { crossSigned, givenRootCertificate, newRootCertificate } from '../ca/root-certificate.ts';
+import { holdsPrivateKey, normalizePem, readCertificates } from '../ca/x509.ts';
 import type { LeaderContext } from '../subsystem.ts';
-import { invalid, type Refusal } from './refusal.ts';
+import { invalid, type Refusal } from './control-errors.ts';
 
 type Root = Pick<Cluster, 'rootRotation' | 'lastForcedRotation'>;
 type RootResult = { readonly ok: true; readonly value: Root } | Refusal;

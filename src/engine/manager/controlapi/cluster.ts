@@ -12,10 +12,10 @@ import { newJoinToken } from '../ca/root-certificate.ts';
 import { newUnlockKey } from '../ca/unlock-key.ts';
 import type { LeaderContext } from '../subsystem.ts';
 import { validateCaConfig } from './ca-rotation.ts';
+import { invalid, outOfSequence, type Refusal, refuseBare } from './control-errors.ts';
 import type { ControlInfo, ControlRequest, ControlResult } from './control-request.ts';
 import { DEFAULT_CLUSTER_SPEC } from './defaults.ts';
 import { countNodes } from './node.ts';
-import { invalid, outOfSequence, type Refusal, refuseBare } from './refusal.ts';
 import type { WriteContext } from './write-context.ts';
 
 type Update = Extract<ControlRequest, { op: 'cluster.update' }>;

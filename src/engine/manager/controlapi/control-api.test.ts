@@ -1,11 +1,11 @@
 /** The control API on a store, case by case: what is accepted, what is refused, in docker's words. */
 import { beforeEach, describe, expect, it } from 'vitest';
+import { serviceSpec, TestLeader, words } from '../../../testing/fixtures/manager/control-api-leader.ts';
 import { seconds } from '../../kernel/time.ts';
 import { type Cluster, type PortConfig, type ServiceSpec, TaskState } from '../../store/objects.ts';
 import type { NodeWithStatus, ServiceWithCounts, TasksWithNetworks } from './control-request.ts';
 import { DEFAULT_CLUSTER_SPEC, DEFAULT_UPDATE, emptyContainerSpec, NO_PLACEMENT, NO_RESOURCES } from './defaults.ts';
 import { familiarString, parseImageReference } from './image-reference.ts';
-import { serviceSpec, TestLeader, words } from './testing-leader.ts';
 
 let leader: TestLeader;
 beforeEach(() => {

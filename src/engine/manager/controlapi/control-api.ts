@@ -8,12 +8,12 @@
 import type { Transaction } from '../../store/store.ts';
 import type { LeaderContext, Subsystem } from '../subsystem.ts';
 import { clusterInfo, getCluster, updateCluster } from './cluster.ts';
+import { refuse } from './control-errors.ts';
 import type { ControlRequest, ControlResult } from './control-request.ts';
 import { checkSize } from './limits.ts';
 import { find } from './lookup.ts';
 import { createNetwork, listNetworks, removeNetwork } from './network.ts';
 import { getNode, listNodes, removeNode, updateNode } from './node.ts';
-import { refuse } from './refusal.ts';
 import { createFile, getFile, listFiles, removeFile, updateFile } from './secret.ts';
 import { createService, listServices, removeService, updateService, withCounts } from './service.ts';
 import { getTask, listTasks } from './task.ts';

@@ -4,8 +4,8 @@
  */
 import type { ServiceMode, ServiceSpec } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
+import { type Refusal, refuse } from './control-errors.ts';
 import type { ControlRequest } from './control-request.ts';
-import { type Refusal, refuse } from './refusal.ts';
 
 /** `MaxTransactionBytes` */
 const LARGEST_MESSAGE = 1.5 * 1024 * 1024;

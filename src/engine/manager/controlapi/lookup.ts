@@ -5,8 +5,8 @@
  */
 import type { StoreObjects } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
-import { type Refusal, refuseBare } from './refusal.ts';
-import { taskName } from './task-name.ts';
+import { taskName } from '../../store/task-name.ts';
+import { type Refusal, refuseBare } from './control-errors.ts';
 
 /** Kinds that commands refer to. */
 export type ReferredKind = Exclude<keyof StoreObjects, 'cluster'>;

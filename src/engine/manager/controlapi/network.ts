@@ -1,10 +1,10 @@
 /** Networks of the swarm: create, list, remove. `swarmkit: manager/controlapi/network.go` */
 import { type Network, type NetworkSpec, TaskState } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
+import { type Refusal, refuse } from './control-errors.ts';
 import type { ControlResult, Filters } from './control-request.ts';
 import { hasLabels, startsWith } from './list-filters.ts';
 import { find } from './lookup.ts';
-import { type Refusal, refuse } from './refusal.ts';
 import { validateNetworkSpec } from './validate-network.ts';
 import { needsIngress } from './validate-references.ts';
 import type { WriteContext } from './write-context.ts';

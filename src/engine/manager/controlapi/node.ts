@@ -7,10 +7,10 @@ import { extended } from '../../kernel/extended.ts';
 import { type Node, type NodeSpec, type Task, TaskState } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
 import type { LeaderContext } from '../subsystem.ts';
+import { outOfSequence, type Refusal, refuse } from './control-errors.ts';
 import type { ControlRequest, ControlResult, Filters, NodeWithStatus } from './control-request.ts';
 import { among, hasLabels, startsWith } from './list-filters.ts';
 import { find } from './lookup.ts';
-import { outOfSequence, type Refusal, refuse } from './refusal.ts';
 import type { WriteContext } from './write-context.ts';
 
 type Update = Extract<ControlRequest, { op: 'node.update' }>;

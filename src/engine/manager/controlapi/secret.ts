@@ -4,10 +4,10 @@
  */
 import type { Config, Secret, Service } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
+import { invalid, outOfSequence, type Refusal, refuse } from './control-errors.ts';
 import type { ControlRequest, ControlResult, Filters } from './control-request.ts';
 import { hasLabels, startsWith } from './list-filters.ts';
 import { find } from './lookup.ts';
-import { invalid, outOfSequence, type Refusal, refuse } from './refusal.ts';
 import { validateFileAnnotations } from './validate-annotations.ts';
 import type { WriteContext } from './write-context.ts';
 

@@ -7,12 +7,12 @@
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import { type Service, type ServiceSpec, type Task, TaskState } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
+import { outOfSequence, type Refusal, refuse } from './control-errors.ts';
 import type { ControlRequest, ControlResult, Filters, ServiceWithCounts } from './control-request.ts';
+import { same } from './deep-equal.ts';
 import { checkRoom } from './limits.ts';
 import { among, hasLabels, startsWith } from './list-filters.ts';
 import { find } from './lookup.ts';
-import { outOfSequence, type Refusal, refuse } from './refusal.ts';
-import { same } from './same.ts';
 import { checkFiles, checkIngress, checkNetworks, checkPorts } from './validate-references.ts';
 import { isJob, validateServiceSpec } from './validate-service.ts';
 import type { WriteContext } from './write-context.ts';

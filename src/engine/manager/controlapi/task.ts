@@ -1,12 +1,12 @@
 /** Tasks are only read through the control API. `swarmkit: manager/controlapi/task.go`, `moby: daemon/cluster/tasks.go` */
 import { type Network, type Task, taskStateName } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
+import { taskName } from '../../store/task-name.ts';
 import { isTaskDirty } from '../orchestrator/task.ts';
+import type { Refusal } from './control-errors.ts';
 import type { ControlResult, Filters, TasksWithNetworks } from './control-request.ts';
 import { among, hasLabels, startsWith } from './list-filters.ts';
 import { find } from './lookup.ts';
-import type { Refusal } from './refusal.ts';
-import { taskName } from './task-name.ts';
 
 export function listTasks(reader: StoreReader, filters: Filters): ControlResult<TasksWithNetworks> {
   const service = resolve(reader, 'service', filters);

@@ -1,6 +1,6 @@
 /** Rules for names. Source: `swarmkit: manager/controlapi/common.go`. */
 import type { Annotations } from '../../store/objects.ts';
-import { invalid, type Refusal } from './refusal.ts';
+import { invalid, type Refusal } from './control-errors.ts';
 
 const DNS_NAME = /^[a-zA-Z0-9](?:[-_]*[A-Za-z0-9]+)*$/;
 const FILE_NAME = /^[a-zA-Z0-9]+(?:[a-zA-Z0-9-_.]*[a-zA-Z0-9])?$/;

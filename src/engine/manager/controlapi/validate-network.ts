@@ -1,7 +1,7 @@
 /** What a network spec must fulfil. Source: `swarmkit: manager/controlapi/network.go` `validateNetworkSpec`. */
 import type { IpamConfig, NetworkSpec } from '../../store/objects.ts';
 import { type Cidr, contains, parseAddress, parseCidr } from './cidr.ts';
-import { invalid, type Refusal, refuse } from './refusal.ts';
+import { invalid, type Refusal, refuse } from './control-errors.ts';
 import { validateAnnotations } from './validate-annotations.ts';
 
 /** Drivers of networks that a whole swarm can share. */

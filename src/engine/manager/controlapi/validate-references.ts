@@ -4,7 +4,7 @@
  */
 import type { PortConfig, Service, ServiceSpec } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
-import { invalid, type Refusal, refuse } from './refusal.ts';
+import { invalid, type Refusal, refuse } from './control-errors.ts';
 
 /** Nobody attaches to the routing mesh's own network by name. */
 export function checkNetworks(reader: StoreReader, spec: ServiceSpec): Refusal | null {

@@ -19,8 +19,8 @@ import {
 } from '../../store/objects.ts';
 import { parseConstraints } from '../constraint/constraint.ts';
 import { expandContainerSpec } from '../template/expand.ts';
+import { invalid, type Refusal, refuse } from './control-errors.ts';
 import { parseImageReference } from './image-reference.ts';
-import { invalid, type Refusal, refuse } from './refusal.ts';
 import { validateAnnotations } from './validate-annotations.ts';
 
 const SHORTEST_PROBE = milliseconds(1);

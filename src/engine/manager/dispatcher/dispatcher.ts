@@ -22,7 +22,7 @@ import {
   type TaskStatus,
 } from '../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../store/store.ts';
-import type { ManagerContext, MessageReceiver, Silence } from '../manager.ts';
+import type { ManagerContext, MessageReceiver, Silence } from '../manager-context.ts';
 import type {
   Assignment,
   HeartbeatRequest,

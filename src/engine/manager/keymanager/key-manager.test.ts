@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { TestLeader } from '../../../testing/fixtures/manager/test-leader.ts';
 import { seconds } from '../../kernel/time.ts';
 import type { Cluster, NetworkKey } from '../../store/objects.ts';
-import { TestLeader } from '../testing-leader.ts';
 import { primaryOf } from './key-manager.ts';
 
 const HOUR = 3600;

@@ -8,7 +8,7 @@
 import type { Node, Task } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
 import type { StoreEvent } from '../../store/store.ts';
-import type { ManagerContext, MessageReceiver } from '../manager.ts';
+import type { ManagerContext, MessageReceiver } from '../manager-context.ts';
 import type {
   CancelLogsRequest,
   LogSubscription,

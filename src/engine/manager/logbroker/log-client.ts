@@ -7,7 +7,7 @@ import { OPEN_CONNECTION } from '../../hardware/channel.ts';
 import type { Envelope, Hardware } from '../../hardware/hardware.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { seconds } from '../../kernel/time.ts';
-import { NO_LEADER } from '../manager.ts';
+import { NO_LEADER } from '../controlapi/control-errors.ts';
 import {
   type LogMessage,
   type LogMessages,

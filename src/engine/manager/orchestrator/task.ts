@@ -10,7 +10,7 @@ import { TaskState, taskStateName } from '../../store/objects.ts';
 import type { Transaction } from '../../store/store.ts';
 import { acceptedConstraints, nodeMatches } from '../constraint/constraint.ts';
 import type { LeaderContext } from '../subsystem.ts';
-import { same } from './same.ts';
+import { same } from './deep-equal.ts';
 import { reasonFields } from './task-reason.ts';
 
 /** What a service without an endpoint spec has. */

@@ -7,7 +7,7 @@ import { type Network, type Task, TaskState } from '../../store/objects.ts';
 import type { StoreReader, Transaction } from '../../store/store.ts';
 import type { ControlError } from '../controlapi/control-request.ts';
 import { DEFAULT_RESTART, emptyContainerSpec, NO_PLACEMENT, NO_RESOURCES } from '../controlapi/defaults.ts';
-import type { ManagerContext, MessageReceiver } from '../manager.ts';
+import type { ManagerContext, MessageReceiver } from '../manager-context.ts';
 import type { AttachNetworkRequest, DetachNetworkRequest, ManagerMessageKind, ResourceReply } from '../messages.ts';
 import type { Subsystem } from '../subsystem.ts';
 

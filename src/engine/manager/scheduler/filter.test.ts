@@ -1,6 +1,4 @@
 import { expect, test } from 'vitest';
-import type { Mount, Task } from '../../store/objects.ts';
-import { TaskState } from '../../store/objects.ts';
 import {
   type NodeOptions,
   type ServiceOptions,
@@ -8,7 +6,9 @@ import {
   testNode,
   testService,
   testTask,
-} from '../testing-objects.ts';
+} from '../../../testing/fixtures/manager/test-objects.ts';
+import type { Mount, Task } from '../../store/objects.ts';
+import { TaskState } from '../../store/objects.ts';
 import type { FilterName } from './filter.ts';
 import { explainFilter } from './filter.ts';
 import { NodeInfo } from './node-info.ts';

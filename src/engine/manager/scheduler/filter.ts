@@ -4,7 +4,7 @@
  */
 import type { Mount, StoreObjects, Task } from '../../store/objects.ts';
 import { nodeMatches, parseConstraints } from '../constraint/constraint.ts';
-import { hasEnough } from './generic-resource.ts';
+import { hasEnough } from '../genericresource/generic-resource.ts';
 import { hostPorts, type NodeInfo } from './node-info.ts';
 
 export const FILTER_NAMES = [

@@ -4,7 +4,7 @@
  */
 import type { GenericResource, Node, PortConfig, Task } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
-import { claim, consume } from './generic-resource.ts';
+import { claim, consume } from '../genericresource/generic-resource.ts';
 
 /** What a node's counts hold of one task. */
 interface CountedTask {

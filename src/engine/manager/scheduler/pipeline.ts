@@ -7,7 +7,7 @@ import type { RejectedNode } from '../../../protocol/event-payloads.ts';
 import type { Task } from '../../store/objects.ts';
 import { type Check, explainFilter, FILTER_NAMES, FILTERS, type FilterName, type FilterSources } from './filter.ts';
 import { hostname, type NodeInfo } from './node-info.ts';
-import { rejectionOf, rejectionText } from './refusal.ts';
+import { rejectionOf, rejectionText } from './rejection.ts';
 
 export class Pipeline {
   private readonly filters: { readonly name: FilterName; readonly check: Check; failures: number }[] = [];

@@ -2,13 +2,14 @@
  * How long it takes to place tasks on nodes: scheduler, store transaction and its application together. The scale of
  * SwarmKit's own `BenchmarkScheduler*`. `oneByOne` makes each task a service of its own, so that no search serves two.
  */
+
+import { testNode, testService, testTask } from '../../../testing/fixtures/manager/test-objects.ts';
 import { swarmId } from '../../kernel/ids.ts';
 import { initialKernel, Kernel } from '../../kernel/kernel.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
 import { TaskState } from '../../store/objects.ts';
 import { initialStore, Store, Transaction } from '../../store/store.ts';
 import type { LeaderContext } from '../subsystem.ts';
-import { testNode, testService, testTask } from '../testing-objects.ts';
 import { Scheduler } from './scheduler.ts';
 
 declare const performance: { now(): number };

@@ -1,8 +1,13 @@
 import { describe, expect, test } from 'vitest';
+import { TestLeader } from '../../../testing/fixtures/manager/test-leader.ts';
+import {
+  type ServiceOptions,
+  testNode,
+  testService,
+  testTask,
+} from '../../../testing/fixtures/manager/test-objects.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
 import { TaskState } from '../../store/objects.ts';
-import { TestLeader } from '../testing-leader.ts';
-import { type ServiceOptions, testNode, testService, testTask } from '../testing-objects.ts';
 
 const leader = (seed = 1): TestLeader => new TestLeader({ seed, only: ['scheduler'], agents: false });
 

@@ -21,7 +21,7 @@ import { bestNode, buildTree, type DecisionTree, orderedNodes, spread } from './
 import type { FilterName } from './filter.ts';
 import { hostname, NodeInfo } from './node-info.ts';
 import { Pipeline } from './pipeline.ts';
-import { requirementsOf, requirementText } from './refusal.ts';
+import { requirementsOf, requirementText } from './rejection.ts';
 
 type Decision = EventPayloads['scheduler.decision'];
 

@@ -1,9 +1,15 @@
 import { describe, expect, test } from 'vitest';
+import { SETTLED, TestLeader } from '../../../testing/fixtures/manager/test-leader.ts';
+import {
+  type ServiceOptions,
+  testCluster,
+  testNode,
+  testService,
+  testTask,
+} from '../../../testing/fixtures/manager/test-objects.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
 import type { Task } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
-import { SETTLED, TestLeader } from '../testing-leader.ts';
-import { type ServiceOptions, testCluster, testNode, testService, testTask } from '../testing-objects.ts';
 
 function crashing(options: ServiceOptions, historyLimit = 5): TestLeader {
   const leader = new TestLeader();

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { encodeBase64, utf8Bytes } from '../../../lib/base64.ts';
+import { testService, testTask } from '../../../testing/fixtures/manager/test-objects.ts';
 import type { Config, ContainerSpec, Secret, Task } from '../../store/objects.ts';
 import { emptyContainerSpec } from '../controlapi/defaults.ts';
-import { testService, testTask } from '../testing-objects.ts';
 import { expandContainerSpec, expandPayload } from './expand.ts';
 
 const NODE = { hostname: 'node1', platform: { architecture: 'x86_64', os: 'linux' } };

@@ -16,7 +16,7 @@ import {
 import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
 import { parseTemplate } from '../../../lib/go-template/parser.ts';
 import type { NodeDescription, Task } from '../../store/objects.ts';
-import { taskName } from '../controlapi/task-name.ts';
+import { taskName } from '../../store/task-name.ts';
 
 /** The part of a node's description that templates see; null where nothing is known of the node. */
 export type NodeFacts = Pick<NodeDescription, 'hostname' | 'platform'> | null;

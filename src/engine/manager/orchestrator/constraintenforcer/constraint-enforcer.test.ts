@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { SETTLED, TestLeader } from '../../../../testing/fixtures/manager/test-leader.ts';
+import { type ServiceOptions, testNode, testService } from '../../../../testing/fixtures/manager/test-objects.ts';
 import { seconds } from '../../../kernel/time.ts';
 import type { Node, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
-import { SETTLED, TestLeader } from '../../testing-leader.ts';
-import { type ServiceOptions, testNode, testService } from '../../testing-objects.ts';
 
 function started(
   options: ServiceOptions,

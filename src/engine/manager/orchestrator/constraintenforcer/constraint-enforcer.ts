@@ -7,7 +7,7 @@ import type { Node, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
 import { acceptedConstraints, nodeMatches } from '../../constraint/constraint.ts';
-import { consume, hasResource } from '../../scheduler/generic-resource.ts';
+import { consume, hasResource } from '../../genericresource/generic-resource.ts';
 import type { LeaderContext, Subsystem } from '../../subsystem.ts';
 import { inOrderOfCreation, taskRefs } from '../task.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { SETTLED, TestLeader } from '../../../../testing/fixtures/manager/test-leader.ts';
+import { type ServiceOptions, testNode, testService } from '../../../../testing/fixtures/manager/test-objects.ts';
 import { seconds } from '../../../kernel/time.ts';
 import { TaskState } from '../../../store/objects.ts';
-import { SETTLED, TestLeader } from '../../testing-leader.ts';
-import { type ServiceOptions, testNode, testService } from '../../testing-objects.ts';
 
 function cluster(options: ServiceOptions = {}): TestLeader {
   const leader = new TestLeader().put(testNode('n1'), testNode('n2'), testNode('n3', { labels: { disk: 'ssd' } }));

@@ -10,8 +10,8 @@ import type { Node, Service, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
 import type { LeaderContext, Subsystem } from '../../subsystem.ts';
+import { same } from '../deep-equal.ts';
 import { initialRestarts, type RestartState, RestartSupervisor } from '../restart/restart.ts';
-import { same } from '../same.ts';
 import { CHANGES_PER_TURN, isGlobal, removeServiceTasks } from '../service.ts';
 import { bySlot, slotKey } from '../slot.ts';
 import {

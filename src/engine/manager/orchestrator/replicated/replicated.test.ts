@@ -1,9 +1,14 @@
 import { describe, expect, test } from 'vitest';
+import { SETTLED, TestLeader } from '../../../../testing/fixtures/manager/test-leader.ts';
+import {
+  type ServiceOptions,
+  testNode,
+  testService,
+  testTask,
+} from '../../../../testing/fixtures/manager/test-objects.ts';
 import { seconds } from '../../../kernel/time.ts';
 import type { Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
-import { SETTLED, TestLeader } from '../../testing-leader.ts';
-import { type ServiceOptions, testNode, testService, testTask } from '../../testing-objects.ts';
 import { slotsToKeepFirst } from './scale-down.ts';
 
 const NODES = ['n1', 'n2', 'n3'];

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { type Fate, SETTLED, TestLeader } from '../../../../testing/fixtures/manager/test-leader.ts';
+import { testNode, testService } from '../../../../testing/fixtures/manager/test-objects.ts';
 import { seconds } from '../../../kernel/time.ts';
 import type { RestartPolicy } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
-import { type Fate, SETTLED, TestLeader } from '../../testing-leader.ts';
-import { testNode, testService } from '../../testing-objects.ts';
 
 const CRASH: Fate = { exit: 'failed', after: seconds(1) };
 const FINISH: Fate = { exit: 'complete', after: seconds(1) };

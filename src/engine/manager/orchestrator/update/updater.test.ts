@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { Micros } from '../../../../protocol/events.ts';
+import { SETTLED, TestLeader } from '../../../../testing/fixtures/manager/test-leader.ts';
+import { type ServiceOptions, testNode, testService } from '../../../../testing/fixtures/manager/test-objects.ts';
 import { seconds } from '../../../kernel/time.ts';
 import type { Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
-import { SETTLED, TestLeader } from '../../testing-leader.ts';
-import { type ServiceOptions, testNode, testService } from '../../testing-objects.ts';
 
 const isNew = (task: Task): boolean => task.spec.container.image === 'nginx:2';
 const NEVER: Micros = seconds(1e6);

@@ -13,8 +13,8 @@ import type { Service, ServiceSpec, Task, UpdateConfig, UpdateState, UpdateStatu
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, StoreReader, Transaction } from '../../../store/store.ts';
 import type { LeaderContext } from '../../subsystem.ts';
+import { same } from '../deep-equal.ts';
 import type { RestartSupervisor } from '../restart/restart.ts';
-import { same } from '../same.ts';
 import { CHANGES_PER_TURN, DEFAULT_UPDATE, isPerNode } from '../service.ts';
 import { slotKey } from '../slot.ts';
 import { createTask, isTaskDirty, isTerminal, newTask, setDesiredState } from '../task.ts';

@@ -28,3 +28,10 @@ export function refuseBare(code: ControlCode, message: string): Refusal {
 export function outOfSequence(): Refusal {
   return refuse('Unknown', 'update out of sequence');
 }
+
+export const NO_LEADER: ControlError = {
+  code: 'Unknown',
+  message:
+    "The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.",
+  wrapped: true,
+};

@@ -2,11 +2,11 @@
  * A node's own certificate: what its disk has of it, and when it is renewed.
  * `swarmkit: ca/renewer.go TLSRenewer`, `ca/config.go calculateRandomExpiry`
  */
-import type { Micros } from '../protocol/events.ts';
-import type { Random } from './kernel/random.ts';
-import { seconds } from './kernel/time.ts';
-import type { CertificateReply } from './manager/messages.ts';
-import type { Issuer } from './store/objects.ts';
+import type { Micros } from '../../protocol/events.ts';
+import type { Random } from '../kernel/random.ts';
+import { seconds } from '../kernel/time.ts';
+import type { CertificateReply } from '../manager/messages.ts';
+import type { Issuer } from '../store/objects.ts';
 
 export interface OwnCertificate {
   readonly issuedAt: Micros;

@@ -6,23 +6,23 @@
  * there themselves. A node whose role changes waits half a second, renews its certificate, and starts or stops its manager.
  */
 
-import type { Micros } from '../protocol/events.ts';
-import type { TimingProfile } from '../protocol/start.ts';
-import { Agent, type AgentState, forgetAgent, initialAgent } from './agent/agent.ts';
-import type { Executor } from './agent/executor.ts';
-import { CERTIFICATES_EXPIRED, SWARM_LOCKED, WORKER_NODE } from './dockerd/errors.ts';
-import type { Outcome, SwarmInit, SwarmJoin } from './dockerd/host.ts';
-import { NEW_CONNECTION } from './hardware/channel.ts';
-import { diskFlush, diskSet } from './hardware/disk.ts';
-import type { Envelope, Hardware } from './hardware/hardware.ts';
-import { extended } from './kernel/extended.ts';
-import { swarmId } from './kernel/ids.ts';
-import type { Kernel } from './kernel/kernel.ts';
-import { milliseconds, seconds, WORLD_EPOCH_MS } from './kernel/time.ts';
-import { newRootCertificate } from './manager/ca/root-certificate.ts';
-import type { ControlResult } from './manager/controlapi/control-request.ts';
-import { DEFAULT_CLUSTER_SPEC } from './manager/controlapi/defaults.ts';
-import { initialManager, Manager, type ManagerState } from './manager/manager.ts';
+import type { Micros } from '../../protocol/events.ts';
+import type { TimingProfile } from '../../protocol/start.ts';
+import { Agent, type AgentState, forgetAgent, initialAgent } from '../agent/agent.ts';
+import type { Executor } from '../agent/executor.ts';
+import { CERTIFICATES_EXPIRED, SWARM_LOCKED, WORKER_NODE } from '../dockerd/errors.ts';
+import type { Outcome, SwarmInit, SwarmJoin } from '../dockerd/host.ts';
+import { NEW_CONNECTION } from '../hardware/channel.ts';
+import { diskFlush, diskSet } from '../hardware/disk.ts';
+import type { Envelope, Hardware } from '../hardware/hardware.ts';
+import { extended } from '../kernel/extended.ts';
+import { swarmId } from '../kernel/ids.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import { milliseconds, seconds, WORLD_EPOCH_MS } from '../kernel/time.ts';
+import { newRootCertificate } from '../manager/ca/root-certificate.ts';
+import type { ControlResult } from '../manager/controlapi/control-request.ts';
+import { DEFAULT_CLUSTER_SPEC } from '../manager/controlapi/defaults.ts';
+import { initialManager, Manager, type ManagerState } from '../manager/manager.ts';
 import {
   type CertificateReply,
   type CertificateRequest,
@@ -31,8 +31,8 @@ import {
   type RaftJoinReply,
   type RemoteManager,
   type ResourceReply,
-} from './manager/messages.ts';
-import { HEALTH, HEALTH_ANSWERS, hostOf, portOf } from './manager/raft-node.ts';
+} from '../manager/messages.ts';
+import { HEALTH, HEALTH_ANSWERS, hostOf, portOf } from '../manager/raft-node.ts';
 import {
   forgetRaft,
   foundingMember,
@@ -40,10 +40,10 @@ import {
   joiningMember,
   returningMember,
   rewriteAsOnlyMember,
-} from './manager/raft-node-state.ts';
+} from '../manager/raft-node-state.ts';
+import type { Node, NodeDescription, RootCertificate, TlsFacts } from '../store/objects.ts';
+import { initialStore, type StoreEvent, type StoreState } from '../store/store.ts';
 import { backoff, certificateOf, type OwnCertificate, renewalDelay } from './node-certificate.ts';
-import type { Node, NodeDescription, RootCertificate, TlsFacts } from './store/objects.ts';
-import { initialStore, type StoreEvent, type StoreState } from './store/store.ts';
 import { type Identity, initialSwarmNode, type SwarmNodeState } from './swarm-node-state.ts';
 
 export interface SwarmNodeHost {

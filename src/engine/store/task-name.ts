@@ -1,5 +1,5 @@
 /** The name of a task, which is also its container's: `SERVICE.SLOT.ID`. Source: `swarmkit: api/naming/naming.go`. */
-import type { Task } from '../../store/objects.ts';
+import type { Task } from './objects.ts';
 
 /** Full name of a task; node-bound tasks have the node's id for a slot. */
 export function taskName(task: Task): string {

@@ -1,7 +1,7 @@
 /** What a host's life in a swarm takes, seen from outside. */
 import { expect, test, vi } from 'vitest';
-import { Cluster } from './cluster.ts';
-import { seconds } from './kernel/time.ts';
+import { Cluster } from '../cluster.ts';
+import { seconds } from '../kernel/time.ts';
 
 function swarmOf(managers: number, workers: number): Cluster {
   const hosts = Array.from({ length: managers + workers }, (_, i) => ({

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { seconds } from '../kernel/time.ts';
-import { isStalled, mendWire, nextAttempt, type Stalls, stall } from './lasting-connections.ts';
+import { isStalled, mendWire, nextAttempt, type Stalls, stall } from './tcp-stalls.ts';
 
 describe('a connection over a wire that was broken', () => {
   // Measured: two hosts that say something every second; new leaders that had asked the old one, cut off, for a vote.
