@@ -70,7 +70,7 @@ export class Connections {
       return;
     }
     const { target, request, timeoutMs, hold, firstAddressOnly } = call;
-    const facts = {
+    const info = {
       target: `${target.host}:${target.port}`,
       protocol: target.protocol,
       method: request.method,
@@ -80,7 +80,7 @@ export class Connections {
       'input.connection',
       machine ?? undefined,
       machine === null ? [] : [`machine:${machine}`],
-      facts,
+      info,
       0,
     );
     const flow = this.fabric.open({
@@ -143,7 +143,7 @@ function flowOrigin(origin: CallOrigin): FlowOrigin {
 }
 
 /** What a host knows of its own network. */
-export function hostNetworkFacts(machine: Machine): HostNetworkFacts {
+export function hostNetworkInfo(machine: Machine): HostNetworkFacts {
   const { address } = machine.hardwareState;
   const router = address.replace(/\.\d+$/, '.1');
   const bridges = machine.state.dockerd.disk.networks

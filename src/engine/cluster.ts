@@ -16,19 +16,19 @@ import { type Checkpoint, stateOf, takeCheckpoint } from './checkpoint.ts';
 import {
   Connections,
   type ConnectionsState,
-  hostNetworkFacts,
+  hostNetworkInfo,
   hostProcess,
   initialConnections,
 } from './client-connections.ts';
 import { clientTargets } from './client-targets.ts';
 import { directoryOf, idLocator } from './directory.ts';
 import { applyFault } from './faults.ts';
-import { formWorld, type OnFormed } from './form-cluster.ts';
+import { formCluster, type OnFormed } from './form-cluster.ts';
 import { Hardware, type HardwareState, initialHardware } from './hardware/hardware.ts';
 import { hex32 } from './kernel/ids.ts';
 import { initialKernel, Kernel, type KernelState } from './kernel/kernel.ts';
 import { milliseconds } from './kernel/time.ts';
-import { findEvent, remembered } from './kernel/trace.ts';
+import { findEvent, retainedEvents } from './kernel/trace.ts';
 import { initialMachine, Machine, type MachineEvent, type MachineState } from './machine.ts';
 import { ATTACH_TIMER } from './network/attachments.ts';
 import { Fabric } from './network/flows/fabric.ts';
@@ -36,7 +36,7 @@ import { type FabricState, initialFabric } from './network/flows/flow-state.ts';
 import { GOSSIP_EVENTS, type GossipTimer } from './network/gossip/network-db.ts';
 import { registerContainerReplies } from './network/process-sockets.ts';
 import { peek } from './peek.ts';
-import { speakerOf } from './reference-manager.ts';
+import { referenceManager } from './reference-manager.ts';
 import { httpGet } from './runtime/programs/sockets.ts';
 import { initialRegistry } from './runtime/registry.ts';
 import { messageView, SnapshotBuilder } from './snapshot-builder.ts';
@@ -65,7 +65,7 @@ export interface AdvanceOptions {
 }
 
 /** 2026-01-01T00:00:00Z: the world's own epoch, so that a seed gives the same screens on any day. */
-export const WORLD_EPOCH_MS = 1_767_225_600_000;
+export const SIMULATION_EPOCH_MS = 1_767_225_600_000;
 
 /** A quiet swarm may go on without an event of note for ever: a step looks so far ahead. */
 const STEP_HORIZON: Micros = 10_000_000;
@@ -73,7 +73,7 @@ const STEP_HORIZON: Micros = 10_000_000;
 /** Events kept for `takeEvents` between two calls; older ones are only in the trace. */
 const FRESH_EVENTS = 20_000;
 
-const REJECTED_KEPT = 2000;
+const MAX_REJECTED_IDS = 2000;
 
 export class Cluster {
   readonly kernel: Kernel;
@@ -99,7 +99,7 @@ export class Cluster {
     });
     this.machines = state.machines.map((machine) => this.assemble(machine));
     this.builder = new SnapshotBuilder(this);
-    for (const event of remembered(state.kernel.trace)) this.builder.noteEvent(event);
+    for (const event of retainedEvents(state.kernel.trace)) this.builder.noteEvent(event);
     this.register();
     this.kernel.onEvent((event) => {
       this.fresh.push(event);
@@ -114,7 +114,7 @@ export class Cluster {
    */
   static create(start: Start, onFormed?: OnFormed): Cluster {
     const cluster = Cluster.blank(start);
-    formWorld(cluster, start, onFormed);
+    formCluster(cluster, start, onFormed);
     return cluster;
   }
 
@@ -127,7 +127,7 @@ export class Cluster {
       machines: [],
       fabric: initialFabric(),
       connections: initialConnections(),
-      epochMs: WORLD_EPOCH_MS,
+      epochMs: SIMULATION_EPOCH_MS,
       nextRequest: 1,
       rejected: [],
       start,
@@ -343,7 +343,7 @@ export class Cluster {
   /** What a host knows of its own network; looking changes nothing. */
   hostNetwork(host: string): HostNetworkFacts {
     const machine = this.byName.get(host);
-    return machine ? hostNetworkFacts(machine) : { interfaces: [], nameserver: '', listening: [] };
+    return machine ? hostNetworkInfo(machine) : { interfaces: [], nameserver: '', listening: [] };
   }
 
   /** Makes something go wrong, or right again. */
@@ -421,7 +421,7 @@ export class Cluster {
 
   /** Remembered events, oldest first. */
   events(): Iterable<TraceEvent> {
-    return remembered(this.state.kernel.trace);
+    return retainedEvents(this.state.kernel.trace);
   }
 
   /** The picture of now. Rows that did not change are the same objects as in the picture before. */
@@ -440,7 +440,7 @@ export class Cluster {
       container: (name, id) => at(name).runtime.state.containers.get(id),
       hostProcess: (name, port, protocol) => hostProcess(at(name), port, protocol),
       clientTargets: (current) => {
-        const store = speakerOf(this.machines)?.store;
+        const store = referenceManager(this.machines)?.store;
         return store ? clientTargets(store, current) : current;
       },
     });
@@ -465,7 +465,7 @@ export class Cluster {
       },
       preVote: world.start.preVote ?? false,
       reply: (id, response) => {
-        if (response.status >= 400 && world.rejected.push(id) > REJECTED_KEPT) world.rejected.shift();
+        if (response.status >= 400 && world.rejected.push(id) > MAX_REJECTED_IDS) world.rejected.shift();
         this.replies.push({ type: 'response', id, response });
       },
       chunk: (id, chunk) => this.replies.push({ type: 'chunk', id, chunk }),
@@ -499,7 +499,7 @@ export class Cluster {
       at(machine).swarm.manager?.controlTimeout(token),
     );
     kernel.on<{ machine: string; token: string }>('manager.control-poll', ({ machine, token }) =>
-      at(machine).swarm.manager?.place(token),
+      at(machine).swarm.manager?.forward(token),
     );
     kernel.on<string>('agent.connect', (name) => at(name).swarm.agent?.connect());
     kernel.on<string>('agent.report', (name) => at(name).swarm.agent?.report());

@@ -4,7 +4,7 @@ import { BASE36, HEX, letters } from './kernel/ids.ts';
 import type { KernelState } from './kernel/kernel.ts';
 import { drawn, streamAt } from './kernel/random.ts';
 import type { Machine } from './machine.ts';
-import { speakerOf } from './reference-manager.ts';
+import { referenceManager } from './reference-manager.ts';
 
 /** Uses the store of the swarm that `host` manages, or else the one that stands for the cluster. */
 export function directoryOf(machines: readonly Machine[], host: string): DirectoryEntry[] {
@@ -15,7 +15,7 @@ export function directoryOf(machines: readonly Machine[], host: string): Directo
   const swarmOf = (machine?: Machine): string | undefined =>
     [...(machine?.swarm.manager?.store.all('cluster') ?? [])][0]?.id;
   const swarm = swarmOf(machines.find(({ name }) => name === host));
-  const store = speakerOf(swarm ? machines.filter((machine) => swarmOf(machine) === swarm) : machines)?.store;
+  const store = referenceManager(swarm ? machines.filter((machine) => swarmOf(machine) === swarm) : machines)?.store;
   if (!store) return entries;
   for (const { id, meta, joinTokens } of store.all('cluster')) {
     entries.push({ kind: 'cluster', id, name: '', version: meta.version });

@@ -3,7 +3,7 @@
 import type { ObjectRef } from '../protocol/events.ts';
 import type { Fault, FaultResult } from '../protocol/faults.ts';
 import type { Cluster } from './cluster.ts';
-import { isClockTrue, jumpClock, mendClock, setClockRate } from './hardware/clock.ts';
+import { isClockTrue, jumpClock, resetClock, setClockRate } from './hardware/clock.ts';
 import { SYNC_TIME } from './hardware/disk.ts';
 import { PROGRAM_EVENTS } from './hardware/hardware.ts';
 import { milliseconds, seconds } from './kernel/time.ts';
@@ -34,7 +34,7 @@ export function applyFault(cluster: Cluster, fault: Fault): FaultResult {
 type FaultOfMachines = Exclude<Fault, { kind: 'machine-create' }>;
 
 /** A world cannot grow for ever: what is drawn and simulated of one machine is a lot. */
-const MOST_MACHINES = 200;
+const MAX_MACHINES = 200;
 
 function createMachine(cluster: Cluster, order: Extract<Fault, { kind: 'machine-create' }>): FaultResult {
   const { machine: name, address, cpus = 2, memoryBytes = 25_275_801_600, engine } = order;
@@ -50,8 +50,7 @@ function createMachine(cluster: Cluster, order: Extract<Fault, { kind: 'machine-
     return refused('invalid', `${name} was at ${former.hardwareState.address}, and can only be there again`);
   if (!former && cluster.hardware.machineAt(address))
     return refused('invalid', `there is a machine at ${address} already`);
-  if (cluster.machines.length >= MOST_MACHINES)
-    return refused('invalid', `there are ${MOST_MACHINES} machines already`);
+  if (cluster.machines.length >= MAX_MACHINES) return refused('invalid', `there are ${MAX_MACHINES} machines already`);
   const { kernel } = cluster;
   kernel.begin('input.fault', name, [`machine:${name}`], { ...order }, 0);
   if (former) {
@@ -183,7 +182,7 @@ function perform(cluster: Cluster, fault: FaultOfMachines, machine: Machine): vo
     case 'clock-jump':
       return jumpClock(machine.hardwareState.clock, seconds(fault.seconds));
     case 'clock-mend':
-      mendClock(machine.hardwareState.clock, cluster.now);
+      resetClock(machine.hardwareState.clock, cluster.now);
       return cluster.kernel.setRate(machine.name, 1, PROGRAM_EVENTS);
     case 'disk-slow':
       machine.hardwareState.disk.syncTime = milliseconds(fault.syncMs);
@@ -211,7 +210,7 @@ function perform(cluster: Cluster, fault: FaultOfMachines, machine: Machine): vo
     case 'partition':
       return cutOff(cluster, new Set(fault.machines));
     case 'links-mend':
-      return hardware.mendLinks(new Set(fault.machines));
+      return hardware.resetLinks(new Set(fault.machines));
     case 'link-clog':
     case 'link-unclog':
       return hardware.setLink(fault.from, fault.to, { clogged: fault.kind === 'link-clog' });

@@ -10,16 +10,16 @@ import { milliseconds, seconds } from './kernel/time.ts';
 import { TaskState } from './store/objects.ts';
 
 /** A start that has not come about after so much virtual time never will. */
-const PATIENCE = seconds(300);
+const FORMATION_TIMEOUT = seconds(300);
 const POLL = milliseconds(100);
 /** So long services of another swarm may take to come up. */
-const SETTLING = seconds(15);
+const SETTLING_TIME = seconds(15);
 /** Up to so many workers join one after the other, more of them in groups: else gossip would tell everybody of each of them alone. */
-const FEW = 50;
+const MAX_SERIAL_JOINS = 50;
 const MANY_AT_ONCE = 100;
 
 /** A request to a host's daemon. */
-interface Ask {
+interface DaemonRequest {
   readonly host: string;
   readonly method: 'GET' | 'POST';
   readonly path: string;
@@ -30,13 +30,13 @@ interface Ask {
 /** How much of a start has come about, from 0 to 1: machines that have joined count as much as tasks that run. */
 export type OnFormed = (share: number) => void;
 
-export function formWorld(cluster: Cluster, start: Start, onFormed: OnFormed = () => {}): void {
+export function formCluster(cluster: Cluster, start: Start, onFormed: OnFormed = () => {}): void {
   const [first, ...rest] = start.hosts;
   if (!first || start.managers === 0) return;
   must(cluster, first.name, 'POST', '/swarm/init', { ListenAddr: '0.0.0.0:2377', AdvertiseAddr: first.address });
   const swarm = must(cluster, first.name, 'GET', '/swarm') as { JoinTokens: { Manager: string; Worker: string } };
   const { Manager, Worker } = swarm.JoinTokens;
-  const joins = rest.slice(0, start.managers - 1 + start.workers).map((host, i): Ask => {
+  const joins = rest.slice(0, start.managers - 1 + start.workers).map((host, i): DaemonRequest => {
     const body = {
       ListenAddr: '0.0.0.0:2377',
       AdvertiseAddr: host.address,
@@ -45,7 +45,7 @@ export function formWorld(cluster: Cluster, start: Start, onFormed: OnFormed = (
     };
     return { host: host.name, method: 'POST', path: '/swarm/join', body };
   });
-  const together = start.workers > FEW ? MANY_AT_ONCE : 1;
+  const together = start.workers > MAX_SERIAL_JOINS ? MANY_AT_ONCE : 1;
   for (const join of joins.slice(0, start.managers - 1)) mustAll(cluster, [join]);
   for (let from = start.managers - 1; from < joins.length; from += together) {
     mustAll(cluster, joins.slice(from, from + together));
@@ -55,7 +55,7 @@ export function formWorld(cluster: Cluster, start: Start, onFormed: OnFormed = (
   for (const service of start.services) must(cluster, first.name, 'POST', '/services/create', serviceBody(service));
   if (start.requests) makeObjects(cluster, first.name, start.requests);
   // What was taken from elsewhere may wait for ever, as it does there.
-  if (start.requests) cluster.advance(cluster.now + SETTLING);
+  if (start.requests) cluster.advance(cluster.now + SETTLING_TIME);
   else
     waitFor(cluster, () => {
       const running = runningShare(cluster);
@@ -169,7 +169,7 @@ function must(
 }
 
 /** As `must`, several at once. */
-function mustAll(cluster: Cluster, asks: readonly Ask[]): unknown[] {
+function mustAll(cluster: Cluster, asks: readonly DaemonRequest[]): unknown[] {
   return askAll(cluster, asks).map(({ status, body }, i) => {
     const { host, method, path } = asks[i]!;
     if (status >= 400) throw new Error(`start: ${method} ${path} on ${host}: ${JSON.stringify(body)}`);
@@ -182,7 +182,7 @@ function ask(cluster: Cluster, host: string, method: 'GET' | 'POST', path: strin
   return askAll(cluster, [{ host, method, path, body }])[0]!;
 }
 
-function askAll(cluster: Cluster, asks: readonly Ask[]): ApiResponse[] {
+function askAll(cluster: Cluster, asks: readonly DaemonRequest[]): ApiResponse[] {
   const ids = asks.map(({ host, ...request }) => cluster.request(host, request));
   const answers = new Map<number, ApiResponse>();
   waitFor(cluster, () => {
@@ -193,9 +193,9 @@ function askAll(cluster: Cluster, asks: readonly Ask[]): ApiResponse[] {
 }
 
 function waitFor(cluster: Cluster, done: () => boolean): void {
-  const limit = cluster.now + PATIENCE;
+  const limit = cluster.now + FORMATION_TIMEOUT;
   while (!done()) {
-    if (cluster.now > limit) throw new Error(`start: not there after ${PATIENCE / 1e6} s`);
+    if (cluster.now > limit) throw new Error(`start: not there after ${FORMATION_TIMEOUT / 1e6} s`);
     cluster.advance(cluster.now + POLL, { stopOnReply: true });
   }
 }

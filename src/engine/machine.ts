@@ -7,7 +7,7 @@ import type { ApiChunk, ApiRequest, ApiResponse } from '../protocol/api.ts';
 import type { Micros } from '../protocol/events.ts';
 import type { TimingProfile } from '../protocol/start.ts';
 import { Dockerd } from './dockerd/dockerd.ts';
-import type { DockerdHost, LogBroker, Outcome, SwarmFacts } from './dockerd/host.ts';
+import type { DockerdHost, LogBroker, Outcome, SwarmStatus } from './dockerd/host.ts';
 import { type DockerdState, newDockerdDisk, startedDockerd } from './dockerd/state.ts';
 import { diskFlush } from './hardware/disk.ts';
 import { type Envelope, type Hardware, type MachineHardware, PROGRAM_EVENTS } from './hardware/hardware.ts';
@@ -22,7 +22,7 @@ import { Attachments, type AttachmentsState, initialAttachments } from './networ
 import type { Fabric } from './network/flows/fabric.ts';
 import { GOSSIP_PORT } from './network/gossip/messages.ts';
 import { peersOf, servicesOn } from './network/network-inspect.ts';
-import { type LocalNetworkFacts, NodeNetwork } from './network/node-network.ts';
+import { type LocalNetworkInfo, NodeNetwork } from './network/node-network.ts';
 import { initialNodeNetwork, type NodeNetworkState } from './network/node-state.ts';
 import { processNetwork } from './network/process-sockets.ts';
 import { type Container, isUp, type LogLine } from './runtime/container.ts';
@@ -128,14 +128,14 @@ export class Machine {
       network: processNetwork(kernel, fabric, this.network),
       interfaces: {
         attach: (container) => {
-          const trouble = this.network.attach(container);
+          const error = this.network.attach(container);
           container.attached = this.network.attachedOf(container.id);
-          return trouble;
+          return error;
         },
         rewire: (container) => {
-          const trouble = this.network.rewire(container);
+          const error = this.network.rewire(container);
           container.attached = this.network.attachedOf(container.id);
-          return trouble;
+          return error;
         },
         detach: (container) => {
           fabric.containerGone(name, container.id);
@@ -162,7 +162,7 @@ export class Machine {
       ask: (token, call) => this.swarm.agent?.resources.ask(token, call),
       forget: (token) => this.swarm.agent?.resources.forget(token),
       attached: (token, result) => this.dockerd.attached(token, result),
-      detached: (taskId, trouble) => this.executor.placeGivenBack(taskId, trouble),
+      detached: (taskId, error) => this.executor.placeGivenBack(taskId, error),
       networkName: (id) => this.network.state.present.get(id)?.name ?? id,
     });
     this.executor = new TaskExecutor(
@@ -425,7 +425,7 @@ export class Machine {
     return port === GOSSIP_PORT || (port === MANAGER_PORT && protocol === 'tcp' && this.swarm.manager !== null);
   }
 
-  private localNetworks(): readonly LocalNetworkFacts[] {
+  private localNetworks(): readonly LocalNetworkInfo[] {
     return this.state.dockerd.disk.networks;
   }
 
@@ -468,7 +468,7 @@ export class Machine {
       end: (id, error) => outlet.end(id, error),
       refused: ({ method, path }, status, message) =>
         kernel.emit('request.refused', state.name, [`machine:${state.name}`], { method, path, status, message }),
-      swarm: this.swarmFacts(),
+      swarm: this.swarmStatus(),
       control: (token: string, request: ControlRequest) => {
         const { manager } = this.swarm;
         if (manager) manager.control(token, request);
@@ -488,7 +488,7 @@ export class Machine {
     return new Dockerd(host, state.dockerd);
   }
 
-  private swarmFacts(): SwarmFacts {
+  private swarmStatus(): SwarmStatus {
     const { swarm, network } = this;
     return {
       get localState() {

@@ -3,7 +3,7 @@ import type { Machine } from './machine.ts';
 import type { Manager } from './manager/manager.ts';
 
 /** Returns the leader, else the most advanced manager that answers; null if there is none. */
-export function speakerOf(machines: readonly Machine[]): Manager | null {
+export function referenceManager(machines: readonly Machine[]): Manager | null {
   let best: Manager | null = null;
   for (const { swarm, answers } of machines) {
     const { manager } = swarm;

@@ -38,7 +38,7 @@ import { RAFT_TIMING, type RaftNode } from './manager/raft-node.ts';
 import type { Fabric } from './network/flows/fabric.ts';
 import { NetworkViewBuilder } from './network/view-builder.ts';
 import type { Entry } from './raft/types.ts';
-import { speakerOf } from './reference-manager.ts';
+import { referenceManager } from './reference-manager.ts';
 import type { Container, Volume } from './runtime/container.ts';
 import { ANONYMOUS_VOLUME } from './runtime/volumes.ts';
 import {
@@ -56,7 +56,7 @@ import type { Store } from './store/store.ts';
 const ENTRIES_SHOWN = 12;
 
 /** The world as the builder sees it. */
-interface World {
+interface SnapshotSource {
   readonly epochMs: number;
   readonly kernel: Kernel;
   readonly hardware: Hardware;
@@ -75,7 +75,7 @@ interface StoreRows {
 const NO_NETWORKS: readonly SwarmNetworkView[] = [];
 
 export class SnapshotBuilder {
-  private readonly world: World;
+  private readonly source: SnapshotSource;
   private readonly machines = new Rows<MachineView>();
   /** Without those that were taken away. */
   private machinesThere: readonly Machine[] = [];
@@ -95,8 +95,8 @@ export class SnapshotBuilder {
   private quorum: QuorumView | null = null;
   private links: readonly LinkView[] = [];
 
-  constructor(world: World) {
-    this.world = world;
+  constructor(source: SnapshotSource) {
+    this.source = source;
   }
 
   /** Remembers which event last concerned which task. */
@@ -108,14 +108,14 @@ export class SnapshotBuilder {
   private readonly network = new NetworkViewBuilder();
 
   build(): Snapshot {
-    const { kernel, machines } = this.world;
+    const { kernel, machines } = this.source;
     this.machinesThere = machines.some(isGone) ? machines.filter((machine) => !isGone(machine)) : machines;
-    const manager = speakerOf(this.machinesThere);
+    const manager = referenceManager(this.machinesThere);
     const store = manager?.store ?? null;
     this.quorum = keep(this.quorum, manager ? this.quorumView(manager) : null);
     return {
       now: kernel.now,
-      epochMs: this.world.epochMs,
+      epochMs: this.source.epochMs,
       seed: kernel.state.seed,
       eventCount: kernel.state.trace.lastId,
       machines: this.machinesThere.map((machine) => this.machines.keep(machine.name, this.machineView(machine))),
@@ -129,7 +129,7 @@ export class SnapshotBuilder {
       links: this.linkViews(),
       network: this.network.build(
         this.machinesThere.map(({ network }) => network),
-        this.world.fabric,
+        this.source.fabric,
       ),
       error: null,
     };
@@ -137,7 +137,7 @@ export class SnapshotBuilder {
 
   private linkViews(): readonly LinkView[] {
     const views: LinkView[] = [];
-    for (const { from, to, link } of this.world.hardware.changedLinks()) {
+    for (const { from, to, link } of this.source.hardware.changedLinks()) {
       const { cut, clogged, delay, jitter, loss } = link;
       views.push({ from, to, cut, clogged, delayMs: delay / 1000, jitterMs: jitter / 1000, loss });
     }
@@ -169,7 +169,7 @@ export class SnapshotBuilder {
       daemon: machine.state.daemon,
       cable: hardware.cable,
       closedPorts: hardware.closedPorts.map(({ port, protocol }) => ({ port, protocol })),
-      ...this.troubles(machine),
+      ...this.activeFaults(machine),
       cpus: hardware.cpus,
       memoryBytes: hardware.memoryBytes,
       swarm: swarm.state.localState,
@@ -185,10 +185,10 @@ export class SnapshotBuilder {
   }
 
   /** Troubles of a machine that has some. */
-  private troubles({ name, hardwareState: { disk, clock } }: Machine): Pick<MachineView, 'troubles'> {
-    const ahead = clock.rate === 1 ? wallTime(clock, this.world.kernel.now) - this.world.kernel.now : 0;
+  private activeFaults({ name, hardwareState: { disk, clock } }: Machine): Pick<MachineView, 'troubles'> {
+    const ahead = clock.rate === 1 ? wallTime(clock, this.source.kernel.now) - this.source.kernel.now : 0;
     const troubles: NonNullable<MachineView['troubles']> = {
-      ...(this.world.kernel.isFrozen(name) && { paused: true }),
+      ...(this.source.kernel.isFrozen(name) && { paused: true }),
       ...(disk.full && { diskFull: true }),
       ...(disk.syncTime > SYNC_TIME && { diskSync: disk.syncTime / 1000 }),
       ...(clock.rate !== 1 && { clockRate: clock.rate }),
@@ -297,7 +297,7 @@ export class SnapshotBuilder {
         message: node.status.message,
         address: node.status.address,
         labels: node.spec.annotations.labels,
-        ...engineFacts(node),
+        ...engineInfo(node),
         certificate: certificateView(node),
         ...(silence && { silence }),
         ...(node.spec.desiredRole !== node.role && { becomes: node.spec.desiredRole }),
@@ -404,7 +404,7 @@ export class SnapshotBuilder {
 
   private messageViews(): MessageView[] {
     const views: MessageView[] = [];
-    for (const envelope of this.world.hardware.state.inFlight.values())
+    for (const envelope of this.source.hardware.state.inFlight.values())
       if (envelope.from !== envelope.to && !envelope.quiet) views.push(messageView(envelope));
     return views;
   }
@@ -426,7 +426,7 @@ export class SnapshotBuilder {
       needed: Math.floor(members.length / 2) + 1,
       leader,
       term: raftNode.raft.state.term,
-      leaderlessSince: leader === null ? (this.quorum?.leaderlessSince ?? this.world.kernel.now) : null,
+      leaderlessSince: leader === null ? (this.quorum?.leaderlessSince ?? this.source.kernel.now) : null,
     };
   }
 
@@ -438,7 +438,7 @@ export class SnapshotBuilder {
 
   /** A link of which one direction is cut is of no use to Raft: questions and answers both need it. */
   private hasWayBetween(a: string, b: string): boolean {
-    const { hardware } = this.world;
+    const { hardware } = this.source;
     return !hardware.link(a, b).cut && !hardware.link(b, a).cut;
   }
 
@@ -456,7 +456,7 @@ function fitsNowhere({ status, desiredState }: Task): boolean {
   return status.state === TaskState.pending && status.err !== '' && desiredState <= TaskState.complete;
 }
 
-function engineFacts({ description }: Node): Pick<NodeView, 'engineLabels' | 'genericResources'> {
+function engineInfo({ description }: Node): Pick<NodeView, 'engineLabels' | 'genericResources'> {
   const { engineLabels = {}, resources } = description ?? {};
   return {
     ...(!isEmpty(engineLabels) && { engineLabels }),

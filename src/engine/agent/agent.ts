@@ -281,7 +281,7 @@ export class Agent {
       kind === 'dispatcher.session' &&
       via === undefined &&
       session?.with === to &&
-      !this.hardware.isThere(this.machine, to)
+      !this.hardware.answersArp(this.machine, to)
     ) {
       const silentFor = this.kernel.now - (this.state.silent[to] ??= this.kernel.now);
       const wait = Math.max(untilNoRoute(this.kernel.now - session.dialled), ARP_KNOWN_TIME - silentFor);
@@ -431,8 +431,8 @@ export class Agent {
     for (const change of assignments.changes) this.take(change, seen);
     if (complete) {
       for (const id of this.state.tasks.keys()) if (!seen.has(id)) this.dropTask(id);
-      for (const id in this.state.secrets) if (!seen.has(id)) this.withdraw('secret', id);
-      for (const id in this.state.configs) if (!seen.has(id)) this.withdraw('config', id);
+      for (const id in this.state.secrets) if (!seen.has(id)) this.removeDependency('secret', id);
+      for (const id in this.state.configs) if (!seen.has(id)) this.removeDependency('config', id);
     }
     this.save();
   }
@@ -440,29 +440,29 @@ export class Agent {
   private take(change: Assignment, seen: Set<string>): void {
     if (change.action === 'remove') {
       if ('taskId' in change) this.dropTask(change.taskId);
-      else if ('secretId' in change) this.withdraw('secret', change.secretId);
-      else this.withdraw('config', change.configId);
+      else if ('secretId' in change) this.removeDependency('secret', change.secretId);
+      else this.removeDependency('config', change.configId);
     } else if ('task' in change) {
       seen.add(change.task.id);
       this.kernel.because(change.cause, () => this.takeTask(change.task));
     } else if ('secret' in change) {
       seen.add(change.secret.id);
-      this.keep(change.secret);
+      this.addDependency(change.secret);
     } else {
       seen.add(change.config.id);
-      this.keep(change.config);
+      this.addDependency(change.config);
     }
   }
 
   /** A secret or config has come, for a task that needs it. */
-  private keep(file: Secret | Config): void {
+  private addDependency(file: Secret | Config): void {
     const files: Record<string, Secret | Config> = this.filesOf(file.kind);
     if (!files[file.id]) this.traceFile(file, 'delivered');
     files[file.id] = file;
   }
 
   /** No task here needs it any more. */
-  private withdraw(kind: 'secret' | 'config', id: string): void {
+  private removeDependency(kind: 'secret' | 'config', id: string): void {
     const files = this.filesOf(kind);
     const file = files[id];
     delete files[id];

@@ -67,19 +67,19 @@ describe('who may manage the swarm', () => {
     ],
     [
       'on a manager that starts',
-      () => Object.assign(host.facts, { controlAvailable: false }),
+      () => Object.assign(host.swarmStatus, { controlAvailable: false }),
       `503 ${NOT} Manager is being prepared or has trouble connecting to the cluster.`,
     ],
     [
       'on a locked manager',
-      () => Object.assign(host.facts, { controlAvailable: false, localState: 'locked' }),
+      () => Object.assign(host.swarmStatus, { controlAvailable: false, localState: 'locked' }),
       '503 Swarm is encrypted and needs to be unlocked before it can be used. Please use "docker swarm unlock" to unlock it.',
     ],
   ])('%s nobody', (_, make, expected) => {
     make();
     expect(host.refusal('GET', '/nodes')).toBe(expected);
     expect(host.refusal('POST', '/services/create', serviceBody())).toBe(expected);
-    const isWorker = host.facts.localState === 'active' && !host.facts.isManager;
+    const isWorker = host.swarmStatus.localState === 'active' && !host.swarmStatus.isManager;
     expect(host.refusal('POST', '/networks/create', { Name: 'o', Driver: 'overlay' })).toBe(
       isWorker
         ? '403 Cannot create a multi-host network from a worker node. Please create the network from a manager node.'
@@ -519,7 +519,7 @@ describe('/swarm', () => {
 
   it('is unlocked only when it is locked', () => {
     expect(host.refusal('POST', '/swarm/unlock', { UnlockKey: 'x' })).toBe('409 swarm is not locked');
-    Object.assign(host.facts, { localState: 'locked', controlAvailable: false });
+    Object.assign(host.swarmStatus, { localState: 'locked', controlAvailable: false });
     expect(host.refusal('POST', '/swarm/unlock', { UnlockKey: 'x' })).toBe('400 invalid key string');
   });
 });
@@ -584,9 +584,9 @@ describe('/networks', () => {
     host.worker();
     host.dockerd.swarmJoined();
     host.pass(seconds(1));
-    host.facts.networks = [host.leader.store.get('network', 'ing')!];
+    host.swarmStatus.networks = [host.leader.store.get('network', 'ing')!];
     expect(names()).toEqual(['bridge local', 'docker_gwbridge local', 'host local', 'ingress swarm', 'none local']);
-    host.facts.controlAvailable = true;
+    host.swarmStatus.controlAvailable = true;
     expect(names()).toContain('faraway swarm');
     expect(names().filter((name) => name === 'ingress swarm')).toHaveLength(1);
     expect(host.get<api.Network>('/networks/bridge').Id).toMatch(/^[0-9a-f]{64}$/);

@@ -55,7 +55,7 @@ const GATEWAY_TIME = seconds(1);
 /** From the end of a network's last container to that of the network on this host. */
 const NETWORK_END_TIME = milliseconds(150);
 
-type OverlayFacts = Pick<HostOverlay, 'id' | 'name' | 'ingress'>;
+type OverlayInfo = Pick<HostOverlay, 'id' | 'name' | 'ingress'>;
 
 export class Dockerd implements Daemon {
   readonly host: DockerdHost;
@@ -232,7 +232,7 @@ export class Dockerd implements Daemon {
   }
 
   /** One of the swarm's networks is on this host now, or no more. That of the routing mesh comes with its sandbox (`makeGateway`). */
-  overlayEvent(action: 'create' | 'destroy', { id, name, ingress }: OverlayFacts): void {
+  overlayEvent(action: 'create' | 'destroy', { id, name, ingress }: OverlayInfo): void {
     if (ingress) return;
     const event: NewEvent = { type: 'network', action, id, attributes: { name, type: 'overlay' } };
     // Taken away after its last container is said to have stopped.

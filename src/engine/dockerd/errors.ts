@@ -3,7 +3,7 @@
  */
 import type { ControlCode, ControlError } from '../manager/controlapi/control-request.ts';
 import type { RuntimeError } from '../runtime/runtime-host.ts';
-import type { SwarmFacts } from './host.ts';
+import type { SwarmStatus } from './host.ts';
 
 /** A refusal on its way to the client. */
 export interface Failure {
@@ -55,12 +55,12 @@ const NOT_MANAGER = 'This node is not a swarm manager. ';
 export const WORKER_NODE = `${NOT_MANAGER}Worker nodes can't be used to view or modify cluster state. Please run this command on a manager node or promote the current node to a manager.`;
 
 /** Why the swarm cannot be managed from here, or null if it can. */
-export function noManager(swarm: SwarmFacts): Failure | null {
+export function noManager(swarm: SwarmStatus): Failure | null {
   if (swarm.controlAvailable) return null;
   return { status: 503, message: noManagerMessage(swarm) };
 }
 
-function noManagerMessage({ localState, isManager, error }: SwarmFacts): string {
+function noManagerMessage({ localState, isManager, error }: SwarmStatus): string {
   if (localState === 'locked') return SWARM_LOCKED;
   if (localState === 'error' && error === CERTIFICATES_EXPIRED) return CERTIFICATES_EXPIRED;
   if (localState === 'inactive')

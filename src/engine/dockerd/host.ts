@@ -10,7 +10,7 @@ import type { Random } from '../kernel/random.ts';
 import type { ControlRequest } from '../manager/controlapi/control-request.ts';
 import type { LogOptions, LogSelector } from '../manager/messages.ts';
 import type { Attachments } from '../network/attachments.ts';
-import type { NetworkPeer, NetworkServiceFacts } from '../network/network-inspect.ts';
+import type { NetworkPeer, NetworkServiceInfo } from '../network/network-inspect.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import type { Availability, ClusterSpec, Network } from '../store/objects.ts';
 
@@ -34,7 +34,7 @@ export interface DockerdHost {
   /** Notes that a change was refused, with the status and the message that the client gets. */
   refused(request: Pick<ApiRequest, 'method' | 'path'>, status: number, message: string): void;
 
-  readonly swarm: SwarmFacts;
+  readonly swarm: SwarmStatus;
   /**
    * Asks the swarm's control API. Answered through `controlDone`: here if this manager leads, else by the leader, with
    * `context deadline exceeded` after 20 s at the latest.
@@ -58,7 +58,7 @@ export interface DockerdHost {
 }
 
 /** What the daemon knows of its own place in a swarm without asking anybody. */
-export interface SwarmFacts {
+export interface SwarmStatus {
   readonly localState: LocalNodeState;
   /** Empty outside a swarm. */
   readonly nodeId: string;
@@ -80,7 +80,7 @@ export interface SwarmFacts {
   /** Sandboxes on docker_gwbridge with their addresses: `ingress-sbox`, and containers. */
   gateways?(): readonly { readonly container: string; readonly address: string }[];
   /** Services on a network, as this node has heard. */
-  services?(networkId: string): readonly NetworkServiceFacts[];
+  services?(networkId: string): readonly NetworkServiceInfo[];
 }
 
 /** What `swarm init` asks for: addresses are resolved, the spec is complete. */

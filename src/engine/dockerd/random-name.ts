@@ -11,6 +11,6 @@ const PEOPLE =
   );
 
 /** Such as `brave_turing`. */
-export function randomName(dice: Random): string {
-  return `${ADJECTIVES[dice.int(ADJECTIVES.length)]}_${PEOPLE[dice.int(PEOPLE.length)]}`;
+export function randomName(rng: Random): string {
+  return `${ADJECTIVES[rng.int(ADJECTIVES.length)]}_${PEOPLE[rng.int(PEOPLE.length)]}`;
 }

@@ -135,23 +135,23 @@ export function startedDockerd(disk: DockerdDisk, nextToken = 1): DockerdState {
 }
 
 /** The disk of a daemon that has just been installed: its id, and the three networks every host has. */
-export function newDockerdDisk(dice: Random, now: Micros): DockerdDisk {
-  const hex = hexId(dice, 32);
+export function newDockerdDisk(rng: Random, now: Micros): DockerdDisk {
+  const hex = hexId(rng, 32);
   const id = [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-');
   const predefined = { createdAt: now, internal: false, attachable: false, labels: {}, predefined: true };
   return {
     id,
     networks: [
       extended(predefined, {
-        id: hexId(dice),
+        id: hexId(rng),
         name: 'bridge',
         driver: 'bridge',
         subnet: '172.17.0.0/16',
         gateway: '172.17.0.1',
         options: BRIDGE_OPTIONS,
       }),
-      extended(predefined, { id: hexId(dice), name: 'host', driver: 'host', subnet: '', gateway: '', options: {} }),
-      extended(predefined, { id: hexId(dice), name: 'none', driver: 'null', subnet: '', gateway: '', options: {} }),
+      extended(predefined, { id: hexId(rng), name: 'host', driver: 'host', subnet: '', gateway: '', options: {} }),
+      extended(predefined, { id: hexId(rng), name: 'none', driver: 'null', subnet: '', gateway: '', options: {} }),
     ],
   };
 }
@@ -166,9 +166,9 @@ const BRIDGE_OPTIONS: Readonly<Record<string, string>> = {
 };
 
 /** The bridge that connects containers on overlays to the outside; made when the host joins a swarm. */
-export function gatewayBridge(dice: Random, now: Micros): LocalNetwork {
+export function gatewayBridge(rng: Random, now: Micros): LocalNetwork {
   return {
-    id: hexId(dice),
+    id: hexId(rng),
     name: 'docker_gwbridge',
     driver: 'bridge',
     createdAt: now,

@@ -5,25 +5,25 @@ export interface Channel {
   /** Too frequent to be of note: the page does not draw them, and their loss leaves no trace event. */
   readonly quiet: boolean;
   /** Stream of dice for delay and loss, so that this traffic leaves the dice of other messages as they were. */
-  readonly dice: string;
+  readonly randomStream: string;
   /** Each is a call of its own, which others may overtake. */
   readonly unordered: boolean;
   /** Each opens a connection: without a way back there is no handshake, and it is never sent. */
   readonly dials: boolean;
   /** A connection of the sender's that outlives a broken wire: what is sent waits with it for its next attempt afterwards. */
-  readonly lasting: boolean;
+  readonly persistent: boolean;
 }
 
 /** A TCP connection that is open, but for what is said. */
 export function channel({
   protocol = 'tcp',
   quiet = false,
-  dice = 'network',
+  randomStream = 'network',
   unordered = false,
   dials = false,
-  lasting = false,
+  persistent = false,
 }: Partial<Channel>): Channel {
-  return { protocol, quiet, dice, unordered, dials, lasting };
+  return { protocol, quiet, randomStream, unordered, dials, persistent };
 }
 
 export const OPEN_CONNECTION = channel({});

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isClockTrue, jumpClock, mendClock, monotonicTime, setClockRate, trueClock, wallTime } from './clock.ts';
+import { isClockTrue, jumpClock, monotonicTime, resetClock, setClockRate, trueClock, wallTime } from './clock.ts';
 
 describe("a machine's clock", () => {
   it('shows true time', () => {
@@ -23,7 +23,7 @@ describe("a machine's clock", () => {
     const clock = trueClock();
     setClockRate(clock, 2, 0);
     jumpClock(clock, 50);
-    mendClock(clock, 1000);
+    resetClock(clock, 1000);
     expect([monotonicTime(clock, 1000), wallTime(clock, 1000)]).toEqual([2000, 1000]);
     expect([monotonicTime(clock, 1500), wallTime(clock, 1500), isClockTrue(clock)]).toEqual([2500, 1500, true]);
   });

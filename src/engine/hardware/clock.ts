@@ -39,7 +39,7 @@ export function jumpClock(clock: ClockState, by: Micros): void {
 }
 
 /** A time server sets it right: true rate, true wall time; monotonic time goes on from where it is. */
-export function mendClock(clock: ClockState, now: Micros): void {
+export function resetClock(clock: ClockState, now: Micros): void {
   setClockRate(clock, 1, now);
   clock.offset = now - clock.base;
 }

@@ -22,7 +22,7 @@ import type { Channel } from './channel.ts';
 import { type ClockState, monotonicTime, trueClock, wallTime } from './clock.ts';
 import { type DiskState, diskFlush, diskLosePower, diskSynced, diskWipe, emptyDisk } from './disk.ts';
 import { linkFailureText } from './link-failure.ts';
-import { endConnections, isStalled, mendWire, type Stalls, stall } from './tcp-stalls.ts';
+import { endConnections, isStalled, restoreLink, type Stalls, stall } from './tcp-stalls.ts';
 
 /** What a machine is made of and the state it is in. */
 export interface MachineHardware {
@@ -118,7 +118,7 @@ export const DEFAULT_LINK: LinkQuality = {
   clogged: false,
 };
 
-function isUsual(link: LinkQuality): boolean {
+function isDefaultLink(link: LinkQuality): boolean {
   for (const key of Object.keys(DEFAULT_LINK) as (keyof LinkQuality)[])
     if (link[key] !== DEFAULT_LINK[key]) return false;
   return true;
@@ -129,7 +129,7 @@ const RETRANSMIT: Micros = milliseconds(200);
 /** A TCP message lost this often in a row is given up. */
 const MAX_RETRANSMITS = 5;
 /** What overtakes is ahead by up to so many of the link's own delays, and at most this much more. */
-const OVERTAKING = { delays: 4, extra: milliseconds(20) };
+const REORDERING = { delays: 4, extra: milliseconds(20) };
 /** A clogged link holds so many messages of one direction; the buffers in between are full then. */
 const CLOG_CAPACITY = 4096;
 /** What a clogged link has held leaves it one after the other. */
@@ -137,9 +137,9 @@ const CLOG_SPACING: Micros = 5;
 /** Kinds of events that are not the daemon's doing: the programs in containers have their own timers. */
 export const PROGRAM_EVENTS: readonly string[] = ['runtime.timer'];
 /** How long a dropped message stays in the list, so that its end can be drawn. */
-const GHOST_TIME: Micros = seconds(1);
+const DROPPED_DISPLAY_TIME: Micros = seconds(1);
 /** Arrived messages kept for the next picture. */
-const PASSED_KEPT = 100;
+const MAX_PASSED_MESSAGES = 100;
 
 export function initialHardware(): HardwareState {
   return { machines: {}, links: new Map(), inFlight: new Map(), nextMessage: 1, lastArrival: new Map(), stalls: {} };
@@ -176,12 +176,12 @@ export class Hardware {
       diskSynced(this.machine(data.machine).disk, data.count);
       // A process that is held still hears of it when it goes on.
       if (kernel.isFrozen(data.machine)) kernel.schedule(0, 'disk.told', data.machine, data);
-      else this.tellSynced(data);
+      else this.notifySynced(data);
     });
-    kernel.on<SyncEvent>('disk.told', (data) => this.tellSynced(data));
+    kernel.on<SyncEvent>('disk.told', (data) => this.notifySynced(data));
   }
 
-  private tellSynced({ machine, handler, token }: SyncEvent): void {
+  private notifySynced({ machine, handler, token }: SyncEvent): void {
     this.syncHandlers.get(handler)?.(machine, token);
   }
 
@@ -189,7 +189,7 @@ export class Hardware {
   takePassed(): Envelope[] {
     const { passed } = this;
     this.passed = [];
-    return passed.slice(-PASSED_KEPT);
+    return passed.slice(-MAX_PASSED_MESSAGES);
   }
 
   /** Adds a machine, without power. Throws if the name is taken. */
@@ -248,23 +248,23 @@ export class Hardware {
     machine.downSince = this.kernel.now;
     const { pending } = machine.disk;
     if (pending.length > 0) {
-      const dice = this.kernel.random('power-loss');
-      diskLosePower(machine.disk, dice.int(pending.length + 1), dice.float());
+      const randomStream = this.kernel.random('power-loss');
+      diskLosePower(machine.disk, randomStream.int(pending.length + 1), randomStream.float());
     }
     this.endProcesses(name);
   }
 
   /** All that was due on the machine is void; nobody waits for its disk. */
   endProcesses(name: string): void {
-    this.kernel.endLife(name);
-    this.kernel.endLife(diskOwner(name));
+    this.kernel.endIncarnation(name);
+    this.kernel.endIncarnation(diskOwner(name));
     this.kernel.thaw(name);
     endConnections(this.state.stalls, name);
   }
 
   /** A process has ended in good order: all that it wrote is durable, nobody waits for it. */
   flush(name: string): void {
-    this.kernel.endLife(diskOwner(name));
+    this.kernel.endIncarnation(diskOwner(name));
     diskFlush(this.machine(name).disk);
   }
 
@@ -328,21 +328,21 @@ export class Hardware {
     const changed = { ...this.link(from, to), ...change };
     const { links } = this.state;
     const row = rowOf(links, from).set(to, changed);
-    if (isUsual(changed)) row.delete(to);
+    if (isDefaultLink(changed)) row.delete(to);
     if (row.size === 0) links.delete(from);
     if (!changed.clogged) this.release(from, to);
-    this.wireChanged(from, to);
+    this.linkChanged(from, to);
   }
 
   /** Pulls a machine's cable out, or puts it in. */
   plug(name: string, isIn: boolean): void {
     this.machine(name).cable = isIn;
-    for (const other in this.state.machines) this.wireChanged(other, name);
+    for (const other in this.state.machines) this.linkChanged(other, name);
   }
 
   /** Lasting connections over a wire that is whole again go on with their next attempt. */
-  private wireChanged(from: string, to: string): void {
-    if (!this.isCut(from, to)) mendWire(this.state.stalls, from, to, this.kernel.now);
+  private linkChanged(from: string, to: string): void {
+    if (!this.isCut(from, to)) restoreLink(this.state.stalls, from, to, this.kernel.now);
   }
 
   private isCut(from: string, to: string): boolean {
@@ -350,7 +350,7 @@ export class Hardware {
   }
 
   /** Links of these machines are as they were made. */
-  mendLinks(machines: ReadonlySet<string>): void {
+  resetLinks(machines: ReadonlySet<string>): void {
     for (const [from, links] of this.state.links)
       for (const to of links.keys()) if (machines.has(from) || machines.has(to)) this.setLink(from, to, DEFAULT_LINK);
   }
@@ -380,7 +380,7 @@ export class Hardware {
   }
 
   /** Does a machine answer when another one in the same network asks who has its address? */
-  isThere(from: string, to: string): boolean {
+  answersArp(from: string, to: string): boolean {
     return this.machine(to).power && !this.isCut(from, to) && !this.isCut(to, from);
   }
 
@@ -395,22 +395,22 @@ export class Hardware {
     const envelope = this.envelope(channel, outgoing);
     const { from, to, port, protocol, departs } = envelope;
     const link = this.link(from, to);
-    const dice = kernel.random(channel.dice);
-    let travel = from === to ? 20 : link.delay + (link.jitter > 0 ? dice.int(link.jitter + 1) : 0);
+    const randomStream = kernel.random(channel.randomStream);
+    let travel = from === to ? 20 : link.delay + (link.jitter > 0 ? randomStream.int(link.jitter + 1) : 0);
     let reason =
       obstacle(this.machine(from), link, this.machine(to), port, protocol) ??
       (channel.dials ? this.blocked(to, from, 0, protocol) : null) ??
-      (channel.lasting ? this.stalled(from, to) : null);
-    if (reason && channel.lasting) this.noteStall(from, to);
+      (channel.persistent ? this.stalled(from, to) : null);
+    if (reason && channel.persistent) this.noteStall(from, to);
     if (!reason && from !== to && link.loss > 0) {
       let lost = 0;
-      while (lost <= MAX_RETRANSMITS && dice.chance(link.loss)) lost++;
+      while (lost <= MAX_RETRANSMITS && randomStream.chance(link.loss)) lost++;
       if (protocol === 'udp' ? lost > 0 : lost > MAX_RETRANSMITS) reason = { code: 'packet-loss' };
       else for (let i = 0; i < lost; i++) travel += RETRANSMIT << i;
     }
     const canOvertake = protocol === 'udp' || channel.unordered;
-    const isOvertaken = canOvertake && from !== to && link.reordering > 0 && dice.chance(link.reordering);
-    if (isOvertaken) travel += dice.int(OVERTAKING.delays * (link.delay + link.jitter) + OVERTAKING.extra);
+    const isOvertaken = canOvertake && from !== to && link.reordering > 0 && randomStream.chance(link.reordering);
+    if (isOvertaken) travel += randomStream.int(REORDERING.delays * (link.delay + link.jitter) + REORDERING.extra);
     envelope.arrives += travel;
     if (protocol === 'tcp' && !isOvertaken) {
       const last = rowOf(this.state.lastArrival, from);
@@ -420,9 +420,9 @@ export class Hardware {
     if (reason) this.drop(envelope, reason, departs + Math.round(travel / 2));
     else if (link.clogged && from !== to) this.wait(envelope);
     else kernel.schedule(envelope.arrives - departs, 'net.arrive', 'world', envelope);
-    if (protocol === 'udp' && from !== to && !reason && link.duplication > 0 && dice.chance(link.duplication)) {
+    if (protocol === 'udp' && from !== to && !reason && link.duplication > 0 && randomStream.chance(link.duplication)) {
       const again = this.envelope(channel, outgoing);
-      again.arrives = envelope.arrives + 1 + dice.int(link.jitter + milliseconds(1));
+      again.arrives = envelope.arrives + 1 + randomStream.int(link.jitter + milliseconds(1));
       if (link.clogged) this.wait(again);
       else kernel.schedule(again.arrives - departs, 'net.arrive', 'world', again);
     }
@@ -491,7 +491,7 @@ export class Hardware {
     }
     if (!envelope.quiet) this.state.inFlight.delete(envelope.id);
     if (from !== to && !envelope.quiet) this.passed.push(envelope);
-    if (this.passed.length > 2 * PASSED_KEPT) this.passed.splice(0, PASSED_KEPT);
+    if (this.passed.length > 2 * MAX_PASSED_MESSAGES) this.passed.splice(0, MAX_PASSED_MESSAGES);
     // The system's buffers keep for a process that is held still what is meant for it; packets between containers pass it by.
     if (this.kernel.isFrozen(to) && !envelope.kind.startsWith('packet.'))
       this.kernel.schedule(0, 'net.deliver', to, envelope);
@@ -518,7 +518,7 @@ export class Hardware {
         reason,
         reasonCode,
       });
-      this.kernel.schedule(at - this.kernel.now + GHOST_TIME, 'net.forget', 'world', envelope.id);
+      this.kernel.schedule(at - this.kernel.now + DROPPED_DISPLAY_TIME, 'net.forget', 'world', envelope.id);
     }
     this.onDropped(envelope);
   }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { seconds } from '../kernel/time.ts';
-import { isStalled, mendWire, nextAttempt, type Stalls, stall } from './tcp-stalls.ts';
+import { isStalled, nextAttempt, restoreLink, type Stalls, stall } from './tcp-stalls.ts';
 
 describe('a connection over a wire that was broken', () => {
   // Measured: two hosts that say something every second; new leaders that had asked the old one, cut off, for a vote.
@@ -11,9 +11,9 @@ describe('a connection over a wire that was broken', () => {
     { wasIdle: false, asked: 0.5, cut: 90, heard: 107 },
     { wasIdle: true, asked: 13.1, cut: 73, heard: 91 },
     { wasIdle: true, asked: 14.2, cut: 73, heard: 90.7 },
-  ])('goes on $heard s after a cut of $cut s began', ({ wasIdle, asked, cut, heard }) => {
+  ])('goes on $heard s after a cut of $cut s began', ({ wasIdle, asked, cut, heard: resumesAt }) => {
     const next = nextAttempt({ since: seconds(asked), wasIdle }, seconds(cut)) / 1e6;
-    expect(Math.abs(next - heard)).toBeLessThan(1.5);
+    expect(Math.abs(next - resumesAt)).toBeLessThan(1.5);
   });
 
   test('waits at most two minutes between attempts', () => {
@@ -23,18 +23,18 @@ describe('a connection over a wire that was broken', () => {
 
   test('is free at once if nothing was sent into the broken wire', () => {
     const stalls: Stalls = {};
-    mendWire(stalls, 'a', 'b', seconds(9));
+    restoreLink(stalls, 'a', 'b', seconds(9));
     expect(isStalled(stalls, 'a', 'b', seconds(9))).toBe(false);
   });
 
   test('waits on when the wire breaks again before the next attempt', () => {
     const stalls: Stalls = {};
     stall(stalls, 'a', 'b', seconds(10), 0);
-    mendWire(stalls, 'a', 'b', seconds(20));
+    restoreLink(stalls, 'a', 'b', seconds(20));
     expect(isStalled(stalls, 'a', 'b', seconds(21))).toBe(true);
     expect(isStalled(stalls, 'b', 'a', seconds(21))).toBe(false);
     stall(stalls, 'a', 'b', seconds(22), 0);
-    mendWire(stalls, 'a', 'b', seconds(24));
+    restoreLink(stalls, 'a', 'b', seconds(24));
     // 0.3 s, 0.6 s, 1.2 s ... since the very first loss: the sixth attempt is after 18.9 s.
     expect(isStalled(stalls, 'a', 'b', seconds(28))).toBe(true);
     expect(isStalled(stalls, 'a', 'b', seconds(29))).toBe(false);

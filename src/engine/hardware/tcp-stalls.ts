@@ -43,7 +43,7 @@ export function stall(stalls: Stalls, from: string, to: string, now: Micros, las
 }
 
 /** The wire is whole: the connection goes on with its next attempt. */
-export function mendWire(stalls: Stalls, from: string, to: string, now: Micros): void {
+export function restoreLink(stalls: Stalls, from: string, to: string, now: Micros): void {
   const known = stalls[from]?.[to];
   if (known && known.resumes === null) known.resumes = nextAttempt(known, now);
 }

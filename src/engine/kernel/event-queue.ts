@@ -13,12 +13,12 @@ export interface PendingEvent {
   /** Trace event that made it happen. */
   cause: EventId;
   /** Of the process that it belongs to: when that is over, the event is void. */
-  life: Life;
+  incarnation: Incarnation;
   data: unknown;
 }
 
 /** One life of a process, shared by all that it has scheduled. */
-export interface Life {
+export interface Incarnation {
   readonly group: string;
   isOver: boolean;
 }

@@ -61,7 +61,7 @@ describe('a group held still', () => {
     kernel.schedule(100, 'a', 'm', null);
     kernel.freeze('m');
     runTo(200);
-    kernel.endLife('m');
+    kernel.endIncarnation('m');
     kernel.thaw('m');
     runTo(1000);
     expect(ran).toEqual([]);

@@ -11,7 +11,14 @@ import type { EventPayloads } from '../../protocol/event-payloads.ts';
 import type { EventId, EventKind, EventOf, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { Decisions } from '../../protocol/replay.ts';
 import { DecisionLog, type DecisionState, initialDecisions, lastPositions } from './decisions.ts';
-import { type EventQueue, earliestHeap, enqueue, type Life, type PendingEvent, popEvent } from './event-queue.ts';
+import {
+  type EventQueue,
+  earliestHeap,
+  enqueue,
+  type Incarnation,
+  type PendingEvent,
+  popEvent,
+} from './event-queue.ts';
 import { drawn, Random, type RandomState, seedStream, streamAt } from './random.ts';
 import { foldExecuted, initialTrace, record, type TraceState } from './trace.ts';
 
@@ -26,7 +33,7 @@ export interface KernelState {
   /** The highest of them there has been: most events are younger, and need not be looked up. */
   lastCancelled: number;
   /** The present life of each owner that has scheduled something in it. */
-  lives: Map<string, Life>;
+  incarnations: Map<string, Incarnation>;
   random: Record<string, RandomState>;
   decisions: DecisionState;
   trace: TraceState;
@@ -67,7 +74,7 @@ export function initialKernel(seed: number): KernelState {
     queue: { soon: [], later: [] },
     cancelled: new Set(),
     lastCancelled: 0,
-    lives: new Map(),
+    incarnations: new Map(),
     random: {},
     decisions: initialDecisions(),
     trace: initialTrace(),
@@ -127,9 +134,10 @@ export class Kernel {
   schedule(delay: Micros, kind: string, owner: string, data: unknown, cause: EventId = this.cause): number {
     const { state } = this;
     const seq = ++state.seq;
-    const life = this.lifeOf(owner);
-    const at = state.now + Math.max(0, Math.round(state.rates.size > 0 ? this.trueDelay(delay, kind, life) : delay));
-    enqueue(state.queue, { at, seq, kind, cause, life, data }, state.now);
+    const incarnation = this.incarnationOf(owner);
+    const at =
+      state.now + Math.max(0, Math.round(state.rates.size > 0 ? this.trueDelay(delay, kind, incarnation) : delay));
+    enqueue(state.queue, { at, seq, kind, cause, incarnation, data }, state.now);
     return seq;
   }
 
@@ -141,9 +149,9 @@ export class Kernel {
   }
 
   /** Ends the present life of an owner: all its pending events are void. */
-  endLife(owner: string): void {
-    this.lifeOf(owner).isOver = true;
-    this.state.lives.delete(owner);
+  endIncarnation(owner: string): void {
+    this.incarnationOf(owner).isOver = true;
+    this.state.incarnations.delete(owner);
   }
 
   /**
@@ -154,7 +162,7 @@ export class Kernel {
     const before = this.rateOf(group);
     const { queue } = state;
     for (const event of [...queue.soon.splice(0), ...queue.later.splice(0)]) {
-      const mine = event.life.group === group && !except.includes(event.kind);
+      const mine = event.incarnation.group === group && !except.includes(event.kind);
       if (mine) event.at = state.now + Math.round(((event.at - state.now) * before) / rate);
       enqueue(queue, event, state.now);
     }
@@ -187,21 +195,21 @@ export class Kernel {
     frozen.delete(group);
   }
 
-  private lifeOf(owner: string): Life {
-    const { lives } = this.state;
-    let life = lives.get(owner);
-    if (!life) lives.set(owner, (life = { group: groupOf(owner), isOver: false }));
-    return life;
+  private incarnationOf(owner: string): Incarnation {
+    const { incarnations } = this.state;
+    let incarnation = incarnations.get(owner);
+    if (!incarnation) incarnations.set(owner, (incarnation = { group: groupOf(owner), isOver: false }));
+    return incarnation;
   }
 
-  private trueDelay(delay: Micros, kind: string, { group }: Life): number {
+  private trueDelay(delay: Micros, kind: string, { group }: Incarnation): number {
     const clock = this.state.rates.get(group);
     return clock && !clock.except.includes(kind) ? delay / clock.rate : delay;
   }
 
   /** Puts an event of a frozen group aside. Returns whether it is one. */
   private hold(event: PendingEvent): boolean {
-    const frozen = this.state.frozen.get(event.life.group);
+    const frozen = this.state.frozen.get(event.incarnation.group);
     if (!frozen || frozen.except.includes(event.kind)) return false;
     frozen.held.push(event);
     return true;
@@ -311,7 +319,7 @@ export class Kernel {
       const next = heap[0];
       if (!next) return heap;
       const isCancelled = next.seq <= lastCancelled && cancelled.delete(next.seq);
-      if (isCancelled || next.life.isOver || (frozen.size > 0 && this.hold(next))) popEvent(heap);
+      if (isCancelled || next.incarnation.isOver || (frozen.size > 0 && this.hold(next))) popEvent(heap);
       else return heap;
     }
   }

@@ -81,7 +81,7 @@ export function findEvent(state: TraceState, id: EventId): TraceEvent | undefine
 }
 
 /** Remembered events, oldest first. */
-export function* remembered(state: TraceState): Generator<TraceEvent> {
+export function* retainedEvents(state: TraceState): Generator<TraceEvent> {
   const { events, next } = state.ring;
   for (let i = 0; i < events.length; i++) yield events[(next + i) % events.length]!;
 }

@@ -28,18 +28,18 @@ const META = { version: 0, createdAt: 0, updatedAt: 0 } as const;
 
 export function bootstrapCluster(transaction: Transaction, options: BootstrapOptions, kernel: Kernel): void {
   const newId = (subject: string): string => swarmId(kernel.random('ids', subject));
-  const dice = kernel.random('certificates', 'tokens');
+  const rng = kernel.random('certificates', 'tokens');
   const { rootCa } = options;
   const cluster: Cluster = {
     kind: 'cluster',
     id: newId('swarm'),
     meta: META,
     spec: options.spec,
-    joinTokens: { worker: newJoinToken(rootCa.digest, dice), manager: newJoinToken(rootCa.digest, dice) },
+    joinTokens: { worker: newJoinToken(rootCa.digest, rng), manager: newJoinToken(rootCa.digest, rng) },
     rootCa,
     rootRotation: null,
     lastForcedRotation: 0,
-    unlockKey: options.spec.autoLock ? newUnlockKey(dice) : '',
+    unlockKey: options.spec.autoLock ? newUnlockKey(rng) : '',
     defaultAddressPool: options.defaultAddressPool,
     subnetSize: options.subnetSize,
     dataPathPort: options.dataPathPort,

@@ -7,7 +7,7 @@ import type { LeaderContext } from './subsystem.ts';
  * What of a `LeaderContext` is another each time it is asked for. A class, since an object literal with getters is a hash table to V8,
  * and subsystems read their context all the time.
  */
-export class Present implements Pick<LeaderContext, 'now' | 'wallClock' | 'cause'> {
+export class ContextClock implements Pick<LeaderContext, 'now' | 'wallClock' | 'cause'> {
   private readonly kernel: Kernel;
   private readonly hardware: Hardware;
   private readonly host: string;

@@ -21,7 +21,7 @@ export interface ManagerContext extends LeaderContext {
   /** Whether a node that has no session any more has left its connection open: its machine fell silent. */
   leftOpen(nodeId: string): boolean;
   /** Does a host answer to its address? */
-  isThere(host: string): boolean;
+  answersArp(host: string): boolean;
   /** In a turn: this object is changed because of that event. `begin` says so of all the objects it names. */
   attribute(object: ObjectRef, event: EventId): void;
 }

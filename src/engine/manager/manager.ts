@@ -20,7 +20,7 @@ import type { Cluster } from '../store/objects.ts';
 import type { Store as StoreType } from '../store/store.ts';
 import { Store, type StoreChange, type StoreEvent, type StoreState, Transaction } from '../store/store.ts';
 import { type BootstrapOptions, bootstrapCluster } from './bootstrap.ts';
-import { Present } from './context-clock.ts';
+import { ContextClock } from './context-clock.ts';
 import type { ControlApi } from './controlapi/control-api.ts';
 import { isRead } from './controlapi/control-api.ts';
 import { NO_LEADER } from './controlapi/control-errors.ts';
@@ -28,7 +28,7 @@ import type { ControlError, ControlRequest, ControlResult } from './controlapi/c
 import { describeChanges } from './describe-entry.ts';
 import { leaderSubsystems } from './leader-subsystems.ts';
 import type { AgentDirectory, ManagerContext, MessageReceiver, Silence } from './manager-context.ts';
-import { type JoinAsker, MembershipChanges, type MembershipState } from './membership.ts';
+import { type JoinRequester, MembershipChanges, type MembershipState } from './membership.ts';
 import {
   MANAGER_PORT,
   type ManagerMessageKind,
@@ -114,7 +114,7 @@ export interface ManagerHost {
 
 /** The daemon's limit for a swarm request. `moby: daemon/cluster/cluster.go swarmRequestTimeout` */
 /** Between two beats of an agent at most, with what is lost on the way. `swarmkit: dispatcher.go` */
-const BEAT_TIME: Micros = seconds(6);
+const MAX_HEARTBEAT_GAP: Micros = seconds(6);
 const REQUEST_TIMEOUT: Micros = seconds(20);
 /** How often a call looks for a leader while there is none. `swarmkit: raft.go LeaderConn` */
 const LEADER_POLL: Micros = seconds(1);
@@ -123,7 +123,7 @@ const ANSWERS = 0;
 /** Messages of the streams between dispatcher and agents, also those that are passed on. */
 const STREAMED = /^(relay\.)?dispatcher\.(assignments|session-message|status)$/;
 /** Broken sessions remembered: an agent that was not heard of for so many has another session long since. */
-const BROKEN_KEPT = 1000;
+const MAX_BROKEN_SESSIONS = 1000;
 
 const DEADLINE: ControlError = { code: 'DeadlineExceeded', message: 'context deadline exceeded', wrapped: true };
 const LOST_LEADERSHIP: ControlError = {
@@ -198,7 +198,7 @@ export class Manager {
     this.membership = new MembershipChanges(kernel, machine, this.raftNode, state.membership, (to, outcome) =>
       this.answerJoin(to, outcome),
     );
-    if (state.leading?.started) this.takeOffice(state.leading.subsystems);
+    if (state.leading?.started) this.createSubsystems(state.leading.subsystems);
   }
 
   start(): void {
@@ -241,11 +241,11 @@ export class Manager {
   control(token: string, request: ControlRequest): void {
     this.state.waiting[token] = { request, deadline: this.kernel.now + REQUEST_TIMEOUT, sentTo: null, waits: false };
     this.kernel.schedule(REQUEST_TIMEOUT, 'manager.control-timeout', this.owner, { machine: this.machine, token });
-    this.place(token);
+    this.forward(token);
   }
 
   /** Tries to bring a waiting call to the leader. */
-  place(token: string): void {
+  forward(token: string): void {
     const call = this.state.waiting[token];
     if (!call || call.sentTo !== null) return;
     if (this.isLeading) {
@@ -335,7 +335,8 @@ export class Manager {
     if (this.raftNode.hasSilentPeer) return true;
     for (const [name, heard] of Object.entries(this.state.callers)) {
       const lost = this.hardware.machine(name).downSince;
-      if (!this.hardware.isThere(this.machine, name) && (lost === null || lost - heard < BEAT_TIME)) return true;
+      if (!this.hardware.answersArp(this.machine, name) && (lost === null || lost - heard < MAX_HEARTBEAT_GAP))
+        return true;
     }
     return false;
   }
@@ -379,12 +380,12 @@ export class Manager {
    * stream is broken, and at its next beat the agent is sent to open another session, which begins with everything.
    */
   dropped({ kind, payload }: Envelope): void {
-    const told = kind.startsWith('relay.') ? (payload as { payload: unknown }).payload : payload;
+    const inner = kind.startsWith('relay.') ? (payload as { payload: unknown }).payload : payload;
     if (!STREAMED.test(kind)) return;
-    const { sessionId } = told as { sessionId?: string };
+    const { sessionId } = inner as { sessionId?: string };
     if (!sessionId) return;
     this.state.brokenSessions.push(sessionId);
-    if (this.state.brokenSessions.length > BROKEN_KEPT) this.state.brokenSessions.shift();
+    if (this.state.brokenSessions.length > MAX_BROKEN_SESSIONS) this.state.brokenSessions.shift();
   }
 
   private isBroken(kind: ManagerMessageKind, request: Relayed): boolean {
@@ -397,8 +398,8 @@ export class Manager {
   private refuse(kind: ManagerMessageKind, request: Relayed, from: string): void {
     const to: Relayed = from === request.origin ? { origin: request.origin } : request;
     if (kind === 'raft.join') {
-      const { life } = request as ManagerMessages['raft.join'];
-      this.answerJoin({ ...to, life }, { ok: false, message: NO_LEADER.message });
+      const { incarnation } = request as ManagerMessages['raft.join'];
+      this.answerJoin({ ...to, incarnation }, { ok: false, message: NO_LEADER.message });
     } else if (kind === 'ca.request') this.answer(to, 'ca.reply', { ok: false, message: NO_LEADER.message });
     else if (kind === 'logs.subscribe') {
       const { id } = request as ManagerMessages['logs.subscribe'];
@@ -422,8 +423,8 @@ export class Manager {
     this.kernel.schedule(LEADER_POLL, 'manager.control-poll', this.owner, { machine: this.machine, token });
   }
 
-  private answerJoin(to: JoinAsker, outcome: RaftJoinOutcome): void {
-    this.answer(to, 'raft.join-reply', { ...outcome, life: to.life });
+  private answerJoin(to: JoinRequester, outcome: RaftJoinOutcome): void {
+    this.answer(to, 'raft.join-reply', { ...outcome, incarnation: to.incarnation });
   }
 
   private answer<K extends ManagerMessageKind>(
@@ -508,7 +509,7 @@ export class Manager {
   private startSubsystems(): void {
     const leading = this.state.leading!;
     leading.started = true;
-    this.takeOffice({});
+    this.createSubsystems({});
     for (const subsystem of this.subsystems) leading.subsystems[subsystem.name] = subsystem.state;
     for (const subsystem of this.subsystems) subsystem.start();
   }
@@ -520,7 +521,7 @@ export class Manager {
     this.byName.clear();
     this.state.turns = [];
     this.state.inFlight = null;
-    this.kernel.endLife(this.leaderOwner);
+    this.kernel.endIncarnation(this.leaderOwner);
     this.state.turnScheduled = false;
     this.membership.abandon();
     this.kernel.emit('manager.leader.stopped', this.machine, [`machine:${this.machine}`], {});
@@ -529,7 +530,7 @@ export class Manager {
     for (const token in answers) this.reply(token, answers[token] ?? null, { ok: false, error: LOST_LEADERSHIP });
   }
 
-  private takeOffice(states: Record<string, unknown>): void {
+  private createSubsystems(states: Record<string, unknown>): void {
     const context = this.context();
     this.subsystems = leaderSubsystems.map(({ name, create }) => create(context, states[name]));
     for (const subsystem of this.subsystems) this.byName.set(subsystem.name, subsystem);
@@ -636,8 +637,8 @@ export class Manager {
         });
       const events = this.applyToStore(changes, entry.index);
       if (this.isLeading) {
-        traceChanges(events, this.store, causes, (kind, objects, facts, why) =>
-          this.kernel.emit(kind, this.machine, objects, facts, why ?? this.kernel.cause),
+        traceChanges(events, this.store, causes, (kind, objects, payload, why) =>
+          this.kernel.emit(kind, this.machine, objects, payload, why ?? this.kernel.cause),
         );
         this.deliver(events);
       }
@@ -690,7 +691,7 @@ export class Manager {
 
   private context(): ManagerContext {
     const { kernel, hardware, machine, raftNode, membership, leaderOwner } = this;
-    return Object.assign(new Present(kernel, hardware, machine), {
+    return Object.assign(new ContextClock(kernel, hardware, machine), {
       store: this.store,
       machine,
       nodeId: this.nodeId,
@@ -704,9 +705,9 @@ export class Manager {
       random: (purpose: string, subject?: string): Random => kernel.random(purpose, subject),
       newId: (subject?: string) => swarmId(kernel.random('ids', subject)),
       decisions: kernel.decisions,
-      emit: (kind, objects, facts, cause) => kernel.emit(kind, machine, objects, facts, cause),
-      begin: (kind, objects, facts, cause) =>
-        this.attribute(objects, kernel.begin(kind, machine, objects, facts, cause)),
+      emit: (kind, objects, payload, cause) => kernel.emit(kind, machine, objects, payload, cause),
+      begin: (kind, objects, payload, cause) =>
+        this.attribute(objects, kernel.begin(kind, machine, objects, payload, cause)),
       attribute: (object, event) => {
         this.attribute([object], event);
       },
@@ -715,13 +716,13 @@ export class Manager {
       answer: (to, kind, payload, label) => this.answer(to, kind, payload, label),
       agentOf: (nodeId) => this.subsystem<Subsystem & AgentDirectory>('dispatcher')?.agentOf(nodeId) ?? null,
       leftOpen: (nodeId) => this.subsystem<Subsystem & AgentDirectory>('dispatcher')?.leftOpen(nodeId) ?? false,
-      isThere: (host) => this.hardware.isThere(machine, host),
+      answersArp: (host) => this.hardware.answersArp(machine, host),
       removeMember: (raftId) => membership.remove(raftId),
       isJoining: (nodeId) => membership.isJoining(nodeId),
       transferLeadership: () => {
         raftNode.transferLeadership();
       },
-    } satisfies Omit<ManagerContext, keyof Present>);
+    } satisfies Omit<ManagerContext, keyof ContextClock>);
   }
 }
 

@@ -23,23 +23,25 @@ const UNREACHABLE = 'could not connect to prospective new cluster member using i
 const EARLIER_JOIN = 'raft: this node is being added since an earlier request';
 
 /** Whether the change makes this node a member. */
-function joins({ type, context }: ConfChange, nodeId: string, life?: string): boolean {
+function joins({ type, context }: ConfChange, nodeId: string, incarnation?: string): boolean {
   const member = context as MemberContext | null;
-  return type === 'add' && member?.nodeId === nodeId && (life === undefined || member.life === life);
+  return (
+    type === 'add' && member?.nodeId === nodeId && (incarnation === undefined || member.incarnation === incarnation)
+  );
 }
 
 /** Who waits for the answer to a join. */
-export type JoinAsker = Relayed & Pick<RaftJoinRequest, 'life'>;
+export type JoinRequester = Relayed & Pick<RaftJoinRequest, 'incarnation'>;
 
-interface WantedChange {
+interface RequestedChange {
   change: ConfChange;
-  asker: JoinAsker | null;
+  requester: JoinRequester | null;
 }
 
 export interface MembershipState {
-  queue: WantedChange[];
+  queue: RequestedChange[];
   /** Proposed, not applied yet. */
-  current: WantedChange | null;
+  current: RequestedChange | null;
 }
 
 export class MembershipChanges {
@@ -47,14 +49,14 @@ export class MembershipChanges {
   private readonly kernel: Kernel;
   private readonly machine: string;
   private readonly node: RaftNode;
-  private readonly answer: (to: JoinAsker, outcome: RaftJoinOutcome) => void;
+  private readonly answer: (to: JoinRequester, outcome: RaftJoinOutcome) => void;
 
   constructor(
     kernel: Kernel,
     machine: string,
     node: RaftNode,
     state: MembershipState,
-    answer: (to: JoinAsker, outcome: RaftJoinOutcome) => void,
+    answer: (to: JoinRequester, outcome: RaftJoinOutcome) => void,
   ) {
     this.kernel = kernel;
     this.machine = machine;
@@ -67,30 +69,31 @@ export class MembershipChanges {
    * A manager asks to become a member; `answers`: it can be reached. If it asks again because it has had no answer, it gets the one answer; if it was a member under
    * another ID, that one goes first.
    */
-  add({ nodeId, address, life, origin, via }: RaftJoinRequest, answers: boolean): void {
-    const asker: JoinAsker = via === undefined ? { origin, life } : { origin, life, via };
-    if (!answers) return this.answer(asker, { ok: false, message: UNREACHABLE });
-    if (!this.node.isLeader) return this.answer(asker, { ok: false, message: LOST_LEADERSHIP });
+  add({ nodeId, address, incarnation, origin, via }: RaftJoinRequest, answers: boolean): void {
+    const requester: JoinRequester = via === undefined ? { origin, incarnation } : { origin, incarnation, via };
+    if (!answers) return this.answer(requester, { ok: false, message: UNREACHABLE });
+    if (!this.node.isLeader) return this.answer(requester, { ok: false, message: LOST_LEADERSHIP });
     const { queue, current } = this.state;
-    const waiting = [...(current ? [current] : []), ...queue].find(({ change }) => joins(change, nodeId, life));
+    const waiting = [...(current ? [current] : []), ...queue].find(({ change }) => joins(change, nodeId, incarnation));
     if (waiting) {
-      waiting.asker = asker;
+      waiting.requester = requester;
       return;
     }
-    if (current && joins(current.change, nodeId)) return this.answer(asker, { ok: false, message: EARLIER_JOIN });
+    if (current && joins(current.change, nodeId)) return this.answer(requester, { ok: false, message: EARLIER_JOIN });
     for (const { raftId, nodeId: member } of this.node.members()) {
       if (member !== nodeId) continue;
       const known = this.node.contextOf(raftId);
-      if (known?.life === life) return this.answer(asker, { ok: true, raftId, members: this.node.members() });
-      if (!this.node.canRemoveMember(raftId)) return this.answer(asker, { ok: false, message: WOULD_LOSE_QUORUM });
+      if (known?.incarnation === incarnation)
+        return this.answer(requester, { ok: true, raftId, members: this.node.members() });
+      if (!this.node.canRemoveMember(raftId)) return this.answer(requester, { ok: false, message: WOULD_LOSE_QUORUM });
       this.remove(raftId);
     }
     // An earlier life's wish is void.
     this.state.queue = queue.filter(({ change }) => !joins(change, nodeId));
-    const context: MemberContext = { nodeId, address, life };
+    const context: MemberContext = { nodeId, address, incarnation };
     this.state.queue.push({
       change: { type: 'add', raftId: swarmId(this.kernel.random('raft-ids')), context },
-      asker,
+      requester,
     });
     this.pump();
   }
@@ -102,11 +105,12 @@ export class MembershipChanges {
   }
 
   remove(raftId: string): void {
-    const wanted = (entry: WantedChange): boolean => entry.change.type === 'remove' && entry.change.raftId === raftId;
+    const wanted = (entry: RequestedChange): boolean =>
+      entry.change.type === 'remove' && entry.change.raftId === raftId;
     if (this.state.queue.some(wanted) || (this.state.current && wanted(this.state.current))) return;
     // The entry says whom it takes out, as nobody can look that up afterwards.
     const context = this.node.contextOf(raftId) ?? null;
-    this.state.queue.push({ change: { type: 'remove', raftId, context }, asker: null });
+    this.state.queue.push({ change: { type: 'remove', raftId, context }, requester: null });
     this.pump();
   }
 
@@ -126,18 +130,18 @@ export class MembershipChanges {
       this.state.queue.unshift(next);
       return;
     }
-    if (next.asker) this.answer(next.asker, { ok: false, message: result.error.message });
+    if (next.requester) this.answer(next.requester, { ok: false, message: result.error.message });
   }
 
   /**
    * The change before this one, or a fault, has taken the majority that would have been left: `raft.go RemoveMember` asks when a removal's
    * turn has come. The role manager tries again; a join that was to follow is refused.
    */
-  private dropRemoval(removal: WantedChange): void {
+  private dropRemoval(removal: RequestedChange): void {
     const nodeId = this.node.contextOf(removal.change.raftId)?.nodeId;
     const refused = this.state.queue.find(({ change }) => nodeId !== undefined && joins(change, nodeId));
     this.state.queue = this.state.queue.filter((entry) => entry !== removal && entry !== refused);
-    if (refused?.asker) this.answer(refused.asker, { ok: false, message: WOULD_LOSE_QUORUM });
+    if (refused?.requester) this.answer(refused.requester, { ok: false, message: WOULD_LOSE_QUORUM });
     this.pump();
   }
 
@@ -152,7 +156,7 @@ export class MembershipChanges {
     const { current } = this.state;
     if (!current || current.change.raftId !== raftId || current.change.type !== type) return;
     this.state.current = null;
-    if (current.asker) this.answer(current.asker, { ok: true, raftId, members: this.node.members() });
+    if (current.requester) this.answer(current.requester, { ok: true, raftId, members: this.node.members() });
   }
 
   /** Leadership is lost: whoever waits is told to ask again. */
@@ -160,6 +164,6 @@ export class MembershipChanges {
     const waiting = this.state.current ? [this.state.current, ...this.state.queue] : this.state.queue;
     this.state.queue = [];
     this.state.current = null;
-    for (const { asker } of waiting) if (asker) this.answer(asker, { ok: false, message: LOST_LEADERSHIP });
+    for (const { requester } of waiting) if (requester) this.answer(requester, { ok: false, message: LOST_LEADERSHIP });
   }
 }

@@ -49,7 +49,7 @@ export interface RaftJoinRequest extends Relayed {
   readonly nodeId: string;
   readonly address: string;
   /** Drawn anew whenever the node begins to join: who asks again with the same one has not been a member meanwhile. */
-  readonly life: string;
+  readonly incarnation: string;
 }
 export type RaftJoinOutcome =
   | {
@@ -60,7 +60,7 @@ export type RaftJoinOutcome =
   | { readonly ok: false; readonly message: string };
 
 /** An answer belongs to the request's `life`: one that comes when the node no longer asks, or asks anew, is void. */
-export type RaftJoinReply = RaftJoinOutcome & { readonly life: string };
+export type RaftJoinReply = RaftJoinOutcome & { readonly incarnation: string };
 
 /** Asks for a certificate: with a token to join, or with the node's own identity to renew. `swarmkit: ca/server.go IssueNodeCertificate` */
 export interface CertificateRequest extends Relayed {
@@ -137,7 +137,7 @@ export interface StatusRequest extends Relayed {
 }
 
 /** The dispatcher will not serve this: the session is over. */
-export interface DispatcherRefusal {
+export interface DispatcherError {
   /** Empty if there was none yet. */
   readonly sessionId: string;
   readonly message: string;
@@ -274,7 +274,7 @@ export interface ManagerMessages {
   'dispatcher.heartbeat-reply': HeartbeatReply;
   'dispatcher.status': StatusRequest;
   'dispatcher.assignments': Assignments;
-  'dispatcher.refusal': DispatcherRefusal;
+  'dispatcher.refusal': DispatcherError;
   'resource.attach': AttachNetworkRequest;
   'resource.detach': DetachNetworkRequest;
   'resource.reply': ResourceReply;

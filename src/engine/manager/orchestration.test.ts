@@ -29,10 +29,10 @@ function begin(seed: number): TestLeader {
   );
 }
 
-function disturb(leader: TestLeader, dice: Random): void {
-  const node = NODES[dice.int(NODES.length)]!;
-  const service = ['web', 'api', 'agent'][dice.int(3)]!;
-  switch (dice.int(9)) {
+function disturb(leader: TestLeader, rng: Random): void {
+  const node = NODES[rng.int(NODES.length)]!;
+  const service = ['web', 'api', 'agent'][rng.int(3)]!;
+  switch (rng.int(9)) {
     case 0:
       leader.setNode(node, 'down');
       break;
@@ -40,20 +40,20 @@ function disturb(leader: TestLeader, dice: Random): void {
       leader.setNode(node, 'ready');
       break;
     case 2:
-      leader.setAvailability(node, (['active', 'pause', 'drain'] as const)[dice.int(3)]!);
+      leader.setAvailability(node, (['active', 'pause', 'drain'] as const)[rng.int(3)]!);
       break;
     case 3:
-      leader.setImage(service, `nginx:${dice.int(5)}`);
+      leader.setImage(service, `nginx:${rng.int(5)}`);
       break;
     case 4:
-      leader.scale(dice.chance(0.5) ? 'web' : 'api', dice.int(8));
+      leader.scale(rng.chance(0.5) ? 'web' : 'api', rng.int(8));
       break;
     case 5:
       leader.elect();
       break;
     case 6: {
       const running = leader.running(service);
-      if (running.length > 0) leader.report(running[dice.int(running.length)]!.id, TaskState.failed, 'killed');
+      if (running.length > 0) leader.report(running[rng.int(running.length)]!.id, TaskState.failed, 'killed');
       break;
     }
     case 7:
@@ -118,10 +118,10 @@ const SEEDS = [...Array.from({ length: 12 }, (_, seed) => seed), 48, 51, 56, 163
 test.each(SEEDS)('seed %i', (seed) => {
   const leader = begin(seed);
   watchStates(leader);
-  const dice = new Random(seedStream(seed, 'disturb'));
+  const rng = new Random(seedStream(seed, 'disturb'));
   for (let step = 0; step < 60; step++) {
-    leader.run(seconds(dice.float() * 3));
-    disturb(leader, dice);
+    leader.run(seconds(rng.float() * 3));
+    disturb(leader, rng);
     checkAddresses(leader);
     checkSlots(leader);
     checkReservations(leader);
@@ -146,10 +146,10 @@ test.each(SEEDS)('seed %i', (seed) => {
 test('the same seed gives the same world, also when it is copied on the way', () => {
   const run = (copy: boolean): string[] => {
     const leader = begin(5);
-    const dice = new Random(seedStream(5, 'disturb'));
+    const rng = new Random(seedStream(5, 'disturb'));
     for (let step = 0; step < 40; step++) {
-      leader.run(seconds(dice.float() * 3));
-      disturb(leader, dice);
+      leader.run(seconds(rng.float() * 3));
+      disturb(leader, rng);
       if (copy) leader.reassemble();
     }
     return [...leader.store.all('task')].map(

@@ -41,7 +41,7 @@ export interface RaftNodeState {
   /** Host name of the last leader this member knew. */
   lastLeader: string | null;
   /** Last role and term told to the trace. */
-  told: { role: Role; term: number };
+  traced: { role: Role; term: number };
   /** Machines that have said yes in the present candidacy, itself first. */
   grantedBy: string[];
   /** Machines that have said no, and why. */
@@ -66,7 +66,7 @@ export interface MemberContext {
   readonly nodeId: string;
   readonly address: string;
   /** Of its request to join. */
-  readonly life?: string;
+  readonly incarnation?: string;
 }
 
 /** Keys on the machine's disk. */
@@ -170,7 +170,7 @@ function memberState(
     lastTick: 0,
     ticksWithNoLeader: 0,
     lastLeader: null,
-    told: { role: 'follower', term: raft.term },
+    traced: { role: 'follower', term: raft.term },
     grantedBy: [],
     refusals: [],
     restored: null,

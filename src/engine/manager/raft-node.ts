@@ -31,7 +31,7 @@ import type {
   Ready,
   Snapshot,
 } from '../raft/types.ts';
-import { refusalFields } from '../raft/vote-rejection.ts';
+import { rejectionFields } from '../raft/vote-rejection.ts';
 import { MANAGER_PORT, type RaftJoinRequest } from './messages.ts';
 import { DISK, type MemberContext, type Peer, type RaftNodeState } from './raft-node-state.ts';
 import type { RaftMember } from './subsystem.ts';
@@ -60,7 +60,7 @@ const SEND_TIMEOUT: Micros = seconds(2);
 /** `swarmkit: raft.go Join` */
 const JOIN_CHECK_TIMEOUT: Micros = seconds(5);
 /** A new member that hears of no leader for so long asks to join anew. */
-const PATIENCE_TICKS = 100;
+const REJOIN_TICKS = 100;
 /** Leaderless for more ticks than this: calls fail at once. `swarmkit: raft.go lostQuorumTimeout` */
 export const LOST_QUORUM_TICKS = 10;
 
@@ -98,11 +98,11 @@ export interface RaftNodeOwner {
 
 export const HEALTH = { ask: 'raft.health', answer: 'raft.health-reply' } as const;
 
-const HEALTH_QUESTIONS = channel({ quiet: true, unordered: true, lasting: true });
+const HEALTH_QUESTIONS = channel({ quiet: true, unordered: true, persistent: true });
 /** They go back by the asker's connection. */
 export const HEALTH_ANSWERS = channel({ quiet: true, unordered: true });
-const CALLS = channel({ unordered: true, lasting: true });
-const STREAM = channel({ lasting: true });
+const CALLS = channel({ unordered: true, persistent: true });
+const STREAM = channel({ persistent: true });
 
 /** What raft's messages are called on the wire. */
 const KINDS: Readonly<Record<Message['type'], string>> = {
@@ -198,7 +198,7 @@ export class RaftNode {
     const { configuration, electionElapsed } = this.raft.state;
     const isMember = configuration.members.has(this.state.raftId);
     // Ticks since a leader's last word: nothing else ends the wait of one that does not campaign.
-    if (!isMember && electionElapsed > 0 && electionElapsed % PATIENCE_TICKS === 0) this.owner.forgotten();
+    if (!isMember && electionElapsed > 0 && electionElapsed % REJOIN_TICKS === 0) this.owner.forgotten();
   }
 
   get isLeader(): boolean {
@@ -287,7 +287,7 @@ export class RaftNode {
     this.raft.step(message);
     this.drive();
     // Being told so leaves nothing to write or send.
-    if (this.raft.state.toldRemoved) this.owner.removed();
+    if (this.raft.state.notifiedRemoved) this.owner.removed();
   }
 
   /**
@@ -420,7 +420,7 @@ export class RaftNode {
     for (const raftId of this.raft.state.configuration.members.keys()) {
       const to = this.machineOf(raftId);
       const isClosed = this.state.peers[raftId]?.refused ?? false;
-      if (to !== null && !isClosed && !this.hardware.isThere(this.machine, to)) return true;
+      if (to !== null && !isClosed && !this.hardware.answersArp(this.machine, to)) return true;
     }
     return false;
   }
@@ -488,8 +488,8 @@ export class RaftNode {
     this.campaignIfAlone();
     this.noteLeader();
     this.owner.raftChanged();
-    const { toldRemoved, configuration } = this.raft.state;
-    if (toldRemoved || configuration.removed.has(this.state.raftId)) this.owner.removed();
+    const { notifiedRemoved, configuration } = this.raft.state;
+    if (notifiedRemoved || configuration.removed.has(this.state.raftId)) this.owner.removed();
   }
 
   /** A sole member waits for nobody. `swarmkit: raft.go Run` */
@@ -580,12 +580,12 @@ export class RaftNode {
       });
       return;
     }
-    const refusal = message.reasonCode && refusalFields(this.withHostName(message.reasonCode));
+    const refusal = message.reasonCode && rejectionFields(this.withHostName(message.reasonCode));
     if (message.term === this.raft.state.term) {
       if (message.granted) this.state.grantedBy.push(envelope.from);
       else if (refusal) this.state.refusals = [...this.state.refusals, { machine: envelope.from, ...refusal }];
     }
-    const facts = {
+    const payload = {
       voter: envelope.from,
       candidate: this.machine,
       term: message.term,
@@ -593,7 +593,7 @@ export class RaftNode {
       reason: refusal?.reason ?? null,
       reasonCode: refusal?.reasonCode ?? null,
     };
-    this.kernel.begin('raft.vote', this.machine, [...objects], facts);
+    this.kernel.begin('raft.vote', this.machine, [...objects], payload);
   }
 
   /** Replaces the Raft id in a refusal by the member's host name. */
@@ -604,24 +604,24 @@ export class RaftNode {
   /** Tells the trace of a new role or term. */
   private traceRole(): void {
     const { role, term } = this.raft.state;
-    const { told } = this.state;
-    if (told.role === role && told.term === term) return;
-    const was = told.role;
-    const newTerm = told.term !== term;
-    this.state.told = { role, term };
+    const { traced } = this.state;
+    if (traced.role === role && traced.term === term) return;
+    const was = traced.role;
+    const newTerm = traced.term !== term;
+    this.state.traced = { role, term };
     const objects = [`machine:${this.machine}` as const];
     if (role === 'candidate') {
       this.state.grantedBy = [this.machine];
       this.state.refusals = [];
       const { lastLeader } = this.state;
       const why = lastLeader === null ? 0 : this.hardware.silenceBetween(lastLeader, this.machine);
-      const facts = {
+      const payload = {
         term,
         silentFor: this.silence(),
         lastLeader,
         members: this.raft.state.configuration.members.size,
       };
-      this.kernel.begin('raft.election.started', this.machine, objects, facts, why || this.kernel.cause);
+      this.kernel.begin('raft.election.started', this.machine, objects, payload, why || this.kernel.cause);
     } else if (role === 'leader') {
       if (!this.state.grantedBy.includes(this.machine)) this.state.grantedBy = [this.machine];
       this.kernel.decisions.note(LEADER, this.machine, Math.floor(this.kernel.now / 1000));

@@ -81,7 +81,7 @@ export class RoleManager implements Subsystem<RoleManagerState> {
   }
 
   private reconcile(): void {
-    this.evictStrangers();
+    this.removeStaleMembers();
     let ready = false;
     for (const id of this.state.pending) {
       const node = this.context.store.get('node', id);
@@ -96,7 +96,7 @@ export class RoleManager implements Subsystem<RoleManagerState> {
   }
 
   /** Members whose node is gone or is a worker already: a leader may have died half-way. */
-  private evictStrangers(): void {
+  private removeStaleMembers(): void {
     for (const { raftId, nodeId } of this.context.members()) {
       const node = this.context.store.get('node', nodeId);
       const stranger = node ? node.role === 'worker' && node.spec.desiredRole === 'worker' : true;

@@ -16,15 +16,15 @@ export function traceChanges(
 ): void {
   for (const event of events) {
     const why = causes[event.id];
-    let told: EventId | undefined;
-    const tell: Emit = (kind, objects, facts) => {
-      told = emit(kind, objects, facts, why);
-      return told;
+    let emitted: EventId | undefined;
+    const emitChange: Emit = (kind, objects, payload) => {
+      emitted = emit(kind, objects, payload, why);
+      return emitted;
     };
-    if (event.kind === 'task') traceTask(event, store, tell);
-    else if (event.kind === 'node') traceNode(event, tell);
-    else if (event.kind === 'service') traceService(event, tell);
-    event.cause = told ?? why;
+    if (event.kind === 'task') traceTask(event, store, emitChange);
+    else if (event.kind === 'node') traceNode(event, emitChange);
+    else if (event.kind === 'service') traceService(event, emitChange);
+    event.cause = emitted ?? why;
   }
 }
 

@@ -11,7 +11,7 @@ export interface NetworkPeer {
   readonly address: string;
 }
 
-export interface NetworkServiceFacts {
+export interface NetworkServiceInfo {
   readonly name: string;
   readonly virtualIp: string;
   readonly ports: readonly { readonly target: number; readonly published: number }[];
@@ -34,8 +34,8 @@ export function peersOf(node: NodeNetwork, network: string): NetworkPeer[] {
 }
 
 /** Services with enabled tasks on a network, by name; containers outside services are one without a name. */
-export function servicesOn(node: NodeNetwork, network: string): NetworkServiceFacts[] {
-  const services = new Map<string, { record: EndpointRecord; tasks: NetworkServiceFacts['tasks'][number][] }>();
+export function servicesOn(node: NodeNetwork, network: string): NetworkServiceInfo[] {
+  const services = new Map<string, { record: EndpointRecord; tasks: NetworkServiceInfo['tasks'][number][] }>();
   const addresses = new Map([...node.db.members()].map((member) => [member.name, member.address]));
   for (const row of node.db.rows(network)) {
     if (row.table !== 'endpoint_table' || row.value.serviceDisabled) continue;

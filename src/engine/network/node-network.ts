@@ -31,7 +31,7 @@ import {
 import { type ServiceRecords, serviceRecords } from './service-records.ts';
 
 /** A network of the host alone, as its daemon keeps it. */
-export interface LocalNetworkFacts {
+export interface LocalNetworkInfo {
   readonly id: string;
   readonly name: string;
   readonly driver: string;
@@ -46,7 +46,7 @@ export interface LocalNetworkFacts {
 
 export interface NodeNetworkHost {
   /** Bridges of this host. */
-  localNetworks(): readonly LocalNetworkFacts[];
+  localNetworks(): readonly LocalNetworkInfo[];
   /** Addresses of the managers, without ports. */
   managers(): readonly string[];
   /** Does a process of the host itself, such as the daemon's swarm part, listen on a port. */
@@ -490,7 +490,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     if (given) this.addInterface(sandbox, 'gateway', GATEWAY_BRIDGE, GATEWAY_BRIDGE, given, subnet);
   }
 
-  private localNetwork(id: string, name: string): LocalNetworkFacts | undefined {
+  private localNetwork(id: string, name: string): LocalNetworkInfo | undefined {
     return this.host.localNetworks().find((one) => one.id === id || one.name === (name || id));
   }
 
@@ -572,9 +572,9 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
 
   /** The lowest free address of a bridge of this host. */
   private lease(bridge: string): string | null {
-    const facts = this.localNetwork(bridge, bridge);
-    const subnet = facts?.subnet || (bridge === GATEWAY_BRIDGE ? '172.18.0.0/16' : '');
-    return lowestFree(subnet, this.takenOn(bridge), facts?.range ?? '');
+    const info = this.localNetwork(bridge, bridge);
+    const subnet = info?.subnet || (bridge === GATEWAY_BRIDGE ? '172.18.0.0/16' : '');
+    return lowestFree(subnet, this.takenOn(bridge), info?.range ?? '');
   }
 
   private takenOn(bridge: string): Set<string> {
@@ -622,7 +622,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
   }
 
   /** A bridge of this host by its id or name. */
-  bridgeOf(network: string): LocalNetworkFacts | undefined {
+  bridgeOf(network: string): LocalNetworkInfo | undefined {
     return this.localNetwork(network, network);
   }
 

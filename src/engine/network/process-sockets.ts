@@ -5,7 +5,7 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Container } from '../runtime/container.ts';
-import type { NetworkFacts, ProcessMessage, ProcessNetwork } from '../runtime/programs/program.ts';
+import type { NetworkInfo, ProcessMessage, ProcessNetwork } from '../runtime/programs/program.ts';
 import type { ConnectOptions, FlowResult } from '../runtime/programs/sockets.ts';
 import type { ReplyHandler } from './fabric-api.ts';
 import { DEFAULT_TIMEOUT, type Fabric } from './flows/fabric.ts';
@@ -44,7 +44,7 @@ export function registerContainerReplies(kernel: Kernel, fabric: Fabric, tell: T
 export function processNetwork(kernel: Kernel, fabric: Fabric, node: NodeNetwork): ProcessNetwork {
   return {
     sockets: (container) => socketsOf(kernel, fabric, node, container),
-    facts: (container) => factsOf(node, container),
+    info: (container) => networkInfoOf(node, container),
   };
 }
 
@@ -96,7 +96,7 @@ function isTyped({ processes, taskId }: Container, token: string): boolean {
   return asker !== undefined && asker.token !== null && !asker.token.startsWith('probe/');
 }
 
-function factsOf(node: NodeNetwork, { id }: Container): NetworkFacts {
+function networkInfoOf(node: NodeNetwork, { id }: Container): NetworkInfo {
   const sandbox = node.state.sandboxes.get(id);
   if (!sandbox) return { interfaces: [], nameserver: '' };
   const onlyDefault = sandbox.interfaces.every(({ networkName }) => networkName === 'bridge');

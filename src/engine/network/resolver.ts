@@ -20,14 +20,14 @@ export function resolveName(
   node: NodeNetwork,
   sandbox: Sandbox | null,
   asked: string,
-  options: { hosts: boolean; outside: OutsideNames; dice: Random },
+  options: { hosts: boolean; outside: OutsideNames; rng: Random },
 ): ResolveResult {
   const name = asked.replace(/\.$/, '');
   if (isAddress(name)) return found(asked, [name], 'hosts', null);
   const fromFile = options.hosts ? hostsFile(node, sandbox, name) : null;
   if (fromFile) return found(asked, [fromFile], 'hosts', null);
   if (sandbox && !sandbox.host) {
-    const answer = onNetworks(node, sandbox, asked, name, options.dice);
+    const answer = onNetworks(node, sandbox, asked, name, options.rng);
     if (answer) return answer;
     if (!sandbox.interfaces.some(({ kind }) => kind !== 'overlay'))
       return { ok: false, name: asked, reason: 'name not found' };
@@ -66,7 +66,7 @@ function onNetworks(
   sandbox: Sandbox,
   asked: string,
   name: string,
-  dice: Random,
+  rng: Random,
 ): ResolveResult | null {
   const zones = zonesOf(node, sandbox);
   const reverse = addressOfPointer(name);
@@ -80,13 +80,13 @@ function onNetworks(
   const key = name.toLowerCase();
   for (const zone of zones) {
     const addresses = zone.records.names.get(key);
-    if (addresses) return found(asked, shuffled(addresses, dice), 'network', zone.name);
+    if (addresses) return found(asked, shuffled(addresses, rng), 'network', zone.name);
   }
   const dot = key.lastIndexOf('.');
   if (dot > 0) {
     const zone = zones.find((candidate) => candidate.name.toLowerCase() === key.slice(dot + 1));
     const addresses = zone?.records.names.get(key.slice(0, dot));
-    if (zone && addresses) return found(asked, shuffled(addresses, dice), 'network', zone.name);
+    if (zone && addresses) return found(asked, shuffled(addresses, rng), 'network', zone.name);
   }
   return null;
 }
@@ -100,11 +100,11 @@ function found(
   return { ok: true, name, addresses, source, network, pointer: null };
 }
 
-function shuffled(addresses: readonly string[], dice: Random): readonly string[] {
+function shuffled(addresses: readonly string[], rng: Random): readonly string[] {
   if (addresses.length < 2) return addresses;
   const order = [...addresses];
   for (let i = order.length - 1; i > 0; i--) {
-    const j = dice.int(i + 1);
+    const j = rng.int(i + 1);
     [order[i], order[j]] = [order[j]!, order[i]!];
   }
   return order;

@@ -17,21 +17,21 @@ import {
   send,
 } from './roles.ts';
 import type { PreVoteReply, PreVoteRequest, RaftId, RequestResult, VoteReply, VoteRequest } from './types.ts';
-import { refusalFields, type VoteRefusal } from './vote-rejection.ts';
+import { rejectionFields, type VoteRejection } from './vote-rejection.ts';
 
 /** Starts an election, unless this member may not lead now. `transfer`: the leader asked for it. */
 export function startElection(raft: RaftContext, transfer: boolean): RequestResult {
-  const refusal = campaignRefusal(raft);
+  const refusal = campaignError(raft);
   if (refusal !== null) return { ok: false, error: { kind: 'not-promotable', message: refusal } };
   if (raft.config.preVote && !transfer) askForPreVotes(raft);
   else askForVotes(raft, transfer);
   return { ok: true };
 }
 
-function campaignRefusal(raft: RaftContext): string | null {
+function campaignError(raft: RaftContext): string | null {
   const { state } = raft;
   if (state.role === 'leader') return 'leads already';
-  if (state.toldRemoved) return 'was removed';
+  if (state.notifiedRemoved) return 'was removed';
   if (state.log.pendingSnapshot !== null) return 'a snapshot is not applied yet';
   // The majority it would count by is about to change.
   if (hasUnappliedConfChange(state.log)) return 'a committed membership change is not applied yet';
@@ -97,10 +97,10 @@ export function isInLease(raft: RaftContext, message: VoteRequest | PreVoteReque
 /** The term of the message is ours, or, of a pre-vote, at least ours. */
 export function handleVoteRequest(raft: RaftContext, message: VoteRequest): string | null {
   const { state, config } = raft;
-  const reason = voteRefusal(raft, message);
+  const reason = voteRejection(raft, message);
   const reply = { type: 'vote-reply', from: config.id, to: message.from, term: state.term } as const;
   if (reason !== null) {
-    send(raft, { ...reply, granted: false, ...refusalFields(reason) });
+    send(raft, { ...reply, granted: false, ...rejectionFields(reason) });
     return null;
   }
   state.vote = message.from;
@@ -110,17 +110,17 @@ export function handleVoteRequest(raft: RaftContext, message: VoteRequest): stri
   return null;
 }
 
-function voteRefusal(raft: RaftContext, message: VoteRequest): VoteRefusal | null {
+function voteRejection(raft: RaftContext, message: VoteRequest): VoteRejection | null {
   const { state } = raft;
   if (state.vote !== null && state.vote !== message.from)
     return { code: 'already-voted', member: state.vote, term: state.term };
   if (state.vote === null && state.leader !== null)
     return { code: 'has-leader', member: state.leader, term: state.term };
-  return logRefusal(raft, message);
+  return logRejection(raft, message);
 }
 
 /** Raft 5.4.1, the election restriction. */
-function logRefusal(raft: RaftContext, message: VoteRequest | PreVoteRequest): VoteRefusal | null {
+function logRejection(raft: RaftContext, message: VoteRequest | PreVoteRequest): VoteRejection | null {
   const { log } = raft.state;
   if (isUpToDate(log, message.lastIndex, message.lastTerm)) return null;
   return {
@@ -133,13 +133,13 @@ function logRefusal(raft: RaftContext, message: VoteRequest | PreVoteRequest): V
 export function handlePreVoteRequest(raft: RaftContext, message: PreVoteRequest): string | null {
   const { state, config } = raft;
   const { from: to } = message;
-  const reason: VoteRefusal | null =
+  const reason: VoteRejection | null =
     message.term > state.term
-      ? logRefusal(raft, message)
+      ? logRejection(raft, message)
       : { code: 'term-reached', term: message.term, current: state.term };
   const base = { type: 'pre-vote-reply', from: config.id, to } as const;
   if (reason === null) send(raft, { ...base, term: message.term, granted: true });
-  else send(raft, { ...base, term: state.term, granted: false, ...refusalFields(reason) });
+  else send(raft, { ...base, term: state.term, granted: false, ...rejectionFields(reason) });
   return null;
 }
 

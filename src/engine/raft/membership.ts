@@ -17,7 +17,7 @@ import type { ConfChange, ConfEntry, ProposalResult, RaftError, RaftErrorKind, R
 
 export function proposeConfChange(raft: RaftContext, change: ConfChange): ProposalResult {
   const { state } = raft;
-  const refusal = timingRefusal(raft) ?? changeRefusal(raft, change);
+  const refusal = timingError(raft) ?? changeError(raft, change);
   if (refusal !== null) return { ok: false, error: refusal };
   const proposed = appendAsLeader(raft, { type: 'conf', change });
   state.pendingConfIndex = proposed.index;
@@ -26,7 +26,7 @@ export function proposeConfChange(raft: RaftContext, change: ConfChange): Propos
 }
 
 /** Why no membership change at all is possible now. */
-function timingRefusal(raft: RaftContext): RaftError | null {
+function timingError(raft: RaftContext): RaftError | null {
   const { log, term, pendingConfIndex, leadTransferee } = raft.state;
   if (leadTransferee !== null) return error('transferring', `leadership is being handed to ${leadTransferee}`);
   if (termAt(log, log.commit) !== term) {
@@ -38,7 +38,7 @@ function timingRefusal(raft: RaftContext): RaftError | null {
   return null;
 }
 
-function changeRefusal(raft: RaftContext, { type, raftId }: ConfChange): RaftError | null {
+function changeError(raft: RaftContext, { type, raftId }: ConfChange): RaftError | null {
   const { members, removed } = raft.state.configuration;
   if (removed.has(raftId)) return error('removed', `${raftId} was removed and cannot come back`);
   if (type === 'add') return members.has(raftId) ? error('already-member', `${raftId} is a member`) : null;

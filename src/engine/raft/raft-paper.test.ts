@@ -4,12 +4,12 @@
  */
 import { describe, expect, test } from 'vitest';
 import {
-  createDice,
+  createRng,
   logOf,
-  type MemberLife,
+  type MemberSetup,
   memberWith,
-  TestingNetwork,
-  type TestingNode,
+  TestNetwork,
+  type TestNode,
   termsOf,
 } from '../../testing/fixtures/raft/test-network.ts';
 import { lastIndex } from './log.ts';
@@ -60,32 +60,32 @@ function entry(index: number, term: number): Entry {
 }
 
 /** Steps one message and returns what n1 sends once its disk has written. */
-function answers(node: TestingNode, message: Message): Message[] {
+function answers(node: TestNode, message: Message): Message[] {
   node.raft.step(message);
   return node.workAll();
 }
 
-function answer(node: TestingNode, message: Message): Message {
+function answer(node: TestNode, message: Message): Message {
   const sent = answers(node, message);
   expect(sent).toHaveLength(1);
   return sent[0]!;
 }
 
 /** n1 in the given role in `term`. */
-function inRole(role: Role, life: MemberLife & { term: number }): TestingNode {
-  if (role === 'follower') return memberWith(life);
-  const node = memberWith({ ...life, term: life.term - 1, vote: null }, { checkQuorum: false });
+function inRole(role: Role, setup: MemberSetup & { term: number }): TestNode {
+  if (role === 'follower') return memberWith(setup);
+  const node = memberWith({ ...setup, term: setup.term - 1, vote: null }, { checkQuorum: false });
   node.raft.campaign();
   node.workAll();
-  if (role === 'leader') for (const id of THREE.slice(1)) answers(node, from(id, life.term).vote());
-  expect(node.raft.state).toMatchObject({ role, term: life.term });
+  if (role === 'leader') for (const id of THREE.slice(1)) answers(node, from(id, setup.term).vote());
+  expect(node.raft.state).toMatchObject({ role, term: setup.term });
   return node;
 }
 
 /** n1 leads; all others have the log up to n1's first entry of its term. */
-function leader(life: MemberLife = {}): TestingNode {
-  const members = life.members ?? THREE;
-  const node = memberWith({ ...life, members }, { checkQuorum: false });
+function leader(setup: MemberSetup = {}): TestNode {
+  const members = setup.members ?? THREE;
+  const node = memberWith({ ...setup, members }, { checkQuorum: false });
   node.raft.campaign();
   node.workAll();
   const { term } = node.raft.state;
@@ -94,7 +94,7 @@ function leader(life: MemberLife = {}): TestingNode {
   return node;
 }
 
-function settledLeader(members = THREE): TestingNode {
+function settledLeader(members = THREE): TestNode {
   const node = leader({ members });
   for (const id of members.slice(1)) answers(node, from(id, 1).ack(1));
   return node;
@@ -301,7 +301,7 @@ describe('5.2 leader election', () => {
   });
 
   test('5.2: a split vote leaves no leader; the next timeouts settle it in a higher term', () => {
-    const network = new TestingNetwork(['n1', 'n2', 'n3', 'n4'], { checkQuorum: false });
+    const network = new TestNetwork(['n1', 'n2', 'n3', 'n4'], { checkQuorum: false });
     network.filter = ({ from: sender, to }) => ['n1n2', 'n2n1', 'n3n4', 'n4n3'].includes(sender + to);
     network.raft('n1').campaign();
     network.raft('n3').campaign();
@@ -315,7 +315,7 @@ describe('5.2 leader election', () => {
   });
 
   test('5.2: election timeouts are spread over a fixed interval, and drawn again for each election', () => {
-    const node = memberWith({}, { random: createDice(3) });
+    const node = memberWith({}, { random: createRng(3) });
     const drawn = new Set<number>();
     let elapsed = 0;
     for (let i = 0; i < 3000; i++) {
@@ -332,7 +332,7 @@ describe('5.2 leader election', () => {
   test('5.2: in most cases only one server times out, and wins before the others do', () => {
     let split = 0;
     for (let seed = 1; seed <= 200; seed++) {
-      const network = new TestingNetwork(FIVE, { seed }).tick(25);
+      const network = new TestNetwork(FIVE, { seed }).tick(25);
       if (network.leader() === null || network.raft(network.leader()!).state.term > 2) split++;
     }
     expect(split).toBeLessThan(200 * 0.35);
@@ -542,7 +542,7 @@ describe('5.3 log replication', () => {
 
   test.each(FIGURE_7)('5.3, figure 7: the leader makes the follower equal to itself: %s', (_name, log) => {
     for (const maxEntriesPerAppend of [1, 3, 64]) {
-      const network = new TestingNetwork(THREE, { checkQuorum: false, maxEntriesPerAppend });
+      const network = new TestNetwork(THREE, { checkQuorum: false, maxEntriesPerAppend });
       network.load('n1', { log: FIGURE_7_LEADER, term: 7 });
       network.load('n2', { log, term: 7 });
       // n3 grants the vote that n2, being more up to date, may refuse.
@@ -556,7 +556,7 @@ describe('5.3 log replication', () => {
   });
 
   test('5.3, figure 7: at most one refusal per term in conflict, not one per entry', () => {
-    const network = new TestingNetwork(THREE, { checkQuorum: false });
+    const network = new TestNetwork(THREE, { checkQuorum: false });
     const conflict = Array.from({ length: 60 }, (_, i) => 2 + Math.floor(i / 20));
     network.load('n1', { log: [1, ...Array.from({ length: 60 }, () => 5)], term: 6 });
     network.load('n2', { log: [1, ...conflict], term: 6 });
@@ -585,7 +585,7 @@ describe('5.3 log replication', () => {
   });
 
   test('5.3: one slow follower does not hold up the others', () => {
-    const network = new TestingNetwork(THREE).elect('n1').isolate('n3').propose('n1', 'a', 'b');
+    const network = new TestNetwork(THREE).elect('n1').isolate('n3').propose('n1', 'a', 'b');
     expect(network.node('n2').applied).toEqual(['a', 'b']);
     expect(network.node('n3').applied).toEqual([]);
     network.heal().tick(2);
@@ -621,7 +621,7 @@ describe('5.4 safety', () => {
   });
 
   test('5.4.1: who lacks a committed entry cannot win', () => {
-    const network = new TestingNetwork(FIVE, { checkQuorum: false }).elect('n1');
+    const network = new TestNetwork(FIVE, { checkQuorum: false }).elect('n1');
     network.isolate('n4', 'n5').propose('n1', 'committed').heal();
     for (const behind of ['n4', 'n5']) {
       network.filter = ({ type }) => type !== 'append' && type !== 'heartbeat';
@@ -641,7 +641,7 @@ describe('5.4 safety', () => {
   });
 
   test('5.4.2, figure 8: an entry on a majority can still be lost until the leader commits in its own term', () => {
-    const network = new TestingNetwork(FIVE, { checkQuorum: false, maxEntriesPerAppend: 1 });
+    const network = new TestNetwork(FIVE, { checkQuorum: false, maxEntriesPerAppend: 1 });
     const only = (...pairs: string[]) => {
       network.filter = ({ from: sender, to, type }) => type.startsWith('vote') || pairs.includes(`${sender}${to}`);
     };
@@ -680,7 +680,7 @@ describe('5.4 safety', () => {
   });
 
   test('5.4.2, figure 8 (e): once an entry of its own term is on a majority, n5 cannot win any more', () => {
-    const network = new TestingNetwork(FIVE, { checkQuorum: false });
+    const network = new TestNetwork(FIVE, { checkQuorum: false });
     for (const id of ['n1', 'n2', 'n3']) network.load(id, { log: [1, 2], term: 3 });
     network.load('n4', { log: [1], term: 3 }).load('n5', { log: [1, 3], term: 3 });
     network.isolate('n4', 'n5').elect('n1');
@@ -693,7 +693,7 @@ describe('5.4 safety', () => {
   });
 
   test('5.4.3: at the same index every server applies the same command', () => {
-    const network = new TestingNetwork(FIVE, { checkQuorum: false }).elect('n1').propose('n1', 'a');
+    const network = new TestNetwork(FIVE, { checkQuorum: false }).elect('n1').propose('n1', 'a');
     network.isolate('n1', 'n2').elect('n3').propose('n3', 'b');
     network.raft('n1').propose('lost');
     network.settle().heal().tick(2);
@@ -703,7 +703,7 @@ describe('5.4 safety', () => {
 
 describe('5.5 follower and candidate crashes', () => {
   test('5.5: requests to a crashed follower are repeated until it is back', () => {
-    const network = new TestingNetwork(THREE).elect('n1').crash('n3').propose('n1', 'a', 'b').tick(5);
+    const network = new TestNetwork(THREE).elect('n1').crash('n3').propose('n1', 'a', 'b').tick(5);
     network.restart('n3').tick(2);
     expect(network.node('n3').applied).toEqual(['a', 'b']);
   });
@@ -768,14 +768,14 @@ describe('5.5 follower and candidate crashes', () => {
 
 describe('5.6 timing and availability', () => {
   test('5.6: with broadcasts far faster than the election timeout a leader stays', () => {
-    const network = new TestingNetwork(FIVE).elect('n1').tick(1000);
+    const network = new TestNetwork(FIVE).elect('n1').tick(1000);
     expect(network.leader()).toBe('n1');
     expect(network.raft('n1').state.term).toBe(2);
   });
 
   test('5.6: after a leader fails another one leads within about an election timeout', () => {
     for (let seed = 1; seed <= 50; seed++) {
-      const network = new TestingNetwork(FIVE, { seed }).elect('n1').tick(5).crash('n1');
+      const network = new TestNetwork(FIVE, { seed }).elect('n1').tick(5).crash('n1');
       let ticks = 0;
       while (network.leader() === null && ticks < 200) {
         network.tick();
@@ -787,7 +787,7 @@ describe('5.6 timing and availability', () => {
   });
 
   test('5.6: slow or fast clocks cost availability, never safety: two leaders never share a term', () => {
-    const network = new TestingNetwork(THREE, { checkQuorum: false });
+    const network = new TestNetwork(THREE, { checkQuorum: false });
     const leaders = new Map<number, string>();
     for (let i = 0; i < 400; i++) {
       network.tickOne(THREE[i % 2]!, 1 + (i % 17));
@@ -803,7 +803,7 @@ describe('5.6 timing and availability', () => {
 
 describe('6 cluster membership changes', () => {
   test('6: a change is an entry in the log; once applied, the new majority decides', () => {
-    const network = new TestingNetwork(['n1', 'n2']).elect('n1');
+    const network = new TestNetwork(['n1', 'n2']).elect('n1');
     network.addNode('n3');
     network.change('n1', 'add', 'n3').tick(2);
     for (const id of THREE) expect([...network.raft(id).status().members.keys()]).toEqual(THREE);
@@ -812,7 +812,7 @@ describe('6 cluster membership changes', () => {
   });
 
   test('6: a new server starts with an empty log and is brought up to date', () => {
-    const network = new TestingNetwork(['n1']).elect('n1').propose('n1', 'a', 'b', 'c');
+    const network = new TestNetwork(['n1']).elect('n1').propose('n1', 'a', 'b', 'c');
     network.addNode('n2');
     network.change('n1', 'add', 'n2').tick(2);
     expect(network.node('n2').applied).toEqual(['a', 'b', 'c']);
@@ -820,7 +820,7 @@ describe('6 cluster membership changes', () => {
   });
 
   test('6: a server that knows no members waits to be contacted', () => {
-    const network = new TestingNetwork(['n1']);
+    const network = new TestNetwork(['n1']);
     network.addNode('n2');
     network.tick(100);
     expect(network.raft('n2').state).toMatchObject({ role: 'follower', term: 0 });
@@ -854,7 +854,7 @@ describe('6 cluster membership changes', () => {
   });
 
   test('6: a pending change taken over from an earlier leader also bars others', () => {
-    const network = new TestingNetwork(THREE, { checkQuorum: false }).elect('n1');
+    const network = new TestNetwork(THREE, { checkQuorum: false }).elect('n1');
     network.filter = ({ type, to }) => type !== 'append' || to === 'n2';
     network.raft('n1').proposeConfChange({ type: 'add', raftId: 'n4', context: null });
     for (const message of network.node('n1').workAll()) if (message.to === 'n2') network.raft('n2').step(message);
@@ -893,7 +893,7 @@ describe('6 cluster membership changes', () => {
   });
 
   test('6: a removed leader steps down once its removal is committed, and the others go on', () => {
-    const network = new TestingNetwork(THREE).elect('n1').change('n1', 'remove', 'n1');
+    const network = new TestNetwork(THREE).elect('n1').change('n1', 'remove', 'n1');
     expect(network.raft('n1').status()).toMatchObject({ role: 'follower', removed: true });
     network.tick(40);
     expect(['n2', 'n3']).toContain(network.leader());
@@ -901,14 +901,14 @@ describe('6 cluster membership changes', () => {
   });
 
   test('6: the removal of a member can commit what waited for its copy', () => {
-    const network = new TestingNetwork(['n1', 'n2', 'n3', 'n4'], { checkQuorum: false }).elect('n1');
+    const network = new TestNetwork(['n1', 'n2', 'n3', 'n4'], { checkQuorum: false }).elect('n1');
     network.raft('n1').proposeConfChange({ type: 'remove', raftId: 'n4', context: null });
     network.settle().crash('n3', 'n4').propose('n1', 'x');
     expect(network.node('n1').applied).toEqual(['x']);
   });
 
   test('6: a removed server cannot disrupt the cluster: it is refused and told', () => {
-    const network = new TestingNetwork(THREE).elect('n1').isolate('n3').change('n1', 'remove', 'n3').tick(3);
+    const network = new TestNetwork(THREE).elect('n1').isolate('n3').change('n1', 'remove', 'n3').tick(3);
     network.heal().tickOne('n3', 25);
     expect(network.leader()).toBe('n1');
     expect(network.raft('n1').state.term).toBe(2);
@@ -919,7 +919,7 @@ describe('6 cluster membership changes', () => {
   });
 
   test('6: requests for votes are disregarded while a current leader is heard', () => {
-    const network = new TestingNetwork(THREE).elect('n1').tick(2);
+    const network = new TestNetwork(THREE).elect('n1').tick(2);
     const { term } = network.raft('n2').state;
     expect(network.raft('n2').step({ ...from('n3', 9).voteRequest(99, 9), to: 'n2' })).toBe(
       'leader n1 was heard 0 ticks ago',
@@ -951,7 +951,7 @@ describe('6 cluster membership changes', () => {
   });
 
   test('6: a removed ID never comes back', () => {
-    const network = new TestingNetwork(THREE).elect('n1').change('n1', 'remove', 'n3').tick(2);
+    const network = new TestNetwork(THREE).elect('n1').change('n1', 'remove', 'n3').tick(2);
     const again = network.raft('n1').proposeConfChange({ type: 'add', raftId: 'n3', context: null });
     expect(again).toMatchObject({ ok: false, error: { kind: 'removed' } });
     network.crash('n1', 'n2').restart('n1', 'n2').tick(40);
@@ -969,7 +969,7 @@ describe('6 cluster membership changes', () => {
   });
 
   test('6: a new address is a change of the context only', () => {
-    const network = new TestingNetwork(THREE).elect('n1');
+    const network = new TestNetwork(THREE).elect('n1');
     network.raft('n1').proposeConfChange({ type: 'update', raftId: 'n2', context: 'elsewhere' });
     network.settle();
     expect(network.raft('n3').status().members.get('n2')).toBe('elsewhere');
@@ -979,8 +979,8 @@ describe('6 cluster membership changes', () => {
 
 describe('7 log compaction', () => {
   /** n3 is away while the others write and compact, n1 leading. */
-  function withLaggard(options = {}): TestingNetwork {
-    const network = new TestingNetwork(THREE, { keepEntries: 0, ...options }).elect('n1').crash('n3');
+  function withLaggard(options = {}): TestNetwork {
+    const network = new TestNetwork(THREE, { keepEntries: 0, ...options }).elect('n1').crash('n3');
     network.propose('n1', 'a', 'b', 'c');
     network.node('n1').snapshot();
     return network;
@@ -994,7 +994,7 @@ describe('7 log compaction', () => {
   });
 
   test('7: a snapshot stands for exactly the applied prefix: last index and term, members, removed ones, state', () => {
-    const network = new TestingNetwork([...THREE, 'n4']).elect('n1').change('n1', 'remove', 'n4').propose('n1', 'a');
+    const network = new TestNetwork([...THREE, 'n4']).elect('n1').change('n1', 'remove', 'n4').propose('n1', 'a');
     network.raft('n1').propose('not committed yet');
     network.node('n1').raft.state.messages = [];
     const { applied } = network.raft('n1').status();
@@ -1128,7 +1128,7 @@ describe('7 log compaction', () => {
   });
 
   test('7: followers may take snapshots on their own', () => {
-    const network = new TestingNetwork(THREE, { keepEntries: 0 }).elect('n1').propose('n1', 'a', 'b');
+    const network = new TestNetwork(THREE, { keepEntries: 0 }).elect('n1').propose('n1', 'a', 'b');
     network.node('n2').snapshot();
     network.propose('n1', 'c');
     expect(network.node('n2').applied).toEqual(['a', 'b', 'c']);

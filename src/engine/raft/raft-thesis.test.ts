@@ -3,14 +3,14 @@
  * Theory and Practice"); the cases are those on which etcd's `raft_test.go` found bugs.
  */
 import { describe, expect, test } from 'vitest';
-import { createDice, memberWith, TestingNetwork, termsOf } from '../../testing/fixtures/raft/test-network.ts';
+import { createRng, memberWith, TestNetwork, termsOf } from '../../testing/fixtures/raft/test-network.ts';
 
 const THREE = ['n1', 'n2', 'n3'];
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
 describe('thesis 3.10: leadership transfer', () => {
   test('to a member that is up to date: at once, in the next term', () => {
-    const network = new TestingNetwork(THREE).elect('n1');
+    const network = new TestNetwork(THREE).elect('n1');
     expect(network.raft('n1').transferLeadership('n2')).toEqual({ ok: true });
     network.settle();
     expect(network.roles()).toEqual({ n1: 'follower', n2: 'leader', n3: 'follower' });
@@ -18,7 +18,7 @@ describe('thesis 3.10: leadership transfer', () => {
   });
 
   test('it overrides the lease of those who hear the old leader', () => {
-    const network = new TestingNetwork(THREE).elect('n1').tick(3).forget();
+    const network = new TestNetwork(THREE).elect('n1').tick(3).forget();
     network.raft('n1').transferLeadership('n2');
     network.settle();
     expect(network.sentOf('vote-request').every(({ force }) => force)).toBe(true);
@@ -26,7 +26,7 @@ describe('thesis 3.10: leadership transfer', () => {
   });
 
   test('a lagging member catches up first', () => {
-    const network = new TestingNetwork(THREE).elect('n1').isolate('n3').propose('n1', 'a', 'b').heal();
+    const network = new TestNetwork(THREE).elect('n1').isolate('n3').propose('n1', 'a', 'b').heal();
     network.raft('n1').transferLeadership('n3');
     network.settle();
     expect(network.leader()).toBe('n3');
@@ -34,7 +34,7 @@ describe('thesis 3.10: leadership transfer', () => {
   });
 
   test('also by a snapshot', () => {
-    const network = new TestingNetwork(THREE, { keepEntries: 0 }).elect('n1').crash('n3').propose('n1', 'a', 'b');
+    const network = new TestNetwork(THREE, { keepEntries: 0 }).elect('n1').crash('n3').propose('n1', 'a', 'b');
     network.node('n1').snapshot();
     network.restart('n3');
     network.raft('n1').transferLeadership('n3');
@@ -44,7 +44,7 @@ describe('thesis 3.10: leadership transfer', () => {
   });
 
   test('no proposals meanwhile; given up after an election timeout', () => {
-    const network = new TestingNetwork(THREE).elect('n1').crash('n3');
+    const network = new TestNetwork(THREE).elect('n1').crash('n3');
     const { raft } = network.node('n1');
     raft.transferLeadership('n3');
     expect(raft.propose('x')).toMatchObject({ ok: false, error: { kind: 'transferring' } });
@@ -60,7 +60,7 @@ describe('thesis 3.10: leadership transfer', () => {
   });
 
   test('another target replaces the first; the leader itself ends it', () => {
-    const network = new TestingNetwork(THREE).elect('n1').crash('n3');
+    const network = new TestNetwork(THREE).elect('n1').crash('n3');
     const { raft } = network.node('n1');
     raft.transferLeadership('n3');
     raft.transferLeadership('n1');
@@ -72,7 +72,7 @@ describe('thesis 3.10: leadership transfer', () => {
   });
 
   test('not to a stranger, nor to a member removed or being removed', () => {
-    const network = new TestingNetwork([...THREE, 'n4']).elect('n1').change('n1', 'remove', 'n4');
+    const network = new TestNetwork([...THREE, 'n4']).elect('n1').change('n1', 'remove', 'n4');
     const { raft } = network.node('n1');
     const kindFor = (to: string) => {
       const result = raft.transferLeadership(to);
@@ -94,7 +94,7 @@ describe('thesis 3.10: leadership transfer', () => {
 
 describe('thesis 6.2: check of the quorum', () => {
   test('a leader cut off from the majority steps down within two election timeouts, in its term', () => {
-    const network = new TestingNetwork(FIVE).elect('n1').tick(3).isolate('n1', 'n2');
+    const network = new TestNetwork(FIVE).elect('n1').tick(3).isolate('n1', 'n2');
     const { term } = network.raft('n1').state;
     let ticks = 0;
     while (network.raft('n1').state.role === 'leader') {
@@ -107,13 +107,13 @@ describe('thesis 6.2: check of the quorum', () => {
   });
 
   test('without it the old leader leads on alone, in vain', () => {
-    const network = new TestingNetwork(THREE, { checkQuorum: false }).elect('n1').isolate('n1').tick(60);
+    const network = new TestNetwork(THREE, { checkQuorum: false }).elect('n1').isolate('n1').tick(60);
     expect(network.raft('n1').state.role).toBe('leader');
     expect([network.raft('n2').state.role, network.raft('n3').state.role]).toContain('leader');
   });
 
   test('a newcomer counts as active until the next check, so that a join does not cost the leader its place', () => {
-    const network = new TestingNetwork(['n1', 'n2']).elect('n1').tick(9);
+    const network = new TestNetwork(['n1', 'n2']).elect('n1').tick(9);
     network.addNode('n3');
     network.crash('n3').change('n1', 'add', 'n3');
     network.tick(12);
@@ -121,7 +121,7 @@ describe('thesis 6.2: check of the quorum', () => {
   });
 
   test('a member that returns with a higher term throws out a good leader (no pre-vote: as in Swarm)', () => {
-    const network = new TestingNetwork(THREE).elect('n1').isolate('n3').tick(60);
+    const network = new TestNetwork(THREE).elect('n1').isolate('n3').tick(60);
     const leader = network.leader()!;
     const { term } = network.raft(leader).state;
     expect(network.raft('n3').state.term).toBeGreaterThan(term);
@@ -135,7 +135,7 @@ describe('thesis 6.2: check of the quorum', () => {
 
 describe('thesis 9.6: pre-vote', () => {
   test('asks first, and raises the term only with a majority behind it', () => {
-    const network = new TestingNetwork(THREE, { preVote: true }).forget().elect('n1');
+    const network = new TestNetwork(THREE, { preVote: true }).forget().elect('n1');
     expect(network.sentOf('pre-vote-request')).toMatchObject([
       { to: 'n2', term: 2 },
       { to: 'n3', term: 2 },
@@ -155,7 +155,7 @@ describe('thesis 9.6: pre-vote', () => {
   });
 
   test('a member that returns from isolation has the same term and disturbs nobody', () => {
-    const network = new TestingNetwork(THREE, { preVote: true }).elect('n1').isolate('n3').tick(100);
+    const network = new TestNetwork(THREE, { preVote: true }).elect('n1').isolate('n3').tick(100);
     const { term } = network.raft('n1').state;
     expect(network.raft('n3').state).toMatchObject({ role: 'pre-candidate', term });
     network.heal().tick(30);
@@ -170,7 +170,7 @@ describe('thesis 9.6: pre-vote', () => {
   });
 
   test('one with an older term is answered with the newer, so that a leader can be found', () => {
-    const network = new TestingNetwork(THREE, { preVote: true, checkQuorum: true });
+    const network = new TestNetwork(THREE, { preVote: true, checkQuorum: true });
     network
       .load('n1', { log: [1], term: 7 })
       .load('n2', { log: [1, 1], term: 3 })
@@ -191,7 +191,7 @@ describe('thesis 9.6: pre-vote', () => {
 
   test('with a link that works one way only, the cluster still has a leader', () => {
     for (let seed = 1; seed <= 20; seed++) {
-      const network = new TestingNetwork(FIVE, { preVote: true, seed }).elect('n1');
+      const network = new TestNetwork(FIVE, { preVote: true, seed }).elect('n1');
       network.cut('n1', 'n2').cut('n3', 'n1').tick(100);
       const term = Math.max(...[...network.nodes.values()].map(({ raft }) => raft.state.term));
       network.tick(300);
@@ -203,7 +203,7 @@ describe('thesis 9.6: pre-vote', () => {
 
 describe('chapter 3: details that implementations got wrong', () => {
   test('a proposal of a deposed leader stays in its own term', () => {
-    const network = new TestingNetwork(THREE, { checkQuorum: false }).elect('n1').isolate('n1');
+    const network = new TestNetwork(THREE, { checkQuorum: false }).elect('n1').isolate('n1');
     network.raft('n1').propose('late');
     network.settle().elect('n2').heal().tick(2);
     expect(termsOf(network.raft('n1'))).toEqual(termsOf(network.raft('n2')));
@@ -211,7 +211,7 @@ describe('chapter 3: details that implementations got wrong', () => {
   });
 
   test('a member that lost its disk under its old ID is not believed, and does not bring the leader down', () => {
-    const network = new TestingNetwork(THREE).elect('n1').propose('n1', 'a');
+    const network = new TestNetwork(THREE).elect('n1').propose('n1', 'a');
     network.load('n3', { log: [], term: 0 }).tick(30);
     expect(network.leader()).toBe('n1');
     expect(network.raft('n1').status().progress.get('n3')).toMatchObject({ match: 5 });
@@ -220,7 +220,7 @@ describe('chapter 3: details that implementations got wrong', () => {
 
   test('all restarted at once, a cluster finds a leader again with nothing lost', () => {
     for (let seed = 1; seed <= 20; seed++) {
-      const network = new TestingNetwork(FIVE, { seed, random: createDice(seed) }).elect('n1').propose('n1', 'a', 'b');
+      const network = new TestNetwork(FIVE, { seed, random: createRng(seed) }).elect('n1').propose('n1', 'a', 'b');
       network
         .crash(...FIVE)
         .restart(...FIVE)

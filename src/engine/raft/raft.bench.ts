@@ -1,6 +1,6 @@
 /** What a proposal costs through three members in memory, disk and network free; and a tick in the steady state. */
 import { bench, describe } from 'vitest';
-import { TestingNetwork } from '../../testing/fixtures/raft/test-network.ts';
+import { TestNetwork } from '../../testing/fixtures/raft/test-network.ts';
 
 const THREE = ['n1', 'n2', 'n3'];
 
@@ -24,11 +24,11 @@ describe('three members in memory', () => {
   });
 });
 
-function createNetwork(): TestingNetwork {
-  return new TestingNetwork(THREE).elect('n1');
+function createNetwork(): TestNetwork {
+  return new TestNetwork(THREE).elect('n1');
 }
 
-function propose(network: TestingNetwork): void {
+function propose(network: TestNetwork): void {
   network.propose('n1', 'x');
   network.sent.length = 0;
   if (network.node('n1').applied.length < 1000) return;

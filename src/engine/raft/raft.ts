@@ -67,7 +67,7 @@ export class Raft {
   /** Appends a command to the leader's log; anyone but a leader refuses (SwarmKit drops forwarded proposals). */
   propose(data: unknown): ProposalResult {
     const { state } = this;
-    const refusal = this.#leaderRefusal();
+    const refusal = this.#leaderError();
     if (refusal !== null) return { ok: false, error: refusal };
     if (state.leadTransferee !== null) {
       const message = `leadership is being handed to ${state.leadTransferee}`;
@@ -80,7 +80,7 @@ export class Raft {
 
   /** Proposes to add, remove or update one member; refused while another change is not applied yet. */
   proposeConfChange(change: ConfChange): ProposalResult {
-    const refusal = this.#leaderRefusal();
+    const refusal = this.#leaderError();
     return refusal === null ? proposeConfChange(this, change) : { ok: false, error: refusal };
   }
 
@@ -91,7 +91,7 @@ export class Raft {
 
   /** Hands leadership to a member once it has caught up; given up after an election timeout. */
   transferLeadership(to: RaftId): RequestResult {
-    const refusal = this.#leaderRefusal();
+    const refusal = this.#leaderError();
     return refusal === null ? transferLeadership(this, to) : { ok: false, error: refusal };
   }
 
@@ -156,7 +156,7 @@ export class Raft {
     return statusOf(this);
   }
 
-  #leaderRefusal(): RaftError | null {
+  #leaderError(): RaftError | null {
     const { role, leader } = this.state;
     if (role === 'leader') return null;
     return { kind: 'not-leader', message: leader === null ? 'there is no leader' : `the leader is ${leader}` };

@@ -1,6 +1,6 @@
 /** The contract with the host: what a `Ready` holds, when there is one, what a crash or a clone of the world in between does. */
 import { describe, expect, test } from 'vitest';
-import { emptyDisk, logOf, memberWith, TestingNetwork, writeReady } from '../../testing/fixtures/raft/test-network.ts';
+import { emptyDisk, logOf, memberWith, TestNetwork, writeReady } from '../../testing/fixtures/raft/test-network.ts';
 import { forceNewCluster } from './force-new-cluster.ts';
 import { Raft } from './raft.ts';
 import { initialState, restoredState } from './state.ts';
@@ -30,26 +30,26 @@ describe('a sole member', () => {
   });
 
   test('comes back from its disk and leads again', () => {
-    const network = new TestingNetwork(['n1']).elect('n1').propose('n1', 'a').crash('n1').restart('n1').elect('n1');
+    const network = new TestNetwork(['n1']).elect('n1').propose('n1', 'a').crash('n1').restart('n1').elect('n1');
     expect(network.leader()).toBe('n1');
     expect(network.node('n1').applied).toEqual(['a']);
   });
 
   test('needs no messages', () => {
-    expect(new TestingNetwork(['n1'], { preVote: true }).elect('n1').propose('n1', 'a').tick(50).sent).toEqual([]);
+    expect(new TestNetwork(['n1'], { preVote: true }).elect('n1').propose('n1', 'a').tick(50).sent).toEqual([]);
   });
 });
 
 describe('hasReady', () => {
   test('there is nothing to do in the steady state', () => {
-    const network = new TestingNetwork(THREE).elect('n1').propose('n1', 'a');
+    const network = new TestNetwork(THREE).elect('n1').propose('n1', 'a');
     for (const id of THREE) expect(network.raft(id).hasReady()).toBe(false);
     network.raft('n2').tick();
     expect(network.raft('n2').hasReady()).toBe(false);
   });
 
   test('a new role or leader is told once', () => {
-    const network = new TestingNetwork(THREE);
+    const network = new TestNetwork(THREE);
     const { raft } = network.node('n1');
     raft.campaign();
     const ready = raft.ready();
@@ -59,7 +59,7 @@ describe('hasReady', () => {
   });
 
   test('heartbeats and commit indexes need no sync, terms, votes and entries do', () => {
-    const network = new TestingNetwork(THREE).elect('n1');
+    const network = new TestNetwork(THREE).elect('n1');
     const { raft } = network.node('n1');
     raft.tick();
     const heartbeats = raft.ready();
@@ -121,7 +121,7 @@ describe('while a Ready is open', () => {
   });
 
   test('the world can be cloned, and the clone goes on like the original', () => {
-    const network = new TestingNetwork(THREE, { random: () => 4 }).elect('n1').propose('n1', 'a');
+    const network = new TestNetwork(THREE, { random: () => 4 }).elect('n1').propose('n1', 'a');
     const { raft } = network.node('n1');
     raft.propose('b');
     const world = { state: raft.state, ready: raft.ready() };
@@ -137,7 +137,7 @@ describe('while a Ready is open', () => {
 
 describe('hasCaughtUpAsLeader', () => {
   test('only once an entry of the own term is applied', () => {
-    const network = new TestingNetwork(THREE).elect('n1').crash('n2', 'n3');
+    const network = new TestNetwork(THREE).elect('n1').crash('n2', 'n3');
     const { raft } = network.node('n1');
     expect([raft.hasCaughtUpAsLeader(), network.raft('n2').hasCaughtUpAsLeader()]).toEqual([true, false]);
     network.tick(25).elect('n1');
@@ -149,7 +149,7 @@ describe('hasCaughtUpAsLeader', () => {
 
 describe('forceNewCluster', () => {
   test('the last one left becomes the sole member, keeps all that was committed, drops the rest', () => {
-    const network = new TestingNetwork(THREE).elect('n1').propose('n1', 'a').crash('n2', 'n3');
+    const network = new TestNetwork(THREE).elect('n1').propose('n1', 'a').crash('n2', 'n3');
     network.raft('n1').propose('never committed');
     network.settle();
     const { disk } = network.node('n1');
@@ -215,7 +215,7 @@ describe('restoredState', () => {
 });
 
 test('of entries whose last is replaced while they are written the others are durable: the log can be cut off behind them', () => {
-  const raft = new TestingNetwork(THREE).elect('n1').raft('n2');
+  const raft = new TestNetwork(THREE).elect('n1').raft('n2');
   const { term, log } = raft.state;
   const last = log.stable;
   const append = (from: string, inTerm: number, prevIndex: number, indexes: number[]): void => {

@@ -103,5 +103,5 @@ export function recordOwnMatch(raft: RaftContext): void {
 /** May campaign: a member, as far as it knows, with a state machine in place. */
 export function isPromotable(raft: RaftContext): boolean {
   const { state, config } = raft;
-  return state.configuration.members.has(config.id) && state.log.pendingSnapshot === null && !state.toldRemoved;
+  return state.configuration.members.has(config.id) && state.log.pendingSnapshot === null && !state.notifiedRemoved;
 }

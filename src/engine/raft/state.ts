@@ -18,7 +18,7 @@ export interface RaftState {
   log: RaftLog;
   configuration: Configuration;
   /** Others have told that this member was removed. */
-  toldRemoved: boolean;
+  notifiedRemoved: boolean;
 
   electionElapsed: number;
   heartbeatElapsed: number;
@@ -129,7 +129,7 @@ function emptyState(): RaftState {
     leader: null,
     log: createLog(),
     configuration: createConfiguration(),
-    toldRemoved: false,
+    notifiedRemoved: false,
     electionElapsed: 0,
     heartbeatElapsed: 0,
     randomizedElectionTimeout: 0,

@@ -21,7 +21,7 @@ export function statusOf({ config, state }: RaftContext): Status {
     heartbeatElapsed: state.heartbeatElapsed,
     votes: new Map(state.votes),
     members: new Map(configuration.members),
-    removed: state.toldRemoved || configuration.removed.has(config.id),
+    removed: state.notifiedRemoved || configuration.removed.has(config.id),
     leadTransferee: state.leadTransferee,
     progress: progressStatus({ config, state }),
   };

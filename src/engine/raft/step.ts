@@ -15,7 +15,7 @@ import { handleAppendReply, handleHeartbeatReply } from './replication.ts';
 import { becomeFollower, type RaftContext, send } from './roles.ts';
 import { handleTimeoutNow } from './transfer.ts';
 import type { AppendRequest, Heartbeat, InstallSnapshot, Message } from './types.ts';
-import { refusalFields } from './vote-rejection.ts';
+import { rejectionFields } from './vote-rejection.ts';
 
 /** Returns null, or in words why the message had no effect. */
 export function step(raft: RaftContext, message: Message): string | null {
@@ -98,7 +98,7 @@ function handleFromLeader(raft: RaftContext, message: AppendRequest | Heartbeat 
 /** Raft 5.1: requests of an older term are refused, so that their sender learns of the newer one; old answers mean nothing. */
 function refuseStale(raft: RaftContext, message: Message): string | null {
   const { state, config } = raft;
-  const { reason, reasonCode } = refusalFields({ code: 'stale-term', term: message.term, current: state.term });
+  const { reason, reasonCode } = rejectionFields({ code: 'stale-term', term: message.term, current: state.term });
   const base = { from: config.id, to: message.from, term: state.term };
   switch (message.type) {
     case 'vote-request':
@@ -126,7 +126,7 @@ function refuseRemoved(raft: RaftContext, message: Message): string {
 
 function handleMemberRemoved(raft: RaftContext): null {
   const { state } = raft;
-  state.toldRemoved = true;
+  state.notifiedRemoved = true;
   if (state.role !== 'follower') becomeFollower(raft, state.term, null);
   return null;
 }

@@ -3,7 +3,7 @@
  * Source: the Raft paper (extended version) and etcd-io/raft `raftpb/raft.proto`, `node.go`.
  * Everything here is immutable plain data: it can be shared between simulated machines, cloned, and drawn.
  */
-import type { VoteRefusal } from './vote-rejection.ts';
+import type { VoteRejection } from './vote-rejection.ts';
 
 /** Identifies one membership. Opaque, drawn anew for each join, never used again after a removal. */
 export type RaftId = string;
@@ -88,7 +88,7 @@ export interface VoteReply extends MessageBase {
   readonly granted: boolean;
   /** Why not, in words, such as `already voted for X in term 7` or `log behind: (6,41) < (6,44)` (term, index). */
   readonly reason?: string;
-  readonly reasonCode?: VoteRefusal;
+  readonly reasonCode?: VoteRejection;
 }
 
 /** Asks whether a vote would be granted, without anyone moving to the new term (thesis 9.6). */
@@ -103,7 +103,7 @@ export interface PreVoteReply extends MessageBase {
   readonly type: 'pre-vote-reply';
   readonly granted: boolean;
   readonly reason?: string;
-  readonly reasonCode?: VoteRefusal;
+  readonly reasonCode?: VoteRejection;
 }
 
 /** AppendEntries (Raft 5.3). With no entries it probes for the match or tells a new commit index. */

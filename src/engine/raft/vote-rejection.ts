@@ -1,12 +1,12 @@
 /** Why a vote was refused, as a code and as text. */
 
 /** Raft imports nothing from outside its folder, so it declares this itself. `manager/raft-node.ts` passes it on as the protocol's type. */
-export type VoteRefusal =
+export type VoteRejection =
   | { code: 'already-voted' | 'has-leader'; member: string; term: number }
   | { code: 'log-behind'; candidate: { term: number; index: number }; voter: { term: number; index: number } }
   | { code: 'stale-term' | 'term-reached'; term: number; current: number };
 
-function voteRefusalText(refusal: VoteRefusal): string {
+function voteRejectionText(refusal: VoteRejection): string {
   switch (refusal.code) {
     case 'already-voted':
       return `already voted for ${refusal.member} in term ${refusal.term}`;
@@ -24,7 +24,7 @@ function voteRefusalText(refusal: VoteRefusal): string {
 }
 
 /** The refusal as a reply carries it. */
-export const refusalFields = (reasonCode: VoteRefusal): { reason: string; reasonCode: VoteRefusal } => ({
-  reason: voteRefusalText(reasonCode),
+export const rejectionFields = (reasonCode: VoteRejection): { reason: string; reasonCode: VoteRejection } => ({
+  reason: voteRejectionText(reasonCode),
   reasonCode,
 });

@@ -1,7 +1,7 @@
 /** What well-known images on Docker Hub expose, run and keep: facts of their Dockerfiles; sizes are about right. */
 import type { Image } from './container.ts';
 
-export interface ImageFacts {
+export interface ImageMetadata {
   exposed: readonly string[];
   entrypoint: readonly string[];
   command: readonly string[];
@@ -13,7 +13,7 @@ export interface ImageFacts {
 const MB = 1_000_000;
 
 /** Images that have a program of their own here, and shells. */
-const PLAYED: Readonly<Record<string, ImageFacts>> = {
+const PLAYED: Readonly<Record<string, ImageMetadata>> = {
   nginx: {
     exposed: ['80/tcp'],
     entrypoint: ['/docker-entrypoint.sh'],
@@ -203,13 +203,13 @@ const SERVERS: Readonly<Record<string, readonly [string, string, number, string?
   ],
 };
 
-const KNOWN: ReadonlyMap<string, ImageFacts> = new Map([
+const KNOWN: ReadonlyMap<string, ImageMetadata> = new Map([
   ...Object.entries(PLAYED),
-  ...Object.entries(SERVERS).map(([name, facts]) => [name, serverFacts(facts)] as const),
+  ...Object.entries(SERVERS).map(([name, info]) => [name, serverMetadata(info)] as const),
 ]);
 
 /** What is known of a repository, as users write it (`grafana/grafana`). */
-export function factsOf(repository: string): ImageFacts | undefined {
+export function metadataOf(repository: string): ImageMetadata | undefined {
   return KNOWN.get(repository);
 }
 
@@ -228,7 +228,7 @@ export function isPlainServer(repository: string): boolean {
   return Object.hasOwn(SERVERS, repository);
 }
 
-function serverFacts([ports, argv, size, volumes]: (typeof SERVERS)[string]): ImageFacts {
+function serverMetadata([ports, argv, size, volumes]: (typeof SERVERS)[string]): ImageMetadata {
   const [entrypoint, command] = argv.includes('|') ? argv.split('|') : ['', argv];
   return {
     exposed: ports.split(' ').map((port) => (port.includes('/') ? port : `${port}/tcp`)),

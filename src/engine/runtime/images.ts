@@ -5,7 +5,7 @@
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds } from '../kernel/time.ts';
 import type { Image } from './container.ts';
-import { factsOf } from './image-metadata.ts';
+import { metadataOf } from './image-metadata.ts';
 import { familiarName, findInRegistry, type ImageReference, parseReference, type Registry } from './registry.ts';
 import { done, failed, type RuntimeHost } from './runtime-host.ts';
 
@@ -108,7 +108,7 @@ export class ImageStore {
   tag(image: Image, name: string): void {
     const reference = parseReference(name);
     // A name that the registry is known for means there what it always did.
-    if (reference && !factsOf(reference.repository)) this.state.registry.own[name] = true;
+    if (reference && !metadataOf(reference.repository)) this.state.registry.own[name] = true;
     this.state.images.set(name, { ...image, tags: [name], isTagged: true, isLocal: true });
   }
 

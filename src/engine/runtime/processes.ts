@@ -240,7 +240,7 @@ class Surroundings {
   }
 
   get network(): ProgramContext['network'] {
-    return this.wires.facts(this.container);
+    return this.wires.info(this.container);
   }
 
   get pushed(): readonly string[] {

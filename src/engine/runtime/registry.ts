@@ -9,10 +9,10 @@ import type { Micros } from '../../protocol/events.ts';
 import { hex32 } from '../kernel/ids.ts';
 import { seconds } from '../kernel/time.ts';
 import type { Image } from './container.ts';
-import { factsOf, type ImageFacts } from './image-metadata.ts';
+import { type ImageMetadata, metadataOf } from './image-metadata.ts';
 
 /** What an image is of which nothing is known. */
-const UNKNOWN: ImageFacts = { exposed: ['80/tcp'], entrypoint: [], command: ['serve'], sizeBytes: 60_000_000 };
+const UNKNOWN: ImageMetadata = { exposed: ['80/tcp'], entrypoint: [], command: ['serve'], sizeBytes: 60_000_000 };
 
 const TAG =
   /^(latest|stable|mainline|edge|alpine|slim|bookworm|bullseye|jammy|noble|focal|lts|current|main|master|nightly|management|apache|fpm|dev|prod|java|dotnet|python|before|after|[a-z]*v?\d[\w.-]*|[0-9a-f]{7,40})$/i;
@@ -80,7 +80,7 @@ export function digestOf(reference: ImageReference): string {
 
 /** What a host holds after a pull. */
 export function imageOf(reference: ImageReference): Image {
-  const entry = factsOf(reference.repository) ?? UNKNOWN;
+  const entry = metadataOf(reference.repository) ?? UNKNOWN;
   return {
     id: `sha256:${hash64(`config of ${familiarName(reference)}`)}`,
     tags: [familiarName(reference)],

@@ -5,7 +5,7 @@
  * know every name.
  */
 import type { Image } from './container.ts';
-import { factsOf, isPlainServer, repositoryOf } from './image-metadata.ts';
+import { isPlainServer, metadataOf, repositoryOf } from './image-metadata.ts';
 
 const NUMBERS: ReadonlyMap<string, string> = new Map([
   ['root', '0'],
@@ -56,7 +56,7 @@ export function userTrouble(image: Image, text: string, groups: readonly string[
   if (text.split(':').some((id) => isNumber(id) && Number(id) > LARGEST_ID))
     return `uids and gids must be in range 0-${LARGEST_ID}`;
   const repository = repositoryOf(image);
-  if (image.history || !factsOf(repository) || isPlainServer(repository)) return null;
+  if (image.history || !metadataOf(repository) || isPlainServer(repository)) return null;
   const isUnknown = (name: string): boolean =>
     name !== '' && !isNumber(name) && !USUAL.has(name) && name !== repository;
   const [user = '', group = ''] = text.split(':');

@@ -87,7 +87,7 @@ export interface NodeDescription {
   readonly engineLabels: Labels;
   readonly plugins: readonly { readonly type: string; readonly name: string }[];
   /** What the node trusts, and who has signed its certificate. Absent: it has not told. */
-  readonly tls?: TlsFacts;
+  readonly tls?: TlsInfo;
 }
 
 /** Subject and public key in base64, as X.509 encodes them. */
@@ -96,7 +96,7 @@ export interface Issuer {
   readonly publicKey: string;
 }
 
-export interface TlsFacts {
+export interface TlsInfo {
   /** The root certificate that the node trusts. */
   readonly trustRoot: string;
   readonly issuer: Issuer;

@@ -29,10 +29,10 @@ export function certificateOf({
 }
 
 /** How long from now until the certificate should be renewed; whole minutes after it was issued, as there. */
-export function renewalDelay({ issuedAt, expiresAt }: OwnCertificate, now: Micros, dice: Random): Micros {
+export function renewalDelay({ issuedAt, expiresAt }: OwnCertificate, now: Micros, rng: Random): Micros {
   const minutes = (expiresAt - issuedAt) / MINUTE;
   const [least, most] = [Math.trunc(minutes * EARLIEST), Math.trunc(minutes * LATEST)];
-  const chosen = most - least < 1 ? least : least + dice.int(most - least);
+  const chosen = most - least < 1 ? least : least + rng.int(most - least);
   return Math.max(0, issuedAt + chosen * MINUTE - now);
 }
 
@@ -40,7 +40,7 @@ export function renewalDelay({ issuedAt, expiresAt }: OwnCertificate, now: Micro
 export function backoff(
   { base, factor, max }: { base: Micros; factor: Micros; max: Micros },
   failures: number,
-  dice: Random,
+  rng: Random,
 ): Micros {
-  return dice.int(Math.min(base + factor * 2 ** (failures - 1), max));
+  return rng.int(Math.min(base + factor * 2 ** (failures - 1), max));
 }

@@ -40,7 +40,7 @@ export interface SwarmNodeState {
   } | null;
   renewing: boolean;
   /** The role that the managers last said it has. */
-  toldRole: NodeRole | null;
+  reportedRole: NodeRole | null;
   /** Renewals that have failed in a row. */
   renewalFailures: number;
   /** The manager's control API: not there, being set up, answering. */
@@ -51,7 +51,7 @@ export interface SwarmNodeState {
   /** The attempt after which a renewal that has failed waits before it is tried again. */
   failedRenewal: number;
   /** Tells the requests to join the raft group of one life of the node from those of another. */
-  joinLife: string;
+  joinIncarnation: string;
 }
 
 /** In no swarm. */
@@ -65,12 +65,12 @@ export function initialSwarmNode(): SwarmNodeState {
     pending: null,
     joining: null,
     renewing: false,
-    toldRole: null,
+    reportedRole: null,
     renewalFailures: 0,
     control: 'absent',
     attempt: 0,
     certificateAttempt: 0,
     failedRenewal: -1,
-    joinLife: '',
+    joinIncarnation: '',
   };
 }

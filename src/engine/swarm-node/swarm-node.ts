@@ -18,7 +18,7 @@ import type { Envelope, Hardware } from '../hardware/hardware.ts';
 import { extended } from '../kernel/extended.ts';
 import { swarmId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { milliseconds, seconds, WORLD_EPOCH_MS } from '../kernel/time.ts';
+import { milliseconds, SIMULATION_EPOCH_MS, seconds } from '../kernel/time.ts';
 import { newRootCertificate } from '../manager/ca/root-certificate.ts';
 import type { ControlResult } from '../manager/controlapi/control-request.ts';
 import { DEFAULT_CLUSTER_SPEC } from '../manager/controlapi/defaults.ts';
@@ -41,7 +41,7 @@ import {
   returningMember,
   rewriteAsOnlyMember,
 } from '../manager/raft-node-state.ts';
-import type { Node, NodeDescription, RootCertificate, TlsFacts } from '../store/objects.ts';
+import type { Node, NodeDescription, RootCertificate, TlsInfo } from '../store/objects.ts';
 import { initialStore, type StoreEvent, type StoreState } from '../store/store.ts';
 import { backoff, certificateOf, type OwnCertificate, renewalDelay } from './node-certificate.ts';
 import { type Identity, initialSwarmNode, type SwarmNodeState } from './swarm-node-state.ts';
@@ -123,7 +123,7 @@ export class SwarmNode {
     this.state.pending = { kind: 'init', token };
     const rootCa = newRootCertificate(
       this.kernel.random('certificates', 'root'),
-      WORLD_EPOCH_MS + this.kernel.now / 1000,
+      SIMULATION_EPOCH_MS + this.kernel.now / 1000,
     );
     this.saveIdentity({
       nodeId,
@@ -201,7 +201,7 @@ export class SwarmNode {
     this.schedule(JOIN_TIMEOUT, 'swarm.join-timeout', { token });
     this.kernel.begin('swarm.join', this.machine, [`machine:${this.machine}`], { remotes: request.remoteAddresses });
     if (this.isDiskFull) return this.failJoin(this.noSpaceText());
-    this.askCertificate();
+    this.requestCertificate();
   }
 
   leave(token: string): void {
@@ -229,14 +229,14 @@ export class SwarmNode {
     this.kernel.begin('swarm.unlock', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {});
     this.state.localState = 'pending';
     this.state.pending = { kind: 'unlock', token };
-    this.takeUp(identity);
+    this.startFromDisk(identity);
   }
 
   /** Drops everything of the swarm, on disk too. */
   private forget(): void {
     this.stopManager();
     this.stopAgent();
-    this.kernel.endLife(`${this.machine}/swarm`);
+    this.kernel.endIncarnation(`${this.machine}/swarm`);
     forgetAgent(this.hardware, this.machine);
     this.saveIdentity(null);
     Object.assign(this.state, initialSwarmNode());
@@ -260,11 +260,11 @@ export class SwarmNode {
     }
     // Until its agent has a session: `docker info` says so.
     this.state.localState = 'pending';
-    this.takeUp(identity);
+    this.startFromDisk(identity);
   }
 
   /** The disk can be read: manager and agent go on from what it has. */
-  private takeUp(identity: Identity): void {
+  private startFromDisk(identity: Identity): void {
     this.state.error = '';
     if (identity.certificate.expiresAt <= this.hardware.wallClock(this.machine)) return this.expired(identity);
     this.scheduleRenewal();
@@ -305,12 +305,12 @@ export class SwarmNode {
     this.agent = null;
     this.state.manager = null;
     this.state.agent = null;
-    for (const part of ['manager', 'leader', 'agent', 'swarm']) this.kernel.endLife(`${this.machine}/${part}`);
+    for (const part of ['manager', 'leader', 'agent', 'swarm']) this.kernel.endIncarnation(`${this.machine}/${part}`);
   }
 
   // ---- joining
 
-  private askCertificate(): void {
+  private requestCertificate(): void {
     const { joining, identity } = this.state;
     const attempt = ++this.state.certificateAttempt;
     const address = joining && this.pick(joining.addresses);
@@ -402,7 +402,7 @@ export class SwarmNode {
       origin: this.machine,
       nodeId: identity.nodeId,
       address: identity.advertise,
-      life: (this.state.joinLife ||= swarmId(this.kernel.random('raft-joins'))),
+      incarnation: (this.state.joinIncarnation ||= swarmId(this.kernel.random('raft-joins'))),
     };
     if (to) this.dial(to.name, 'raft.join', payload);
     this.schedule(REQUEST_TIMEOUT, 'swarm.raft-timeout', { attempt });
@@ -418,11 +418,11 @@ export class SwarmNode {
     const { identity } = this.state;
     if (!identity || (this.manager && !this.isForgotten()) || identity.role !== 'manager') return;
     // An answer on its way for long may make the node a member that has been removed since. SwarmKit's ends with its call.
-    if (reply.life !== this.state.joinLife) return;
+    if (reply.incarnation !== this.state.joinIncarnation) return;
     this.state.attempt++;
     if (!reply.ok) return this.schedule(RETRY, 'swarm.join-raft', {});
     this.stopManager();
-    this.state.joinLife = '';
+    this.state.joinIncarnation = '';
     this.saveIdentity({ ...identity, raftId: reply.raftId, managers: reply.members });
     this.startManager(
       initialManager(
@@ -446,10 +446,10 @@ export class SwarmNode {
    * has failed, which may be long. `swarmkit: ca/renewer.go Renew`
    */
   private certificateMayHaveChanged(node: Node): void {
-    const { identity, renewing, failedRenewal, certificateAttempt, toldRole } = this.state;
-    this.state.toldRole = node.role;
+    const { identity, renewing, failedRenewal, certificateAttempt, reportedRole } = this.state;
+    this.state.reportedRole = node.role;
     if (!identity || (renewing && failedRenewal !== certificateAttempt)) return;
-    const isNewRole = node.role !== identity.role && !(renewing && node.role === toldRole);
+    const isNewRole = node.role !== identity.role && !(renewing && node.role === reportedRole);
     if (!isNewRole && node.certificate.state !== 'rotate') return;
     this.state.renewing = true;
     this.state.certificateAttempt++;
@@ -475,7 +475,7 @@ export class SwarmNode {
     this.kernel.begin('certificate.due', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {
       expiresAt: identity.certificate.expiresAt,
     });
-    this.askCertificate();
+    this.requestCertificate();
   }
 
   private renewed(reply: CertificateReply): void {
@@ -483,9 +483,9 @@ export class SwarmNode {
     if (!identity) return;
     // One that cannot be written is not used. `swarmkit: ca/certificates.go RequestAndSaveNewCertificates`
     if (!reply.ok || this.isDiskFull) {
-      const dice = this.kernel.random(`renewals.${this.machine}`);
+      const rng = this.kernel.random(`renewals.${this.machine}`);
       const attempt = (this.state.failedRenewal = this.state.certificateAttempt);
-      const wait = backoff(RENEWAL_BACKOFF, ++this.state.renewalFailures, dice);
+      const wait = backoff(RENEWAL_BACKOFF, ++this.state.renewalFailures, rng);
       return this.schedule(wait, 'swarm.certificate-timeout', { attempt });
     }
     this.state.renewing = false;
@@ -510,7 +510,7 @@ export class SwarmNode {
   }
 
   /** The key of the cluster object locks this manager's disk. `swarmkit: manager/manager.go updateKEK` */
-  private keepUnlockKey(): void {
+  private persistUnlockKey(): void {
     const { identity } = this.state;
     const cluster = this.manager?.cluster;
     if (!cluster || !identity || identity.role !== 'manager' || identity.unlockKey === cluster.unlockKey) return;
@@ -525,7 +525,7 @@ export class SwarmNode {
     this.kernel.begin('node.role.changed', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {
       role: reply.role,
     });
-    this.state.joinLife = '';
+    this.state.joinIncarnation = '';
     // First, so that the log is gone for good when the new role is on the disk.
     if (reply.role === 'worker') this.stopManager();
     this.saveIdentity({
@@ -563,7 +563,7 @@ export class SwarmNode {
     if (identity?.role !== 'manager' || this.manager || identity.raftId) return;
     if (!renewing) {
       this.state.renewing = true;
-      this.askCertificate();
+      this.requestCertificate();
     }
     this.schedule(ROLE_CHANGE_TIMEOUT, 'swarm.start-manager', {});
   }
@@ -585,7 +585,8 @@ export class SwarmNode {
     else if (kind === 'raft.join-reply') this.joinedRaft(envelope.payload as RaftJoinReply);
     else if (kind.startsWith('relay.') && this.manager) this.manager.relay(envelope);
     else if (AGENT_MESSAGES.has(kind)) this.agent?.receive(envelope);
-    else if (kind === HEALTH.ask && this.manager === null && this.state.joinLife !== '') this.answerHealth(envelope);
+    else if (kind === HEALTH.ask && this.manager === null && this.state.joinIncarnation !== '')
+      this.answerHealth(envelope);
     else if (this.manager === null || (kind === 'ca.request' && !this.listensOn(envelope.port)))
       this.hardware.onRefused(envelope);
     else if (kind.startsWith('raft.') && kind !== 'raft.join') this.manager.raftNode.receive(envelope);
@@ -635,11 +636,11 @@ export class SwarmNode {
   event(kind: string, data: { token?: string; attempt?: number; renews?: Micros; message?: string }): void {
     switch (kind) {
       case 'swarm.certificate':
-        return data.renews === undefined ? this.askCertificate() : this.renewalDue(data.renews);
+        return data.renews === undefined ? this.requestCertificate() : this.renewalDue(data.renews);
       case 'swarm.join-raft':
         return this.joinRaft();
       case 'swarm.certificate-timeout':
-        if (data.attempt === this.state.certificateAttempt) this.askCertificate();
+        if (data.attempt === this.state.certificateAttempt) this.requestCertificate();
         return;
       case 'swarm.join-refused':
         return this.state.joining ? this.failJoin(data.message!) : undefined;
@@ -667,7 +668,7 @@ export class SwarmNode {
   }
 
   /** What the node trusts and by whom it is vouched for, as its agent tells the managers. */
-  tls(): TlsFacts | undefined {
+  tls(): TlsInfo | undefined {
     const { identity } = this.state;
     return identity ? { trustRoot: identity.rootCa.certificate, issuer: identity.certificate.issuer } : undefined;
   }
@@ -680,7 +681,7 @@ export class SwarmNode {
   // ---- parts
 
   private progressed(): void {
-    this.keepUnlockKey();
+    this.persistUnlockKey();
     const { pending, identity } = this.state;
     if (this.state.control === 'absent' && this.manager && this.manager.store.count('cluster') > 0) {
       this.state.control = 'starting';
@@ -722,8 +723,8 @@ export class SwarmNode {
     this.manager = null;
     this.state.manager = null;
     this.state.control = 'absent';
-    this.kernel.endLife(`${this.machine}/manager`);
-    this.kernel.endLife(`${this.machine}/leader`);
+    this.kernel.endIncarnation(`${this.machine}/manager`);
+    this.kernel.endIncarnation(`${this.machine}/leader`);
     this.kernel.emit('manager.stopped', this.machine, [`machine:${this.machine}`], {});
   }
 
@@ -737,7 +738,7 @@ export class SwarmNode {
   private stopAgent(): void {
     this.agent = null;
     this.state.agent = null;
-    this.kernel.endLife(`${this.machine}/agent`);
+    this.kernel.endIncarnation(`${this.machine}/agent`);
   }
 
   private makeManager(state: ManagerState): Manager {

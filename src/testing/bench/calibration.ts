@@ -47,7 +47,7 @@ function rates(runs: number): number[] {
     let state = 1;
     const later = (at: number): PendingEvent => {
       state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-      return { at: at + (state >>> 12), seq: ++seq, kind: 'tick', cause: 0, life, data: null };
+      return { at: at + (state >>> 12), seq: ++seq, kind: 'tick', cause: 0, incarnation: life, data: null };
     };
     for (let i = 0; i < WAITING; i++) pushEvent(heap, later(0));
     const wall = milliseconds(() => {

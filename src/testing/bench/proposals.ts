@@ -1,5 +1,5 @@
 /** The consensus module by itself: three members in memory, disk and network free, as etcd's `BenchmarkProposal3Nodes`. */
-import { TestingNetwork } from '../fixtures/raft/test-network.ts';
+import { TestNetwork } from '../fixtures/raft/test-network.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';
 import { others } from './reference-figures.ts';
 
@@ -19,7 +19,7 @@ export const proposals: Section = {
 
 function rates(atOnce: number): number[] {
   return repeat(RUNS, () => {
-    const network = new TestingNetwork(['n1', 'n2', 'n3']).elect('n1');
+    const network = new TestNetwork(['n1', 'n2', 'n3']).elect('n1');
     const commands = Array.from({ length: atOnce }, () => 'x');
     const wall = milliseconds(() => {
       for (let done = 0; done < PROPOSALS; done += atOnce) {
@@ -31,7 +31,7 @@ function rates(atOnce: number): number[] {
   });
 }
 
-function compact(network: TestingNetwork): void {
+function compact(network: TestNetwork): void {
   for (const node of network.nodes.values()) {
     node.applied = [];
     node.snapshot();

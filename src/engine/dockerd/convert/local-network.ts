@@ -1,6 +1,6 @@
 /** Networks as their host knows them: with the containers attached here. `moby: daemon/network.go buildNetworkResource` */
 import type * as api from '../../../protocol/engine-api.ts';
-import type { NetworkServiceFacts } from '../../network/network-inspect.ts';
+import type { NetworkServiceInfo } from '../../network/network-inspect.ts';
 import type { Network } from '../../store/objects.ts';
 import type { Daemon } from '../daemon.ts';
 import { sortedMap, struct } from '../go-json.ts';
@@ -25,7 +25,7 @@ export function hereNetworkJson(network: Network, daemon: Daemon, verbose = fals
 }
 
 /** For `network inspect --verbose`: every service on the network, with its tasks on all nodes. */
-function servicesJson(services: readonly NetworkServiceFacts[]): Record<string, api.NetworkService> {
+function servicesJson(services: readonly NetworkServiceInfo[]): Record<string, api.NetworkService> {
   return Object.fromEntries(
     services.map(({ name, virtualIp, ports, localIndex, tasks }) => [
       name,

@@ -2,7 +2,7 @@
 import type * as api from '../../../protocol/engine-api.ts';
 import { issuerOf } from '../../manager/ca/root-rotation.ts';
 import { DEFAULT_CLUSTER_SPEC } from '../../manager/controlapi/defaults.ts';
-import type { Cluster, ClusterSpec, TlsFacts } from '../../store/objects.ts';
+import type { Cluster, ClusterSpec, TlsInfo } from '../../store/objects.ts';
 import { filled, list, sortedMap, struct } from '../go-json.ts';
 import { annotationsJson, head } from './meta.ts';
 import { type EpochMs, fromNanos, nanos } from './time.ts';
@@ -79,7 +79,7 @@ export function swarmSpecJson(spec: ClusterSpec): api.SwarmSpec {
   };
 }
 
-export function tlsInfoJson({ trustRoot, issuer }: TlsFacts): api.TlsInfo {
+export function tlsInfoJson({ trustRoot, issuer }: TlsInfo): api.TlsInfo {
   return struct({
     TrustRoot: filled(trustRoot),
     CertIssuerSubject: filled(issuer.subject),

@@ -43,8 +43,8 @@ function archiveOf(images: readonly { name: string; image: Image }[]): Archive {
   const blobs = new Map<string, string>();
   for (const { name, image } of images) {
     const path = `blobs/sha256/${image.id.slice(7)}`;
-    const { isTagged: _, isLocal: __, tags: ___, ...facts } = image;
-    blobs.set(path, JSON.stringify(facts));
+    const { isTagged: _, isLocal: __, tags: ___, ...info } = image;
+    blobs.set(path, JSON.stringify(info));
     const known = manifest.get(path) ?? {
       Config: path,
       RepoTags: null,
@@ -77,14 +77,14 @@ export const loadImages: Route = {
     if (!manifest)
       return daemon.endStream(call, 'open /var/lib/docker/tmp/docker-import/manifest.json: no such file or directory');
     for (const { Config, RepoTags } of manifest) {
-      const facts = parsed<Image>(texts.get(Config));
-      if (!facts || typeof facts.id !== 'string' || !Array.isArray(facts.command))
+      const info = parsed<Image>(texts.get(Config));
+      if (!info || typeof info.id !== 'string' || !Array.isArray(info.command))
         return daemon.endStream(call, `invalid archive: ${Config}`);
       const names = RepoTags ?? [];
-      daemon.host.runtime.images.keepBuilt({ ...facts, tags: [], isTagged: names.length > 0 }, names);
-      daemon.event({ type: 'image', action: 'load', id: facts.id, attributes: { name: facts.id } });
+      daemon.host.runtime.images.keepBuilt({ ...info, tags: [], isTagged: names.length > 0 }, names);
+      daemon.event({ type: 'image', action: 'load', id: info.id, attributes: { name: info.id } });
       for (const name of names) say(`Loaded image: ${name}\n`);
-      if (names.length === 0) say(`Loaded image ID: ${facts.id}\n`);
+      if (names.length === 0) say(`Loaded image ID: ${info.id}\n`);
     }
     daemon.endStream(call);
   },

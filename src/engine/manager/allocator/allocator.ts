@@ -23,13 +23,13 @@ import type {
 } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
 import type { StoreEvent, StoreReader, Transaction } from '../../store/store.ts';
-import { same } from '../orchestrator/deep-equal.ts';
+import { deepEqual } from '../orchestrator/deep-equal.ts';
 import { CHANGES_PER_TURN } from '../orchestrator/service.ts';
 import { DEFAULT_ENDPOINT, isTerminal, taskRefs } from '../orchestrator/task.ts';
 import type { LeaderContext, Subsystem } from '../subsystem.ts';
 import { type Blocked, blocked, networkPending, subnetFull } from './blocked.ts';
-import { AddressBook, type Cursors, formatAddress, freeSubnet, overlaps, parseSubnet, type Subnet } from './ipam.ts';
-import { PortBook, type PortCursors, portsAllocated } from './port-allocator.ts';
+import { type Cursors, formatAddress, freeSubnet, Ipam, overlaps, parseSubnet, type Subnet } from './ipam.ts';
+import { PortAllocator, type PortCursors, portsAllocated } from './port-allocator.ts';
 
 const RETRY_INTERVAL: Micros = seconds(5 * 60);
 const FIRST_VNI = 4096;
@@ -58,16 +58,16 @@ export interface AllocatorState {
   lastRetry: Micros;
 }
 
-interface Books {
-  readonly addresses: AddressBook;
-  readonly ports: PortBook;
+interface Allocations {
+  readonly addresses: Ipam;
+  readonly ports: PortAllocator;
 }
 
 export class Allocator implements Subsystem<AllocatorState> {
   readonly name = 'allocator';
   readonly state: AllocatorState;
   private readonly context: LeaderContext;
-  private builtBooks: Books | null = null;
+  private builtAllocations: Allocations | null = null;
 
   constructor(context: LeaderContext, state?: AllocatorState) {
     this.context = context;
@@ -187,23 +187,24 @@ export class Allocator implements Subsystem<AllocatorState> {
 
   // ---- books
 
-  private get books(): Books {
-    if (this.builtBooks) return this.builtBooks;
+  private get allocations(): Allocations {
+    if (this.builtAllocations) return this.builtAllocations;
     const { store } = this.context;
-    const books = { addresses: new AddressBook(), ports: new PortBook() };
-    this.builtBooks = books;
-    for (const network of store.all('network')) books.addresses.open(network);
-    for (const kind of ['node', 'service', 'task'] as const) for (const object of store.all(kind)) enter(books, object);
-    return books;
+    const allocations = { addresses: new Ipam(), ports: new PortAllocator() };
+    this.builtAllocations = allocations;
+    for (const network of store.all('network')) allocations.addresses.open(network);
+    for (const kind of ['node', 'service', 'task'] as const)
+      for (const object of store.all(kind)) claimAll(allocations, object);
+    return allocations;
   }
 
   /** Keeps the books in step with a change of the store. */
   private follow({ action, object, old }: StoreEvent): void {
-    const { books } = this;
+    const { allocations } = this;
     if (object.kind === 'network') {
-      if (action !== 'remove') books.addresses.open(object);
+      if (action !== 'remove') allocations.addresses.open(object);
       else {
-        books.addresses.close(object.id);
+        allocations.addresses.close(object.id);
         this.state.cursors.delete(object.id);
         this.state.freed = true;
       }
@@ -211,8 +212,8 @@ export class Allocator implements Subsystem<AllocatorState> {
     }
     const keep = action === 'remove' ? undefined : object;
     if (old && keep && isUntouched(old, keep)) return;
-    if (old && strike(books, old) && !(keep && holdsSame(old, keep))) this.state.freed = true;
-    if (keep) enter(books, keep);
+    if (old && releaseAll(allocations, old) && !(keep && holdsSame(old, keep))) this.state.freed = true;
+    if (keep) claimAll(allocations, keep);
   }
 
   // ---- networks
@@ -236,13 +237,13 @@ export class Allocator implements Subsystem<AllocatorState> {
   ): null {
     const updated = { ...network, allocated };
     transaction.update(updated);
-    this.books.addresses.open(updated);
-    const facts = {
+    this.allocations.addresses.open(updated);
+    const payload = {
       name: network.spec.annotations.name,
       subnet: allocated.configs[0]?.subnet ?? '',
       vni: allocated.vni,
     };
-    this.context.begin('network.allocated', [`network:${network.id}`], facts, cause);
+    this.context.begin('network.allocated', [`network:${network.id}`], payload, cause);
     return null;
   }
 
@@ -306,12 +307,12 @@ export class Allocator implements Subsystem<AllocatorState> {
     transaction.update({ ...service, endpoint });
     // What it has given up is out of the books already: the commit will show nothing to strike.
     if (service.endpoint) this.state.freed = true;
-    const facts = {
+    const payload = {
       name: service.spec.annotations.name,
       ports: endpoint.ports.map((port) => `${port.publishedPort}:${port.targetPort}/${port.protocol}`),
       addresses: endpoint.virtualIps.map(({ address }) => address),
     };
-    this.context.begin('service.allocated', [`service:${id}`], facts, cause);
+    this.context.begin('service.allocated', [`service:${id}`], payload, cause);
     for (const task of transaction.tasksOfService(id))
       if (this.state.waiting.task.has(task.id)) this.state.dirty.task.set(task.id, cause);
     return null;
@@ -324,7 +325,7 @@ export class Allocator implements Subsystem<AllocatorState> {
     const wanted = this.vipNetworks(reader, service);
     const given = endpoint?.virtualIps.map(({ networkId }) => networkId) ?? [];
     if (wanted.length !== given.length || !wanted.every((networkId) => given.includes(networkId))) return false;
-    return portsAllocated(spec, endpoint) && (endpoint === null || same(endpoint.spec, spec));
+    return portsAllocated(spec, endpoint) && (endpoint === null || deepEqual(endpoint.spec, spec));
   }
 
   /** Networks on which a service has a virtual IP: ingress if it publishes ports, and its own; none with dnsrr. */
@@ -337,7 +338,7 @@ export class Allocator implements Subsystem<AllocatorState> {
 
   /** What the service is to have, or why it cannot be had (then the books are as before). */
   private endpointFor(transaction: Transaction, service: Service): Endpoint | Blocked {
-    const { addresses, ports: portBook } = this.books;
+    const { addresses, ports: portBook } = this.allocations;
     const spec = service.spec.endpoint ?? DEFAULT_ENDPOINT;
     const { endpoint: before } = service;
     if (needsIngress(service) && !this.ingress(transaction))
@@ -386,11 +387,11 @@ export class Allocator implements Subsystem<AllocatorState> {
       timestamp: this.context.wallClock,
     };
     transaction.update({ ...task, networks, endpoint: service?.endpoint ?? task.endpoint, status });
-    const facts = {
+    const payload = {
       service: service?.spec.annotations.name ?? '',
       addresses: networks.flatMap(({ addresses }) => addresses),
     };
-    this.context.begin('task.allocated', taskRefs(task), facts, cause);
+    this.context.begin('task.allocated', taskRefs(task), payload, cause);
     return null;
   }
 
@@ -400,7 +401,7 @@ export class Allocator implements Subsystem<AllocatorState> {
     task: Task,
     service: Service | undefined,
   ): readonly NetworkAttachment[] | Blocked {
-    const { addresses } = this.books;
+    const { addresses } = this.allocations;
     const ingress = service && needsIngress(service) ? this.ingress(transaction) : undefined;
     const own = task.spec.networks;
     const wanted = ingress ? [{ target: ingress.id, aliases: [], driverOptions: {} }, ...own] : own;
@@ -424,7 +425,7 @@ export class Allocator implements Subsystem<AllocatorState> {
 
   /** The address that is asked for, else the next one; null if it cannot be had. */
   private addressFor(networkId: string, asked: string | undefined, owner: string): string | null {
-    const { addresses } = this.books;
+    const { addresses } = this.allocations;
     return asked ? addresses.exactly(networkId, asked, owner) : addresses.next(networkId, owner, this.state.cursors);
   }
 
@@ -433,7 +434,7 @@ export class Allocator implements Subsystem<AllocatorState> {
   private allocateNode(transaction: Transaction, id: string, cause: EventId): Blocked | null {
     const node = transaction.get('node', id);
     if (!node) return null;
-    const { addresses } = this.books;
+    const { addresses } = this.allocations;
     const needed = this.networksOfNode(transaction, node);
     const attachments: Record<string, string> = {};
     let changed = false;
@@ -468,7 +469,7 @@ export class Allocator implements Subsystem<AllocatorState> {
     // In order of networks, not of assignment.
     return [...reader.all('network')]
       .map(({ id }) => id)
-      .filter((id) => wanted.has(id) && this.books.addresses.has(id));
+      .filter((id) => wanted.has(id) && this.allocations.addresses.has(id));
   }
 
   private attachmentsFit(node: Node): boolean {
@@ -501,7 +502,7 @@ const taskOwner = (task: Task): string => `task:${task.id}`;
 const nodeOwner = (node: Node): string => `node:${node.id}`;
 
 /** Every address that an object of the store holds: network, address, owner. */
-function held(object: StoreObject): (readonly [networkId: string, address: string, owner: string])[] {
+function heldAddresses(object: StoreObject): (readonly [networkId: string, address: string, owner: string])[] {
   switch (object.kind) {
     case 'service':
       return (object.endpoint?.virtualIps ?? []).map(
@@ -529,23 +530,23 @@ function isUntouched(old: StoreObject, object: StoreObject): boolean {
 
 /** Does the newer version hold all that the older one held, as far as a glance tells. */
 function holdsSame(old: StoreObject, object: StoreObject): boolean {
-  const before: readonly ObjectRef[] = held(old).map(([id, address]) => `${id}:${address}` as const);
-  const after = new Set<ObjectRef>(held(object).map(([id, address]) => `${id}:${address}` as const));
+  const before: readonly ObjectRef[] = heldAddresses(old).map(([id, address]) => `${id}:${address}` as const);
+  const after = new Set<ObjectRef>(heldAddresses(object).map(([id, address]) => `${id}:${address}` as const));
   const ports =
     old.kind === 'service' && object.kind === 'service' ? old.endpoint?.ports === object.endpoint?.ports : true;
   return ports && before.every((key) => after.has(key));
 }
 
 /** Enters an object's holdings into the books. */
-function enter({ addresses, ports }: Books, object: StoreObject): void {
-  for (const [networkId, address, owner] of held(object)) addresses.claim(networkId, address, owner);
+function claimAll({ addresses, ports }: Allocations, object: StoreObject): void {
+  for (const [networkId, address, owner] of heldAddresses(object)) addresses.claim(networkId, address, owner);
   if (object.kind === 'service' && object.endpoint) ports.claim(object.endpoint.ports, object.id);
 }
 
 /** Strikes an object's holdings out. Returns whether there were any. */
-function strike({ addresses, ports }: Books, object: StoreObject): boolean {
+function releaseAll({ addresses, ports }: Allocations, object: StoreObject): boolean {
   let struck = false;
-  for (const [networkId, address, owner] of held(object))
+  for (const [networkId, address, owner] of heldAddresses(object))
     struck = addresses.release(networkId, address, owner) || struck;
   if (object.kind === 'service' && object.endpoint) struck = ports.release(object.endpoint.ports, object.id) || struck;
   return struck;

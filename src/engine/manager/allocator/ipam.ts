@@ -16,13 +16,13 @@ interface Pool {
   readonly high: number;
 }
 
-interface NetworkBook {
+interface NetworkAllocations {
   readonly pools: readonly Pool[];
   readonly owners: Map<number, string>;
 }
 
-export class AddressBook {
-  private readonly networks = new Map<string, NetworkBook>();
+export class Ipam {
+  private readonly networks = new Map<string, NetworkAllocations>();
 
   /** Opens the book of an allocated network; its gateways are taken. */
   open(network: Network): void {

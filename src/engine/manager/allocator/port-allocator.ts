@@ -10,7 +10,7 @@ const DYNAMIC_END = 32_767;
 /** Last automatic port given, per protocol. */
 export type PortCursors = Record<PortConfig['protocol'], number>;
 
-export class PortBook {
+export class PortAllocator {
   /** Service that holds each `tcp/80`. */
   private readonly owners = new Map<string, string>();
 

@@ -5,10 +5,10 @@ import { newJoinToken, newRootCertificate, tokenDigestHex } from './root-certifi
 import { normalizePem, readCertificates } from './x509.ts';
 
 const JUNE = 1_780_000_000_000;
-const dice = (): Random => new Random(seedStream(1, 'certificates'));
+const rng = (): Random => new Random(seedStream(1, 'certificates'));
 
 describe('a root certificate', () => {
-  const root = newRootCertificate(dice(), JUNE);
+  const root = newRootCertificate(rng(), JUNE);
 
   test('is read back: its name, its key, twenty years of life', () => {
     expect(readCertificates(root.certificate)).toEqual([
@@ -21,7 +21,7 @@ describe('a root certificate', () => {
   });
 
   test('is named in join tokens by its digest', () => {
-    const token = newJoinToken(root.digest, dice());
+    const token = newJoinToken(root.digest, rng());
     expect(token).toMatch(/^SWMTKN-1-[0-9a-z]{50}-[0-9a-z]{25}$/);
     expect(tokenDigestHex(token)).toBe(sha256(root.certificate));
   });

@@ -8,7 +8,7 @@ import { sha256 } from '../../../lib/sha256.ts';
 import { letters } from '../../kernel/ids.ts';
 import type { Random } from '../../kernel/random.ts';
 import type { RootCertificate } from '../../store/objects.ts';
-import { publicKeyOf, type ReadCertificate, subjectOf, writeCertificate } from './x509.ts';
+import { type ParsedCertificate, publicKeyOf, subjectOf, writeCertificate } from './x509.ts';
 
 const ROOT_NAME = 'swarm-ca';
 const ROOT_DAYS = 20 * 365;
@@ -17,21 +17,21 @@ const BACKDATE_MS = 3_600_000;
 const BASE36 = '0123456789abcdefghijklmnopqrstuvwxyz';
 
 /** A new root certificate; `unixMs` is the time of day. */
-export function newRootCertificate(dice: Random, unixMs: number): RootCertificate {
-  const point = bytes(dice, 64);
+export function newRootCertificate(rng: Random, unixMs: number): RootCertificate {
+  const point = bytes(rng, 64);
   const certificate = writeCertificate({
     commonName: ROOT_NAME,
     issuer: ROOT_NAME,
     ...validity(unixMs),
     point,
-    serial: bytes(dice, 20),
-    signature: bytes(dice, 64),
+    serial: bytes(rng, 20),
+    signature: bytes(rng, 64),
   });
   return { certificate, digest: digestOf(certificate), subject: subjectOf(ROOT_NAME), publicKey: publicKeyOf(point) };
 }
 
 /** The root certificate that a user gave. */
-export function givenRootCertificate(certificate: string, { subject, publicKey }: ReadCertificate): RootCertificate {
+export function givenRootCertificate(certificate: string, { subject, publicKey }: ParsedCertificate): RootCertificate {
   return { certificate, digest: digestOf(certificate), subject, publicKey };
 }
 
@@ -39,20 +39,20 @@ export function givenRootCertificate(certificate: string, { subject, publicKey }
  * The new root's key, vouched for by the old root: who trusts the old one can check certificates that the new one has signed.
  * Simplified: its key is made of chance.
  */
-export function crossSigned(dice: Random, unixMs: number): string {
+export function crossSigned(rng: Random, unixMs: number): string {
   return writeCertificate({
     commonName: ROOT_NAME,
     issuer: ROOT_NAME,
     ...validity(unixMs),
-    point: bytes(dice, 64),
-    serial: bytes(dice, 20),
-    signature: bytes(dice, 64),
+    point: bytes(rng, 64),
+    serial: bytes(rng, 20),
+    signature: bytes(rng, 64),
   });
 }
 
 /** `SWMTKN-1-<digest of the root certificate>-<secret>` */
-export function newJoinToken(rootDigest: string, dice: Random): string {
-  return `SWMTKN-1-${rootDigest}-${letters(dice, BASE36, 25)}`;
+export function newJoinToken(rootDigest: string, rng: Random): string {
+  return `SWMTKN-1-${rootDigest}-${letters(rng, BASE36, 25)}`;
 }
 
 /** The digest that a token names its root by, as 64 hex digits. */
@@ -72,6 +72,6 @@ function validity(unixMs: number): { notBefore: number; notAfter: number } {
   return { notBefore: unixMs - BACKDATE_MS, notAfter: unixMs + ROOT_DAYS * 86_400_000 };
 }
 
-function bytes(dice: Random, count: number): number[] {
-  return Array.from({ length: count }, () => dice.int(256));
+function bytes(rng: Random, count: number): number[] {
+  return Array.from({ length: count }, () => rng.int(256));
 }

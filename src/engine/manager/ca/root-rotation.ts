@@ -24,8 +24,8 @@ export function issuerOf({ rootCa, rootRotation }: Pick<Cluster, 'rootCa' | 'roo
 
 /** Has the node told that its certificate is by this issuer? */
 function hasIssuer(node: Node, issuer: Issuer): boolean {
-  const told = node.description?.tls?.issuer;
-  return told?.publicKey === issuer.publicKey && told.subject === issuer.subject;
+  const issuerInfo = node.description?.tls?.issuer;
+  return issuerInfo?.publicKey === issuer.publicKey && issuerInfo.subject === issuer.subject;
 }
 
 /** The nodes that still have a certificate by another issuer. */
@@ -56,12 +56,12 @@ export function reconcileRotation(transaction: Transaction, cluster: Cluster, le
 
 function finish(transaction: Transaction, cluster: Cluster, leader: LeaderContext): void {
   const rootCa = cluster.rootRotation!.to;
-  const dice = leader.random('tokens', 'rotation');
+  const rng = leader.random('tokens', 'rotation');
   leader.begin('ca.rotation.completed', [`cluster:${cluster.id}`], { digest: rootCa.digest });
   transaction.update({
     ...cluster,
     rootCa,
     rootRotation: null,
-    joinTokens: { worker: newJoinToken(rootCa.digest, dice), manager: newJoinToken(rootCa.digest, dice) },
+    joinTokens: { worker: newJoinToken(rootCa.digest, rng), manager: newJoinToken(rootCa.digest, rng) },
   });
 }

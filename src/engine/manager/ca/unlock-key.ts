@@ -13,8 +13,8 @@ const BASE64_LAST = 'AEIMQUYcgkosw048';
 const UNLOCK_KEY = /^SWMKEY-1-(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2,3})?$/;
 
 /** A key of 256 bits. */
-export function newUnlockKey(dice: Random): string {
-  return `SWMKEY-1-${letters(dice, BASE64, 42)}${letters(dice, BASE64_LAST, 1)}`;
+export function newUnlockKey(rng: Random): string {
+  return `SWMKEY-1-${letters(rng, BASE64, 42)}${letters(rng, BASE64_LAST, 1)}`;
 }
 
 /** Does the text have the form of a key? */

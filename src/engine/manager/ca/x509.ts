@@ -7,7 +7,7 @@
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 
 /** What the swarm looks at in a certificate. */
-export interface ReadCertificate {
+export interface ParsedCertificate {
   /** Its subject and its public key in base64, as Docker's JSON has them. */
   readonly subject: string;
   readonly publicKey: string;
@@ -71,7 +71,7 @@ export function writeCertificate(fields: CertificateFields): string {
 }
 
 /** The certificates in a PEM text; null if it is none. */
-export function readCertificates(text: string): ReadCertificate[] | null {
+export function readCertificates(text: string): ParsedCertificate[] | null {
   const blocks = [...text.matchAll(/-----BEGIN CERTIFICATE-----([A-Za-z0-9+/=\s]*)-----END CERTIFICATE-----/g)];
   const read = blocks.map(([, base64]) => readCertificate(decodeBase64(base64!)));
   return read.length > 0 && read.every((certificate) => certificate !== null) ? read : null;
@@ -100,7 +100,7 @@ export function publicKeyOf(point: Bytes): string {
 
 // ---- reading
 
-function readCertificate(bytes: Bytes): ReadCertificate | null {
+function readCertificate(bytes: Bytes): ParsedCertificate | null {
   const certificate = child(bytes, 0);
   const body = certificate && child(certificate.content, 0);
   if (!body || body.tag !== TAG.sequence) return null;

@@ -4,18 +4,18 @@
  *
  * Simplified: no external authority can be reached from in here; whether a key fits its certificate is not checked.
  */
-import { WORLD_EPOCH_MS } from '../../kernel/time.ts';
+import { SIMULATION_EPOCH_MS } from '../../kernel/time.ts';
 import type { Cluster, ClusterSpec, RootCertificate } from '../../store/objects.ts';
 import { crossSigned, givenRootCertificate, newRootCertificate } from '../ca/root-certificate.ts';
 import { holdsPrivateKey, normalizePem, readCertificates } from '../ca/x509.ts';
 import type { LeaderContext } from '../subsystem.ts';
-import { invalid, type Refusal } from './control-errors.ts';
+import { type ControlFailure, invalid } from './control-errors.ts';
 
 type Root = Pick<Cluster, 'rootRotation' | 'lastForcedRotation'>;
-type RootResult = { readonly ok: true; readonly value: Root } | Refusal;
+type RootResult = { readonly ok: true; readonly value: Root } | ControlFailure;
 
 const YEAR_MS = 365 * 86_400_000;
-const NO_EXTERNAL_CA = (which: string): Refusal =>
+const NO_EXTERNAL_CA = (which: string): ControlFailure =>
   invalid(`there must be at least one valid, reachable external CA corresponding to the ${which} CA certificate`);
 
 /** The cluster's root as it should be under this spec; a rotation that goes on is replaced by a newer one, or given up. */
@@ -42,7 +42,7 @@ function rotationTo(to: RootCertificate, { forceRotate }: ClusterSpec, leader: L
   return { rootRotation: { to, crossSigned: cross }, lastForcedRotation: forceRotate };
 }
 
-function readGiven(certificate: string, spec: ClusterSpec, leader: LeaderContext): RootCertificate | Refusal {
+function readGiven(certificate: string, spec: ClusterSpec, leader: LeaderContext): RootCertificate | ControlFailure {
   const read = readCertificates(certificate);
   if (!read) return invalid('invalid root certificates: failed to parse certificate PEM data');
   if (spec.signingCaKey !== '' && !holdsPrivateKey(spec.signingCaKey))
@@ -54,7 +54,7 @@ function readGiven(certificate: string, spec: ClusterSpec, leader: LeaderContext
 }
 
 function unixMs({ now }: LeaderContext): number {
-  return WORLD_EPOCH_MS + Math.floor(now / 1000);
+  return SIMULATION_EPOCH_MS + Math.floor(now / 1000);
 }
 
 function ok({ rootRotation, lastForcedRotation }: Root): RootResult {

@@ -12,7 +12,7 @@ import { newJoinToken } from '../ca/root-certificate.ts';
 import { newUnlockKey } from '../ca/unlock-key.ts';
 import type { LeaderContext } from '../subsystem.ts';
 import { validateCaConfig } from './ca-rotation.ts';
-import { invalid, outOfSequence, type Refusal, refuseBare } from './control-errors.ts';
+import { type ControlFailure, invalid, outOfSequence, refuseBare } from './control-errors.ts';
 import type { ControlInfo, ControlRequest, ControlResult } from './control-request.ts';
 import { DEFAULT_CLUSTER_SPEC } from './defaults.ts';
 import { countNodes } from './node.ts';
@@ -43,8 +43,8 @@ export function updateCluster({ tx, leader }: WriteContext, request: Update): Co
   const found = getCluster(tx);
   if (!found.ok) return found;
   const cluster = found.value;
-  const refusal = validateClusterSpec(request.spec);
-  if (refusal) return refusal;
+  const error = validateClusterSpec(request.spec);
+  if (error) return error;
   if (request.version !== cluster.meta.version) return outOfSequence();
   const root = validateCaConfig(cluster, request.spec, leader);
   if (!root.ok) return root;
@@ -58,7 +58,7 @@ export function updateCluster({ tx, leader }: WriteContext, request: Update): Co
   });
   if (root.value.rootRotation && root.value.rootRotation !== cluster.rootRotation)
     leader.begin('ca.rotation.started', [`cluster:${cluster.id}`], { digest: root.value.rootRotation.to.digest });
-  const dice = leader.random('tokens', 'update');
+  const rng = leader.random('tokens', 'update');
   const { worker, manager } = cluster.joinTokens;
   const { digest } = cluster.rootCa;
   tx.update({
@@ -67,10 +67,10 @@ export function updateCluster({ tx, leader }: WriteContext, request: Update): Co
     spec: request.spec,
     // Only their secrets change: nodes that have joined are not affected.
     joinTokens: {
-      worker: request.rotateWorkerToken ? newJoinToken(digest, dice) : worker,
-      manager: request.rotateManagerToken ? newJoinToken(digest, dice) : manager,
+      worker: request.rotateWorkerToken ? newJoinToken(digest, rng) : worker,
+      manager: request.rotateManagerToken ? newJoinToken(digest, rng) : manager,
     },
-    unlockKey: unlockKey(cluster, request, dice),
+    unlockKey: unlockKey(cluster, request, rng),
   });
   return { ok: true, value: null };
 }
@@ -104,14 +104,14 @@ function changes(old: ClusterSettings, now: ClusterSettings): SettingChanges {
   );
 }
 
-function validateClusterSpec(spec: ClusterSpec): Refusal | null {
+function validateClusterSpec(spec: ClusterSpec): ControlFailure | null {
   if (settingsOf(spec).certExpiry < LEAST_CERT_EXPIRY) return invalid('minimum certificate expiry time is: 1h0m0s');
   if (spec.dispatcherHeartbeat < 0) return invalid('heartbeat time period cannot be a negative duration');
   if (spec.annotations.name !== CLUSTER_NAME) return invalid('modification of cluster name is not allowed');
   return null;
 }
 
-function unlockKey(cluster: Cluster, { spec, rotateUnlockKey }: Update, dice: Random): string {
+function unlockKey(cluster: Cluster, { spec, rotateUnlockKey }: Update, rng: Random): string {
   if (!spec.autoLock) return '';
-  return cluster.unlockKey === '' || rotateUnlockKey ? newUnlockKey(dice) : cluster.unlockKey;
+  return cluster.unlockKey === '' || rotateUnlockKey ? newUnlockKey(rng) : cluster.unlockKey;
 }

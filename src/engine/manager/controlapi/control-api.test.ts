@@ -181,7 +181,7 @@ describe('updating a service', () => {
     expect(service.updateStatus).toBeNull();
     expect(leader.traced.at(-1)).toEqual({
       kind: 'service.updated',
-      facts: { name: 'web', replicas: { from: 3, to: 5 } },
+      payload: { name: 'web', replicas: { from: 3, to: 5 } },
     });
   });
 

@@ -4,28 +4,28 @@
  */
 import type { ControlCode, ControlError } from './control-request.ts';
 
-export interface Refusal {
+export interface ControlFailure {
   readonly ok: false;
   readonly error: ControlError;
 }
 
 /** A refusal by the manager's control API. */
-export function refuse(code: ControlCode, message: string): Refusal {
+export function refuse(code: ControlCode, message: string): ControlFailure {
   return { ok: false, error: { code, message, wrapped: true } };
 }
 
 /** The manager refuses what it was given: by far the most frequent code. */
-export function invalid(message: string): Refusal {
+export function invalid(message: string): ControlFailure {
   return refuse('InvalidArgument', message);
 }
 
 /** A refusal in the daemon's own words. */
-export function refuseBare(code: ControlCode, message: string): Refusal {
+export function refuseBare(code: ControlCode, message: string): ControlFailure {
   return { ok: false, error: { code, message, wrapped: false } };
 }
 
 /** The spec was read at another version than the object has now. `swarmkit: manager/state/store/memory.go` */
-export function outOfSequence(): Refusal {
+export function outOfSequence(): ControlFailure {
   return refuse('Unknown', 'update out of sequence');
 }
 

@@ -6,12 +6,12 @@
 import type { StoreObjects } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
 import { taskName } from '../../store/task-name.ts';
-import { type Refusal, refuseBare } from './control-errors.ts';
+import { type ControlFailure, refuseBare } from './control-errors.ts';
 
 /** Kinds that commands refer to. */
 export type ReferredKind = Exclude<keyof StoreObjects, 'cluster'>;
 
-type Found<K extends ReferredKind> = { readonly ok: true; readonly object: StoreObjects[K] } | Refusal;
+type Found<K extends ReferredKind> = { readonly ok: true; readonly object: StoreObjects[K] } | ControlFailure;
 
 /** The one object that `ref` means, or docker's words for why there is none. */
 export function find<K extends ReferredKind>(reader: StoreReader, kind: K, ref: string): Found<K> {

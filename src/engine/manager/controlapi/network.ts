@@ -1,7 +1,7 @@
 /** Networks of the swarm: create, list, remove. `swarmkit: manager/controlapi/network.go` */
 import { type Network, type NetworkSpec, TaskState } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
-import { type Refusal, refuse } from './control-errors.ts';
+import { type ControlFailure, refuse } from './control-errors.ts';
 import type { ControlResult, Filters } from './control-request.ts';
 import { hasLabels, startsWith } from './list-filters.ts';
 import { find } from './lookup.ts';
@@ -24,8 +24,8 @@ export function listNetworks(reader: StoreReader, filters: Filters): Network[] {
 }
 
 export function createNetwork({ tx, leader }: WriteContext, spec: NetworkSpec): ControlResult {
-  const refusal = validateNetworkSpec(spec) ?? checkIngressIsOne(tx, spec);
-  if (refusal) return refusal;
+  const error = validateNetworkSpec(spec) ?? checkIngressIsOne(tx, spec);
+  if (error) return error;
   const { name } = spec.annotations;
   if (tx.byName('network', name)) return refuse('Unknown', 'name conflicts with an existing object');
   const id = leader.newId(`network ${name}`);
@@ -41,7 +41,7 @@ export function createNetwork({ tx, leader }: WriteContext, spec: NetworkSpec): 
   return { ok: true, value: { id } };
 }
 
-function checkIngressIsOne(reader: StoreReader, spec: NetworkSpec): Refusal | null {
+function checkIngressIsOne(reader: StoreReader, spec: NetworkSpec): ControlFailure | null {
   if (!spec.ingress) return null;
   for (const network of reader.all('network')) {
     if (network.spec.ingress) return refuse('AlreadyExists', `ingress network (${network.id}) is already present`);
@@ -57,14 +57,14 @@ export function removeNetwork({ tx, leader }: WriteContext, ref: string): Contro
   const { name } = network.spec.annotations;
   if (network.predefined)
     return refuse('FailedPrecondition', `network ${id} (${name}) is a swarm predefined network and cannot be removed`);
-  const refusal = network.spec.ingress ? checkIngressUnused(tx) : checkUnused(tx, id);
-  if (refusal) return refusal;
+  const error = network.spec.ingress ? checkIngressUnused(tx) : checkUnused(tx, id);
+  if (error) return error;
   leader.begin('network.removed', [`network:${id}`], { name });
   tx.remove('network', id);
   return { ok: true, value: null };
 }
 
-function checkIngressUnused(reader: StoreReader): Refusal | null {
+function checkIngressUnused(reader: StoreReader): ControlFailure | null {
   for (const service of reader.all('service')) {
     if (needsIngress(service.spec))
       return refuse(
@@ -75,7 +75,7 @@ function checkIngressUnused(reader: StoreReader): Refusal | null {
   return null;
 }
 
-function checkUnused(reader: StoreReader, id: string): Refusal | null {
+function checkUnused(reader: StoreReader, id: string): ControlFailure | null {
   for (const service of reader.all('service')) {
     if (service.spec.task.networks.some(({ target }) => target === id))
       return refuse('FailedPrecondition', `network ${id} is in use by service ${service.id}`);

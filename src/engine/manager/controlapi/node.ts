@@ -7,7 +7,7 @@ import { extended } from '../../kernel/extended.ts';
 import { type Node, type NodeSpec, type Task, TaskState } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
 import type { LeaderContext } from '../subsystem.ts';
-import { outOfSequence, type Refusal, refuse } from './control-errors.ts';
+import { type ControlFailure, outOfSequence, refuse } from './control-errors.ts';
 import type { ControlRequest, ControlResult, Filters, NodeWithStatus } from './control-request.ts';
 import { among, hasLabels, startsWith } from './list-filters.ts';
 import { find } from './lookup.ts';
@@ -61,8 +61,8 @@ export function updateNode(context: WriteContext, { ref, version, spec }: Update
   if (!found.ok) return found;
   const node = found.object;
   if (node.spec.desiredRole === 'manager' && spec.desiredRole === 'worker') {
-    const refusal = checkDemotion(context, node);
-    if (refusal) return refusal;
+    const error = checkDemotion(context, node);
+    if (error) return error;
   }
   if (version !== node.meta.version) return outOfSequence();
   leader.begin('node.updated', [`node:${node.id}`], {
@@ -74,7 +74,7 @@ export function updateNode(context: WriteContext, { ref, version, spec }: Update
 }
 
 /** A manager may go only if there is another, and if those who stay can still decide. */
-function checkDemotion({ tx, leader }: WriteContext, node: Node): Refusal | null {
+function checkDemotion({ tx, leader }: WriteContext, node: Node): ControlFailure | null {
   const managers = [...tx.all('node')].filter(({ role }) => role === 'manager');
   if (managers.length === 1 && managers[0]!.id === node.id)
     return refuse('FailedPrecondition', 'attempting to demote the last manager of the swarm');
@@ -87,10 +87,10 @@ function checkDemotion({ tx, leader }: WriteContext, node: Node): Refusal | null
 
 /** What changed, for the trace. */
 function changes(old: NodeSpec, spec: NodeSpec): NodeChanges {
-  const facts: NodeChanges = {};
-  if (old.availability !== spec.availability) facts.availability = { from: old.availability, to: spec.availability };
-  if (old.desiredRole !== spec.desiredRole) facts.role = { from: old.desiredRole, to: spec.desiredRole };
-  return facts;
+  const payload: NodeChanges = {};
+  if (old.availability !== spec.availability) payload.availability = { from: old.availability, to: spec.availability };
+  if (old.desiredRole !== spec.desiredRole) payload.role = { from: old.desiredRole, to: spec.desiredRole };
+  return payload;
 }
 
 /** Simplified: the removed node's certificate is not black-listed; a node that is gone from the store gets no session anyway. */

@@ -4,7 +4,7 @@
  */
 import type { Config, Secret, Service } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
-import { invalid, outOfSequence, type Refusal, refuse } from './control-errors.ts';
+import { type ControlFailure, invalid, outOfSequence, refuse } from './control-errors.ts';
 import type { ControlRequest, ControlResult, Filters } from './control-request.ts';
 import { hasLabels, startsWith } from './list-filters.ts';
 import { find } from './lookup.ts';
@@ -51,8 +51,8 @@ export function createFile(
   kind: FileKind,
   spec: Secret['spec'] | Config['spec'],
 ): ControlResult {
-  const refusal = validateFileAnnotations(spec.annotations) ?? validateData(kind, spec);
-  if (refusal) return refusal;
+  const error = validateFileAnnotations(spec.annotations) ?? validateData(kind, spec);
+  if (error) return error;
   const { name } = spec.annotations;
   if (tx.byName(kind, name)) return refuse('AlreadyExists', `${kind} ${name} already exists`);
   const id = leader.newId(`${kind} ${name}`);
@@ -61,7 +61,7 @@ export function createFile(
   return { ok: true, value: { id } };
 }
 
-function validateData(kind: FileKind, spec: Secret['spec'] | Config['spec']): Refusal | null {
+function validateData(kind: FileKind, spec: Secret['spec'] | Config['spec']): ControlFailure | null {
   if ('driver' in spec && spec.driver) return spec.driver.Name ? null : invalid('secret driver must have a name');
   const size = base64Size(spec.data);
   if (size < 1 || size >= TOO_LARGE[kind])

@@ -7,10 +7,10 @@
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import { type Service, type ServiceSpec, type Task, TaskState } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
-import { outOfSequence, type Refusal, refuse } from './control-errors.ts';
+import { type ControlFailure, outOfSequence, refuse } from './control-errors.ts';
 import type { ControlRequest, ControlResult, Filters, ServiceWithCounts } from './control-request.ts';
-import { same } from './deep-equal.ts';
-import { checkRoom } from './limits.ts';
+import { deepEqual } from './deep-equal.ts';
+import { checkTaskLimit } from './limits.ts';
 import { among, hasLabels, startsWith } from './list-filters.ts';
 import { find } from './lookup.ts';
 import { checkFiles, checkIngress, checkNetworks, checkPorts } from './validate-references.ts';
@@ -60,14 +60,14 @@ function desiredTasks({ spec: { mode } }: Service, tasks: readonly Task[]): numb
 }
 
 export function createService({ tx, leader }: WriteContext, spec: ServiceSpec): ControlResult {
-  const refusal =
+  const error =
     validateServiceSpec(spec) ??
     checkNetworks(tx, spec) ??
     checkPorts(tx, spec) ??
     checkIngress(tx, spec) ??
     checkFiles(tx, spec) ??
-    checkRoom(tx, spec);
-  if (refusal) return refusal;
+    checkTaskLimit(tx, spec);
+  if (error) return error;
   const { name } = spec.annotations;
   if (tx.byName('service', name))
     return refuse('AlreadyExists', `name conflicts with an existing object: service ${name} already exists`);
@@ -100,16 +100,16 @@ export function updateService(context: WriteContext, request: Update): ControlRe
   const found = find(tx, 'service', request.ref);
   if (!found.ok) return found;
   const old = found.object;
-  const refusal =
+  const error =
     validateServiceSpec(spec) ??
     checkNetworks(tx, spec) ??
-    (spec.endpoint && !same(spec.endpoint, old.spec.endpoint) ? checkPorts(tx, spec, old.id) : null) ??
+    (spec.endpoint && !deepEqual(spec.endpoint, old.spec.endpoint) ? checkPorts(tx, spec, old.id) : null) ??
     checkFiles(tx, spec) ??
     checkIdentity(old, spec);
-  if (refusal) return refusal;
+  if (error) return error;
   const changed = request.rollback ? rolledBack(context, old) : withSpec(old, spec, request.version);
   if ('error' in changed) return changed;
-  const misfit = checkIngress(tx, changed.spec) ?? checkRoom(tx, changed.spec, old.id);
+  const misfit = checkIngress(tx, changed.spec) ?? checkTaskLimit(tx, changed.spec, old.id);
   if (misfit) return misfit;
   if (request.version !== old.meta.version) return outOfSequence();
   const { name } = spec.annotations;
@@ -122,7 +122,7 @@ export function updateService(context: WriteContext, request: Update): ControlRe
 }
 
 /** An update changes neither a service's mode nor its name. */
-function checkIdentity(old: Service, spec: ServiceSpec): Refusal | null {
+function checkIdentity(old: Service, spec: ServiceSpec): ControlFailure | null {
   if (old.spec.mode.kind !== spec.mode.kind) return refuse('Unimplemented', 'service mode change is not allowed');
   if (old.spec.annotations.name !== spec.annotations.name)
     return refuse('Unimplemented', 'renaming services is not supported');
@@ -141,7 +141,7 @@ function withSpec(old: Service, spec: ServiceSpec, version: number): Service {
 }
 
 /** Swaps the spec with the one before it. */
-function rolledBack({ leader }: WriteContext, old: Service): Service | Refusal {
+function rolledBack({ leader }: WriteContext, old: Service): Service | ControlFailure {
   if (!old.previousSpec) return refuse('FailedPrecondition', `service ${old.id} does not have a previous spec`);
   return {
     ...old,
@@ -166,13 +166,13 @@ function nextIteration(service: Service, now: number): Service {
 
 /** What an update was about, for the trace. */
 function changes(old: ServiceSpec, spec: ServiceSpec): SpecChanges {
-  const facts: SpecChanges = {};
+  const payload: SpecChanges = {};
   if (old.mode.kind === 'replicated' && spec.mode.kind === 'replicated' && old.mode.replicas !== spec.mode.replicas)
-    facts.replicas = { from: old.mode.replicas, to: spec.mode.replicas };
+    payload.replicas = { from: old.mode.replicas, to: spec.mode.replicas };
   if (old.task.container.image !== spec.task.container.image)
-    facts.image = { from: old.task.container.image, to: spec.task.container.image };
-  if (old.task.forceUpdate !== spec.task.forceUpdate) facts.forced = true;
-  return facts;
+    payload.image = { from: old.task.container.image, to: spec.task.container.image };
+  if (old.task.forceUpdate !== spec.task.forceUpdate) payload.forced = true;
+  return payload;
 }
 
 export function removeService({ tx, leader }: WriteContext, ref: string): ControlResult {

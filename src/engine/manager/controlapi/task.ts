@@ -3,7 +3,7 @@ import { type Network, type Task, taskStateName } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
 import { taskName } from '../../store/task-name.ts';
 import { isTaskDirty } from '../orchestrator/task.ts';
-import type { Refusal } from './control-errors.ts';
+import type { ControlFailure } from './control-errors.ts';
 import type { ControlResult, Filters, TasksWithNetworks } from './control-request.ts';
 import { among, hasLabels, startsWith } from './list-filters.ts';
 import { find } from './lookup.ts';
@@ -29,7 +29,7 @@ function resolve(
   reader: StoreReader,
   kind: 'service' | 'node',
   filters: Filters,
-): { readonly ids: readonly string[] } | Refusal {
+): { readonly ids: readonly string[] } | ControlFailure {
   const ids: string[] = [];
   for (const ref of filters[kind] ?? []) {
     const found = find(reader, kind, ref);

@@ -1,12 +1,12 @@
 /** Rules for names. Source: `swarmkit: manager/controlapi/common.go`. */
 import type { Annotations } from '../../store/objects.ts';
-import { invalid, type Refusal } from './control-errors.ts';
+import { type ControlFailure, invalid } from './control-errors.ts';
 
 const DNS_NAME = /^[a-zA-Z0-9](?:[-_]*[A-Za-z0-9]+)*$/;
 const FILE_NAME = /^[a-zA-Z0-9]+(?:[a-zA-Z0-9-_.]*[a-zA-Z0-9])?$/;
 
 /** Names of services and networks. */
-export function validateAnnotations({ name }: Annotations): Refusal | null {
+export function validateAnnotations({ name }: Annotations): ControlFailure | null {
   if (name === '') return invalid('meta: name must be provided');
   if (!DNS_NAME.test(name)) return invalid('name must be valid as a DNS name component');
   if (name.length > 63) return invalid('name must be 63 characters or fewer');
@@ -14,7 +14,7 @@ export function validateAnnotations({ name }: Annotations): Refusal | null {
 }
 
 /** Names of secrets and configs. */
-export function validateFileAnnotations({ name }: Annotations): Refusal | null {
+export function validateFileAnnotations({ name }: Annotations): ControlFailure | null {
   if (name === '') return invalid('name must be provided');
   if (name.length > 64 || !FILE_NAME.test(name))
     return invalid(

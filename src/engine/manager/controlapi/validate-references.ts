@@ -4,10 +4,10 @@
  */
 import type { PortConfig, Service, ServiceSpec } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
-import { invalid, type Refusal, refuse } from './control-errors.ts';
+import { type ControlFailure, invalid, refuse } from './control-errors.ts';
 
 /** Nobody attaches to the routing mesh's own network by name. */
-export function checkNetworks(reader: StoreReader, spec: ServiceSpec): Refusal | null {
+export function checkNetworks(reader: StoreReader, spec: ServiceSpec): ControlFailure | null {
   for (const { target } of spec.task.networks) {
     const network = reader.get('network', target);
     if (network?.spec.ingress)
@@ -22,7 +22,7 @@ export function checkNetworks(reader: StoreReader, spec: ServiceSpec): Refusal |
  * Ingress ports are the whole swarm's, so they conflict with each other and with host-mode ports. Two services with the
  * same host-mode port may live side by side: the scheduler keeps them apart. `own` is the service that is updated.
  */
-export function checkPorts(reader: StoreReader, spec: ServiceSpec, own?: string): Refusal | null {
+export function checkPorts(reader: StoreReader, spec: ServiceSpec, own?: string): ControlFailure | null {
   const wanted = new Map<string, Set<PortConfig['publishMode']>>();
   for (const port of spec.endpoint?.ports ?? []) {
     if (port.publishedPort === 0) continue;
@@ -44,7 +44,7 @@ function checkPort(
   port: PortConfig,
   owner: Service,
   wanted: Set<PortConfig['publishMode']> | undefined,
-): Refusal | null {
+): ControlFailure | null {
   if (port.publishedPort === 0 || !wanted) return null;
   const inUse = `port '${port.publishedPort}' is already in use by service '${owner.spec.annotations.name}' (${owner.id})`;
   if (port.publishMode === 'ingress') return invalid(`${inUse} as an ingress port`);
@@ -56,7 +56,7 @@ function portKey(port: PortConfig): string {
 }
 
 /** All secrets and configs of the spec exist, under the names it gives. */
-export function checkFiles(reader: StoreReader, spec: ServiceSpec): Refusal | null {
+export function checkFiles(reader: StoreReader, spec: ServiceSpec): ControlFailure | null {
   const { secrets, configs } = spec.task.container;
   return missing(reader, 'secret', secrets) ?? missing(reader, 'config', configs);
 }
@@ -65,7 +65,7 @@ function missing(
   reader: StoreReader,
   kind: 'secret' | 'config',
   references: readonly { id: string; name: string }[],
-): Refusal | null {
+): ControlFailure | null {
   const names = references
     .filter(({ id, name }) => reader.get(kind, id)?.spec.annotations.name !== name)
     .map(({ name }) => name);
@@ -74,7 +74,7 @@ function missing(
 }
 
 /** A service with ports on the routing mesh needs that network to be there. */
-export function checkIngress(reader: StoreReader, spec: ServiceSpec): Refusal | null {
+export function checkIngress(reader: StoreReader, spec: ServiceSpec): ControlFailure | null {
   if (!needsIngress(spec)) return null;
   for (const network of reader.all('network')) if (network.spec.ingress) return null;
   return refuse('FailedPrecondition', 'service needs ingress network, but no ingress network is present');

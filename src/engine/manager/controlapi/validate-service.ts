@@ -19,7 +19,7 @@ import {
 } from '../../store/objects.ts';
 import { parseConstraints } from '../constraint/constraint.ts';
 import { expandContainerSpec } from '../template/expand.ts';
-import { invalid, type Refusal, refuse } from './control-errors.ts';
+import { type ControlFailure, invalid, refuse } from './control-errors.ts';
 import { parseImageReference } from './image-reference.ts';
 import { validateAnnotations } from './validate-annotations.ts';
 
@@ -28,7 +28,7 @@ const LEAST_MEMORY = 4 * 1024 * 1024;
 const LEAST_CPUS = 1e6;
 
 /** The first thing wrong with a spec in itself, or null. */
-export function validateServiceSpec(spec: ServiceSpec): Refusal | null {
+export function validateServiceSpec(spec: ServiceSpec): ControlFailure | null {
   return (
     validateAnnotations(spec.annotations) ??
     validateTaskSpec(spec.task) ??
@@ -43,7 +43,7 @@ export function isJob(mode: ServiceMode): boolean {
   return mode.kind === 'replicated-job' || mode.kind === 'global-job';
 }
 
-function validateTaskSpec(task: TaskSpec): Refusal | null {
+function validateTaskSpec(task: TaskSpec): ControlFailure | null {
   return (
     validateResources(task.limits) ??
     validateResources(task.reservations) ??
@@ -56,7 +56,7 @@ function validateTaskSpec(task: TaskSpec): Refusal | null {
   );
 }
 
-function validateResources({ nanoCpus, memoryBytes }: Resources): Refusal | null {
+function validateResources({ nanoCpus, memoryBytes }: Resources): ControlFailure | null {
   if (nanoCpus !== 0 && nanoCpus < LEAST_CPUS)
     return invalid(`invalid cpu value ${formatGo(nanoCpus / 1e9)}: Must be at least 0.001`);
   if (memoryBytes !== 0 && memoryBytes < LEAST_MEMORY)
@@ -72,19 +72,19 @@ function formatGo(value: number): string {
   return `${digits}e-${String(-power).padStart(2, '0')}`;
 }
 
-function validateRestart({ restart }: TaskSpec): Refusal | null {
+function validateRestart({ restart }: TaskSpec): ControlFailure | null {
   if (restart.delay < 0) return invalid('TaskSpec: restart-delay cannot be negative');
   if (restart.window < 0) return invalid('TaskSpec: restart-window cannot be negative');
   return null;
 }
 
 /** The constraint parser's error is no gRPC status: the user sees it as `Unknown`. */
-function validatePlacement({ placement }: TaskSpec): Refusal | null {
+function validatePlacement({ placement }: TaskSpec): ControlFailure | null {
   const parsed = parseConstraints(placement.constraints);
   return parsed.ok ? null : refuse('Unknown', parsed.error.message);
 }
 
-function validateFiles(kind: 'secret' | 'config', references: readonly FileReference[]): Refusal | null {
+function validateFiles(kind: 'secret' | 'config', references: readonly FileReference[]): ControlFailure | null {
   const targets = new Map<string, string>();
   for (const { id, name, target, isNoFile } of references) {
     if (id === '' || name === '') return invalid(`malformed ${kind} reference`);
@@ -99,7 +99,7 @@ function validateFiles(kind: 'secret' | 'config', references: readonly FileRefer
   return null;
 }
 
-function validateCredentialSpec({ container }: TaskSpec): Refusal | null {
+function validateCredentialSpec({ container }: TaskSpec): ControlFailure | null {
   const config = (container.carried.Privileges as Privileges | undefined)?.CredentialSpec?.Config;
   if (!config || container.configs.some(({ id, isNoFile }) => isNoFile && id === config)) return null;
   return invalid(
@@ -108,8 +108,8 @@ function validateCredentialSpec({ container }: TaskSpec): Refusal | null {
 }
 
 /** Templates are tried on a made-up task: what they make of it is held to the rules. */
-function validateContainer(task: TaskSpec): Refusal | null {
-  const expanded = expandContainerSpec(madeUpTask(task), MADE_UP_NODE);
+function validateContainer(task: TaskSpec): ControlFailure | null {
+  const expanded = expandContainerSpec(placeholderTask(task), MADE_UP_NODE);
   if (!expanded.ok) return invalid(expanded.message);
   const container = expanded.value;
   if (container.image === '') return invalid('ContainerSpec: image reference must be provided');
@@ -120,7 +120,7 @@ function validateContainer(task: TaskSpec): Refusal | null {
 
 const MADE_UP_NODE = { hostname: 'nodeHostname', platform: { architecture: 'architecture', os: 'os' } };
 
-function madeUpTask(spec: TaskSpec): Task {
+function placeholderTask(spec: TaskSpec): Task {
   const named = (name: string) => ({ name, labels: {} });
   return {
     kind: 'task',
@@ -152,7 +152,7 @@ function madeUpTask(spec: TaskSpec): Task {
   };
 }
 
-function validateMounts(mounts: readonly Mount[]): Refusal | null {
+function validateMounts(mounts: readonly Mount[]): ControlFailure | null {
   const targets = new Set<string>();
   for (const { target } of mounts) {
     if (targets.has(target)) return invalid(`ContainerSpec: duplicate mount point: ${target}`);
@@ -161,7 +161,7 @@ function validateMounts(mounts: readonly Mount[]): Refusal | null {
   return null;
 }
 
-function validateHealth(health: HealthConfig | null): Refusal | null {
+function validateHealth(health: HealthConfig | null): ControlFailure | null {
   if (!health) return null;
   const times = [
     ['Interval', health.interval],
@@ -177,7 +177,7 @@ function validateHealth(health: HealthConfig | null): Refusal | null {
   return null;
 }
 
-function validateMode(mode: ServiceMode): Refusal | null {
+function validateMode(mode: ServiceMode): ControlFailure | null {
   if (mode.kind === 'replicated' && mode.replicas < 0) return invalid('Number of replicas must be non-negative');
   if (mode.kind === 'replicated-job') {
     if (mode.maxConcurrent < 0) return invalid('Maximum concurrent jobs must not be negative');
@@ -186,11 +186,11 @@ function validateMode(mode: ServiceMode): Refusal | null {
   return null;
 }
 
-function validateJob(spec: ServiceSpec): Refusal | null {
+function validateJob(spec: ServiceSpec): ControlFailure | null {
   return spec.update ? invalid('Jobs may not have an update config') : null;
 }
 
-function validateUpdate(update: UpdateConfig | null): Refusal | null {
+function validateUpdate(update: UpdateConfig | null): ControlFailure | null {
   if (!update) return null;
   if (update.delay < 0) return invalid('TaskSpec: update-delay cannot be negative');
   if (update.monitor < 0) return invalid('TaskSpec: update-monitor cannot be negative');
@@ -199,7 +199,7 @@ function validateUpdate(update: UpdateConfig | null): Refusal | null {
   return null;
 }
 
-function validateEndpoint(endpoint: EndpointSpec | null): Refusal | null {
+function validateEndpoint(endpoint: EndpointSpec | null): ControlFailure | null {
   if (!endpoint) return null;
   const published = new Set<string>();
   for (const port of endpoint.ports) {

@@ -59,7 +59,7 @@ interface Session {
   heardAt: Micros;
   expiresAt: Micros;
   /** The timer that looks whether it has expired; never later than `expiresAt`. */
-  look: { timer: number; at: Micros } | null;
+  expiryTimer: { timer: number; at: Micros } | null;
   /** What the agent has been told, by id: the very objects. */
   tasks: Map<string, Task>;
   secrets: Map<string, Secret>;
@@ -165,25 +165,25 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
   leftOpen(nodeId: string): boolean {
     const hostname = this.context.store.get('node', nodeId)?.description?.hostname;
     if (hostname === undefined || this.state.sessions[nodeId] || !this.state.registrations[nodeId]) return false;
-    return !this.context.isThere(hostname);
+    return !this.context.answersArp(hostname);
   }
 
   /** The raft group has changed: agents learn where managers are. */
   membersChanged(): void {
-    this.tellAll();
+    this.notifyAll();
   }
 
   /** A new root certificate is to be trusted, or there are other keys for the network. */
   private clusterChanged({ object, old }: StoreEvent): void {
     const [before, now] = [old as Cluster | undefined, object as Cluster];
     if (!before) return;
-    if (before.rootCa !== now.rootCa || before.networkBootstrapKeys !== now.networkBootstrapKeys) this.tellAll();
+    if (before.rootCa !== now.rootCa || before.networkBootstrapKeys !== now.networkBootstrapKeys) this.notifyAll();
   }
 
-  private tellAll(): void {
+  private notifyAll(): void {
     for (const nodeId in this.state.sessions) {
       const node = this.context.store.get('node', nodeId);
-      if (node && this.state.sessions[nodeId]!.registered) this.tell(nodeId, node, false);
+      if (node && this.state.sessions[nodeId]!.registered) this.sendSessionMessage(nodeId, node, false);
     }
   }
 
@@ -194,7 +194,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
         return this.expire(nodeId);
       case 'unknown-expired':
         if (!this.state.sessions[nodeId]) {
-          this.traceUnheard(nodeId);
+          this.traceNotRegistered(nodeId);
           this.requestWrite({
             type: 'state',
             nodeId,
@@ -245,7 +245,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     const node = this.context.store.get('node', write.nodeId);
     if (!session || session.id !== write.session || !node) return;
     session.registered = true;
-    this.tell(write.nodeId, node, true);
+    this.sendSessionMessage(write.nodeId, node, true);
     this.sendComplete(write.nodeId, session);
   }
 
@@ -262,7 +262,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
       const message = 'remote error: tls: expired certificate';
       return this.context.answer(agent, 'dispatcher.refusal', { sessionId: '', message });
     }
-    if (this.tooMany(nodeId)) {
+    if (this.isRateLimited(nodeId)) {
       return this.context.answer(agent, 'dispatcher.refusal', {
         sessionId: '',
         message: `node ${nodeId} exceeded rate limit count of registrations`,
@@ -275,7 +275,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
       registered: false,
       heardAt: this.context.now,
       expiresAt: this.context.now + this.drawPeriod() * GRACE_PERIODS,
-      look: this.state.sessions[nodeId]?.look ?? null,
+      expiryTimer: this.state.sessions[nodeId]?.expiryTimer ?? null,
       tasks: new Map(),
       secrets: new Map(),
       configs: new Map(),
@@ -288,7 +288,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
   }
 
   /** `nodes.go CheckRateLimit`: the first registration is no attempt; a refused one counts, but does not prolong the ban. */
-  private tooMany(nodeId: string): boolean {
+  private isRateLimited(nodeId: string): boolean {
     const { now } = this.context;
     const last = this.state.registrations[nodeId];
     const attempts = !last ? 0 : (now - last.at > RATE_LIMIT_WINDOW ? 0 : last.attempts) + 1;
@@ -320,10 +320,10 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
 
   /** One timer serves for several beats; it is set anew only where the period has become shorter. */
   private watchExpiry(nodeId: string, session: Session): void {
-    const { look, expiresAt: at } = session;
+    const { expiryTimer: look, expiresAt: at } = session;
     if (look && look.at <= at) return;
     if (look) this.context.cancel(look.timer);
-    session.look = { at, timer: this.context.schedule(this.name, at - this.context.now, 'expire', nodeId) };
+    session.expiryTimer = { at, timer: this.context.schedule(this.name, at - this.context.now, 'expire', nodeId) };
   }
 
   /** The day begins anew each time that the node goes down. `dispatcher.go markNodeNotReady` */
@@ -337,12 +337,12 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
   private expire(nodeId: string): void {
     const session = this.state.sessions[nodeId];
     if (!session) return;
-    session.look = null;
+    session.expiryTimer = null;
     if (session.expiresAt > this.context.now) return this.watchExpiry(nodeId, session);
     delete this.state.sessions[nodeId];
     const { context } = this;
     if (!context.store.get('node', nodeId)) return;
-    const facts = {
+    const payload = {
       hostname: session.agent.origin,
       periods: GRACE_PERIODS,
       period: this.period(),
@@ -352,18 +352,18 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     context.begin(
       'node.silent',
       [`node:${nodeId}`, `machine:${session.agent.origin}`],
-      facts,
+      payload,
       context.silenceOf(session.agent.origin) || context.cause,
     );
     this.requestWrite({ type: 'state', nodeId, state: 'down', message: 'heartbeat failure', ifUnknown: false });
   }
 
   /** A node that the leader before knew has not come back in time. */
-  private traceUnheard(nodeId: string): void {
+  private traceNotRegistered(nodeId: string): void {
     const { context } = this;
     const hostname = context.store.get('node', nodeId)?.description?.hostname;
     if (hostname === undefined || context.store.get('node', nodeId)?.status.state !== 'unknown') return;
-    const facts = {
+    const payload = {
       hostname,
       periods: GRACE_PERIODS_UNKNOWN,
       period: this.period(),
@@ -373,7 +373,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     context.begin(
       'node.silent',
       [`node:${nodeId}`, `machine:${hostname}`],
-      facts,
+      payload,
       context.silenceOf(hostname) || context.cause,
     );
   }
@@ -394,7 +394,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
 
   // ---- what agents are told
 
-  private tell(nodeId: string, node: Node, first: boolean): void {
+  private sendSessionMessage(nodeId: string, node: Node, first: boolean): void {
     const session = this.state.sessions[nodeId];
     const cluster = this.cluster();
     if (!session || !cluster) return;
@@ -425,7 +425,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
         old.role !== node.role ||
         old.attachments !== node.attachments ||
         old.certificate.state !== node.certificate.state);
-    if (session?.registered && matters) this.tell(event.id, node, false);
+    if (session?.registered && matters) this.sendSessionMessage(event.id, node, false);
   }
 
   /** The ingress network, and those that the node has an address on. */

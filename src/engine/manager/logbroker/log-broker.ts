@@ -25,7 +25,7 @@ interface Subscription {
   nodes: Record<string, 'waiting' | 'done'>;
   /** Tasks that have no node yet. */
   pending: string[];
-  trouble: string[];
+  errors: string[];
 }
 
 interface LogBrokerState {
@@ -51,7 +51,7 @@ export class LogBroker implements Subsystem<LogBrokerState>, MessageReceiver {
   stop(): void {
     const error = 'rpc error: code = Canceled desc = context canceled';
     for (const subscription of Object.values(this.state.subscriptions))
-      this.context.answer(asker(subscription), 'logs.end', { id: subscription.request.id, error });
+      this.context.answer(requester(subscription), 'logs.end', { id: subscription.request.id, error });
   }
 
   receive(kind: ManagerMessageKind, payload: unknown): void {
@@ -74,19 +74,19 @@ export class LogBroker implements Subsystem<LogBrokerState>, MessageReceiver {
   timer(_kind: string, data: unknown): void {
     const { id, nodeId } = data as { id: string; nodeId: string };
     const subscription = this.state.subscriptions[id];
-    if (subscription) this.tell(subscription, nodeId);
+    if (subscription) this.notifyNode(subscription, nodeId);
   }
 
   // ---- subscriptions
 
   private subscribe(request: SubscribeLogsRequest): void {
-    const subscription: Subscription = { request, nodes: {}, pending: [], trouble: [] };
+    const subscription: Subscription = { request, nodes: {}, pending: [], errors: [] };
     this.state.subscriptions[request.id] = subscription;
     for (const task of this.wanted(request)) {
       if (task.nodeId === '') subscription.pending.push(task.id);
       else subscription.nodes[task.nodeId] = 'waiting';
     }
-    for (const nodeId in subscription.nodes) this.tell(subscription, nodeId);
+    for (const nodeId in subscription.nodes) this.notifyNode(subscription, nodeId);
     this.maybeEnd(subscription);
   }
 
@@ -100,7 +100,7 @@ export class LogBroker implements Subsystem<LogBrokerState>, MessageReceiver {
     return tasks;
   }
 
-  private tell(subscription: Subscription, nodeId: string, close = false): void {
+  private notifyNode(subscription: Subscription, nodeId: string, close = false): void {
     const { id, selector, options } = subscription.request;
     const agent = this.context.agentOf(nodeId);
     const message: LogSubscription = { id, selector, options, close };
@@ -112,12 +112,12 @@ export class LogBroker implements Subsystem<LogBrokerState>, MessageReceiver {
   private publish({ id, nodeId, messages, close }: PublishLogsRequest): void {
     const subscription = this.state.subscriptions[id];
     if (!subscription) return;
-    if (messages.length > 0) this.context.answer(asker(subscription), 'logs.messages', { id, messages });
+    if (messages.length > 0) this.context.answer(requester(subscription), 'logs.messages', { id, messages });
     if (close) this.done(subscription, nodeId, null);
   }
 
-  private done(subscription: Subscription, nodeId: string, trouble: string | null): void {
-    if (trouble !== null) subscription.trouble.push(trouble);
+  private done(subscription: Subscription, nodeId: string, errors: string | null): void {
+    if (errors !== null) subscription.errors.push(errors);
     subscription.nodes[nodeId] = 'done';
     this.maybeEnd(subscription);
   }
@@ -128,20 +128,20 @@ export class LogBroker implements Subsystem<LogBrokerState>, MessageReceiver {
     if (options.follow || this.state.subscriptions[id] !== subscription) return;
     if (Object.values(subscription.nodes).includes('waiting')) return;
     this.remove(id);
-    const { trouble, pending } = subscription;
-    const reasons = [...trouble, ...pending.map((task) => `task ${task} has not been scheduled`)];
+    const { errors, pending } = subscription;
+    const reasons = [...errors, ...pending.map((task) => `task ${task} has not been scheduled`)];
     const error =
       reasons.length === 0
         ? null
         : `rpc error: code = Unknown desc = warning: incomplete log stream. some logs could not be retrieved for the following reasons: ${reasons.join(', ')}`;
-    this.context.answer(asker(subscription), 'logs.end', { id, error });
+    this.context.answer(requester(subscription), 'logs.end', { id, error });
   }
 
   private remove(id: string): void {
     const subscription = this.state.subscriptions[id];
     delete this.state.subscriptions[id];
     if (!subscription) return;
-    for (const nodeId in subscription.nodes) this.tell(subscription, nodeId, true);
+    for (const nodeId in subscription.nodes) this.notifyNode(subscription, nodeId, true);
   }
 
   // ---- what changes meanwhile
@@ -168,10 +168,10 @@ export class LogBroker implements Subsystem<LogBrokerState>, MessageReceiver {
     if (!serviceIds.includes(task.serviceId) && !taskIds.includes(task.id)) return;
     if (task.nodeId === '' || subscription.nodes[task.nodeId] !== undefined) return;
     subscription.nodes[task.nodeId] = 'waiting';
-    this.tell(subscription, task.nodeId);
+    this.notifyNode(subscription, task.nodeId);
   }
 }
 
-function asker({ request }: Subscription): Relayed {
+function requester({ request }: Subscription): Relayed {
   return { origin: request.origin };
 }

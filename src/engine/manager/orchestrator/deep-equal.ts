@@ -1,16 +1,16 @@
 /** Equality of specs: plain data, compared by value. Objects of the store are shared, so most comparisons end at `===`. */
 
 /** Are two plain values equal all the way down. A missing key equals an undefined one. */
-export function same(a: unknown, b: unknown): boolean {
+export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Array.isArray(a) || Array.isArray(b)) {
     if (!Array.isArray(a) || !Array.isArray(b) || a.length !== b.length) return false;
-    return a.every((item, i) => same(item, b[i]));
+    return a.every((item, i) => deepEqual(item, b[i]));
   }
   const left = a as Record<string, unknown>;
   const right = b as Record<string, unknown>;
-  for (const key in left) if (!same(left[key], right[key])) return false;
+  for (const key in left) if (!deepEqual(left[key], right[key])) return false;
   for (const key in right) if (!(key in left) && right[key] !== undefined) return false;
   return true;
 }

@@ -10,7 +10,7 @@ import { TaskState, taskStateName } from '../../store/objects.ts';
 import type { Transaction } from '../../store/store.ts';
 import { acceptedConstraints, nodeMatches } from '../constraint/constraint.ts';
 import type { LeaderContext } from '../subsystem.ts';
-import { same } from './deep-equal.ts';
+import { deepEqual } from './deep-equal.ts';
 import { reasonFields } from './task-reason.ts';
 
 /** What a service without an endpoint spec has. */
@@ -59,13 +59,13 @@ export function createTask(
   cause: EventId,
 ): EventId {
   transaction.create(task);
-  const facts = {
+  const payload = {
     service: task.serviceAnnotations.name,
     slot: task.slot,
     desired: taskStateName(task.desiredState),
     ...reasonFields(why),
   };
-  return context.begin('task.created', taskRefs(task), facts, cause);
+  return context.begin('task.created', taskRefs(task), payload, cause);
 }
 
 /** Raises the desired state of a task and traces it; a state it has passed is left as it is. */
@@ -79,14 +79,14 @@ export function setDesiredState(
 ): void {
   if (task.desiredState >= desiredState) return;
   transaction.update({ ...task, desiredState });
-  const facts = {
+  const payload = {
     service: task.serviceAnnotations.name,
     slot: task.slot,
     from: taskStateName(task.desiredState),
     to: taskStateName(desiredState),
     ...reasonFields(why),
   };
-  context.begin('task.desired', taskRefs(task), facts, cause);
+  context.begin('task.desired', taskRefs(task), payload, cause);
 }
 
 /** Things that a trace event about a task is about. */
@@ -107,7 +107,7 @@ export function isTaskDirty(service: Service, task: Task, node: Node | undefined
   if (placementAloneChanged(wanted, task.spec) && node && fitsNode(service, node)) return false;
   return (
     !sameTaskSpec(wanted, task.spec) ||
-    (task.endpoint !== null && !same(service.spec.endpoint ?? DEFAULT_ENDPOINT, task.endpoint.spec))
+    (task.endpoint !== null && !deepEqual(service.spec.endpoint ?? DEFAULT_ENDPOINT, task.endpoint.spec))
   );
 }
 
@@ -137,10 +137,12 @@ export function inOrderOfCreation(tasks: readonly Task[]): Task[] {
 }
 
 function placementAloneChanged(wanted: TaskSpec, actual: TaskSpec): boolean {
-  return !same(wanted.placement, actual.placement) && sameTaskSpec({ ...wanted, placement: actual.placement }, actual);
+  return (
+    !deepEqual(wanted.placement, actual.placement) && sameTaskSpec({ ...wanted, placement: actual.placement }, actual)
+  );
 }
 
 /** `present` only says how the client spelled it. */
 function sameTaskSpec(a: TaskSpec, b: TaskSpec): boolean {
-  return a === b || same({ ...a, present: [] }, { ...b, present: [] });
+  return a === b || deepEqual({ ...a, present: [] }, { ...b, present: [] });
 }

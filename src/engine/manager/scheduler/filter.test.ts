@@ -101,7 +101,7 @@ test.each<[string, Task, NodeInfo, FilterName | null]>([
   ['fewer than allowed', task({ placement: { maxReplicas: 3 } }), info({}, active('a'), active('b')), null],
   ['a cluster volume', task({}, mounted({ type: 'cluster' })), info({}), 'volumes'],
 ])('%s', (_, wanted, node, refusal) => {
-  expect(new Pipeline(wanted, sources).firstRefusal(node)).toBe(refusal);
+  expect(new Pipeline(wanted, sources).firstRejection(node)).toBe(refusal);
 });
 
 test.each<[FilterName, string, string]>([

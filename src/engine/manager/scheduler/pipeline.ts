@@ -34,7 +34,7 @@ export class Pipeline {
   }
 
   /** The first filter that refuses the node, without counting. */
-  firstRefusal(node: NodeInfo): FilterName | null {
+  firstRejection(node: NodeInfo): FilterName | null {
     return this.filters.find((filter) => !filter.check(node))?.name ?? null;
   }
 

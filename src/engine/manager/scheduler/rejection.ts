@@ -41,7 +41,7 @@ export function rejectionOf(filter: FilterName, task: Task, info: NodeInfo): Nod
         code: 'host-ports',
         ports: hostPorts(task)
           .filter((port) => info.usesHostPort(port))
-          .map(portWords),
+          .map(formatPort),
       };
     case 'max-replicas':
       return { code: 'max-replicas', count: info.activeOf(task.serviceId), limit: placement.maxReplicas };
@@ -115,7 +115,7 @@ export function requirementText(requirement: TaskRequirement): string {
 }
 
 /** `tcp/80` -> `80/tcp`. */
-const portWords = (port: string): string => port.split('/').reverse().join('/');
+const formatPort = (port: string): string => port.split('/').reverse().join('/');
 
 function mebibytes(bytes: number): string {
   return `${Number((bytes / 2 ** 20).toFixed(1))} MiB`;

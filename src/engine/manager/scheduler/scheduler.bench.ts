@@ -60,8 +60,8 @@ function contextFor(store: Store): LeaderContext {
     random: (purpose) => kernel.random(purpose),
     decisions: kernel.decisions,
     newId: () => swarmId(kernel.random('ids')),
-    emit: (kind, objects, facts, cause) => kernel.emit(kind, 'bench', objects, facts, cause),
-    begin: (kind, objects, facts, cause) => kernel.begin(kind, 'bench', objects, facts, cause),
+    emit: (kind, objects, payload, cause) => kernel.emit(kind, 'bench', objects, payload, cause),
+    begin: (kind, objects, payload, cause) => kernel.begin(kind, 'bench', objects, payload, cause),
     members: () => [],
     canRemoveMember: () => true,
   };

@@ -34,7 +34,7 @@ const MONITOR_FAILURES: Micros = seconds(5 * 60);
 /** How many nodes of a ranking are traced, and for how many nodes compared in one turn; then decisions are traced briefly. */
 const TRACED_NODES = 8;
 /** Of the refused ones so many; none for services as large as make a turn long. */
-const TRACED_REFUSALS = 64;
+const TRACED_REJECTIONS = 64;
 const TRACED_COMPARISONS = 20_000;
 /** Places of the three things that nodes are compared by in one number: the number of tasks is below this. */
 const LEVEL = 2 ** 22;
@@ -256,8 +256,8 @@ export class Scheduler implements Subsystem<SchedulerState> {
       }
       state.pendingPreassigned.delete(id);
       this.assign(transaction, task, info, 'scheduler confirmed task can run on preassigned node');
-      const facts = { node: hostname(info), preassigned: true, candidates: 1 };
-      context.begin('scheduler.decision', decisionRefs(task, info), facts, because);
+      const payload = { node: hostname(info), preassigned: true, candidates: 1 };
+      context.begin('scheduler.decision', decisionRefs(task, info), payload, because);
     }
   }
 
@@ -296,7 +296,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
         candidates++;
         return true;
       }
-      const refusal = pipeline.firstRefusal(info)!;
+      const refusal = pipeline.firstRejection(info)!;
       refusals[refusal] = (refusals[refusal] ?? 0) + 1;
       return false;
     });
@@ -313,7 +313,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     const nodes = [...this.nodes.values()];
     for (const task of group.tasks.toReversed()) {
       const host = this.context.decisions.expected(PLACEMENT, slotName(task));
-      const info = host && nodes.find((one) => hostname(one) === host && group.pipeline.firstRefusal(one) === null);
+      const info = host && nodes.find((one) => hostname(one) === host && group.pipeline.firstRejection(one) === null);
       if (!info) continue;
       group.tasks.splice(group.tasks.indexOf(task), 1);
       this.decide(transaction, group, task, info, nodes);
@@ -335,10 +335,10 @@ export class Scheduler implements Subsystem<SchedulerState> {
 
   /** All nodes in an order of chance, which decides between nodes that are otherwise equal. */
   private shuffledNodes(): NodeInfo[] {
-    const dice = this.context.random('scheduler.ties');
+    const rng = this.context.random('scheduler.ties');
     const nodes = [...this.nodes.values()];
     for (let i = nodes.length - 1; i > 0; i--) {
-      const j = dice.int(i + 1);
+      const j = rng.int(i + 1);
       const swapped = nodes[i]!;
       nodes[i] = nodes[j]!;
       nodes[j] = swapped;
@@ -380,26 +380,26 @@ export class Scheduler implements Subsystem<SchedulerState> {
 
   private decide(transaction: Transaction, group: Group, task: Task, info: NodeInfo, nodes: readonly NodeInfo[]): void {
     const { state, context } = this;
-    const facts: Decision = { node: hostname(info), candidates: group.candidates };
+    const payload: Decision = { node: hostname(info), candidates: group.candidates };
     if (this.tracing >= nodes.length) {
       this.tracing -= nodes.length;
-      facts.filters = group.refusals;
-      facts.gates = group.pipeline.names;
-      facts.requirements = requirementsOf(task);
-      facts.demands = facts.requirements.map(requirementText);
+      payload.filters = group.refusals;
+      payload.gates = group.pipeline.names;
+      payload.requirements = requirementsOf(task);
+      payload.demands = payload.requirements.map(requirementText);
       // A node that the group has just filled up refuses now, and did not before.
       if (Object.keys(group.refusals).length > 0) {
-        const refused = group.pipeline.refusals(this.nodes.values(), TRACED_REFUSALS);
+        const refused = group.pipeline.refusals(this.nodes.values(), TRACED_REJECTIONS);
         this.tracing -= refused.length;
-        facts.refused = refused.filter(([, filter]) => group.refusals[filter] !== undefined);
+        payload.refused = refused.filter(([, filter]) => group.refusals[filter] !== undefined);
       }
-      Object.assign(facts, this.ranking(group, task, info, nodes));
+      Object.assign(payload, this.ranking(group, task, info, nodes));
     }
     const cause = state.unassigned.get(task.id) || state.retryCause || context.cause;
     state.unassigned.delete(task.id);
-    context.decisions.note(PLACEMENT, slotName(task), facts.node);
+    context.decisions.note(PLACEMENT, slotName(task), payload.node);
     this.assign(transaction, task, info, 'scheduler assigned task to node');
-    context.begin('scheduler.decision', decisionRefs(task, info), facts, cause);
+    context.begin('scheduler.decision', decisionRefs(task, info), payload, cause);
   }
 
   /** The best nodes of those that still pass, the chosen one before its equals, and whether it has any. */
@@ -409,7 +409,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     chosen: NodeInfo,
     nodes: readonly NodeInfo[],
   ): Pick<Decision, 'ranking' | 'tie'> {
-    const open = nodes.filter((info) => info !== chosen && pipeline.firstRefusal(info) === null);
+    const open = nodes.filter((info) => info !== chosen && pipeline.firstRejection(info) === null);
     const levels = new Map(open.map((info) => [info, level(info)]));
     const others = open.sort((a, b) => levels.get(a)! - levels.get(b)!);
     const own = level(chosen);
@@ -473,17 +473,17 @@ export class Scheduler implements Subsystem<SchedulerState> {
     if (task.status.err === explanation) return;
     const status = { ...task.status, err: explanation, timestamp: this.context.wallClock };
     transaction.update({ ...task, status });
-    const facts: EventPayloads['scheduler.unfit'] = { explanation };
+    const payload: EventPayloads['scheduler.unfit'] = { explanation };
     if (this.tracing > 0) {
       const own = task.nodeId === '' ? undefined : this.nodes.get(task.nodeId);
-      const refused = pipeline.refusals(own ? [own] : this.nodes.values(), TRACED_REFUSALS);
+      const refused = pipeline.refusals(own ? [own] : this.nodes.values(), TRACED_REJECTIONS);
       this.tracing -= refused.length;
-      facts.refused = refused;
-      facts.gates = pipeline.names;
-      facts.requirements = requirementsOf(task);
-      facts.demands = facts.requirements.map(requirementText);
+      payload.refused = refused;
+      payload.gates = pipeline.names;
+      payload.requirements = requirementsOf(task);
+      payload.demands = payload.requirements.map(requirementText);
     }
-    this.context.begin('scheduler.unfit', taskRefs({ ...task, nodeId: '' }), facts, cause);
+    this.context.begin('scheduler.unfit', taskRefs({ ...task, nodeId: '' }), payload, cause);
   }
 }
 

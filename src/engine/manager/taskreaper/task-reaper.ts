@@ -128,8 +128,8 @@ export class TaskReaper implements Subsystem<TaskReaperState> {
 
   private remove(transaction: Transaction, task: Task, why: TaskReason): void {
     transaction.remove('task', task.id);
-    const facts = { service: task.serviceAnnotations.name, slot: task.slot, ...reasonFields(why) };
-    this.context.emit('task.reaped', taskRefs(task), facts);
+    const payload = { service: task.serviceAnnotations.name, slot: task.slot, ...reasonFields(why) };
+    this.context.emit('task.reaped', taskRefs(task), payload);
   }
 }
 

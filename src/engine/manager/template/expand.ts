@@ -8,12 +8,12 @@ import { quote } from '../../../lib/go-template/go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import type { Config, ContainerSpec, FileReference, Mount, Secret, Task } from '../../store/objects.ts';
-import { expandTemplate, type NodeFacts, templateContext, textFunction } from './template-context.ts';
+import { expandTemplate, type TemplateNode, templateContext, textFunction } from './template-context.ts';
 
 type Expand = (text: string) => ParseResult<string>;
 
 /** The container spec as the task will run it. */
-export function expandContainerSpec(task: Task, node: NodeFacts): ParseResult<ContainerSpec> {
+export function expandContainerSpec(task: Task, node: TemplateNode): ParseResult<ContainerSpec> {
   const { container } = task.spec;
   const dot = templateContext(task, node);
   const expand: Expand = (text) => expandTemplate(text, dot);

@@ -19,7 +19,7 @@ import type { NodeDescription, Task } from '../../store/objects.ts';
 import { taskName } from '../../store/task-name.ts';
 
 /** The part of a node's description that templates see; null where nothing is known of the node. */
-export type NodeFacts = Pick<NodeDescription, 'hostname' | 'platform'> | null;
+export type TemplateNode = Pick<NodeDescription, 'hostname' | 'platform'> | null;
 
 /** An anonymous struct: Go prints it as it is written. */
 function anonymous(fields: readonly (readonly [string, GoStruct['fields'][number]['type'], string])[]): GoStruct {
@@ -68,7 +68,7 @@ const context: GoStruct = {
 };
 
 /** As a template's dot. */
-export function templateContext(task: Task, node: NodeFacts): GoValue {
+export function templateContext(task: Task, node: TemplateNode): GoValue {
   const { id, name, labels } = { id: task.serviceId, ...task.serviceAnnotations };
   const value = {
     Service: { ID: id, Name: name, Labels: labels },

@@ -50,7 +50,7 @@ import { detailFields, hopRuleText } from './hop-text.ts';
 import { type ClientTargets, Loads } from './load-generators.ts';
 import { noteRequest } from './recent-requests.ts';
 import { RequestTraces } from './request-traces.ts';
-import { explore, type Go, type Ground, type HopFacts } from './routing.ts';
+import { explore, type Go, type HopInfo, type RoutingContext } from './routing.ts';
 
 /** Between two rooms of one machine, for flows that are watched. */
 const HOP_TIME: Micros = 10;
@@ -83,7 +83,7 @@ export interface FabricHost {
   clientTargets: ClientTargets;
 }
 
-export class Fabric implements FabricApi, Ground {
+export class Fabric implements FabricApi, RoutingContext {
   readonly state: FabricState;
   /** What is done right now is part of a flow that is watched: so are the flows that it opens. */
   tracing = false;
@@ -221,7 +221,7 @@ export class Fabric implements FabricApi, Ground {
     return resolveName(node, sandbox, name, {
       hosts: options.hosts ?? false,
       outside: (outer) => this.machineNamed(outer)?.address ?? publicAddress(outer),
-      dice: this.dice,
+      rng: this.rng,
     });
   }
 
@@ -356,26 +356,26 @@ export class Fabric implements FabricApi, Ground {
     if (back && leg.back === null) return;
     const wire = leg.wire && this.onWay(leg.wire, walk.way);
     const [before, after] = back ? [turned(leg.after), turned(leg.before)] : [leg.before, leg.after];
-    const facts: HopFacts = {
+    const info: HopInfo = {
       room: leg.room,
       rule: back ? leg.back! : { code: 'conntrack', rule: leg.rule },
       ...(leg.network !== null && { network: leg.network }),
       ...(wire?.encapsulation && { encapsulation: wire.encapsulation }),
     };
     const machine = back && leg.wire ? leg.wire.to : leg.machine;
-    this.record(flow, walk, machine, header(before), header(after), facts);
+    this.record(flow, walk, machine, header(before), header(after), info);
   }
 
   transmit(flow: Flow, walk: Walk, wire: Wire): Go {
     if (wire.from === '' || wire.to === '') {
-      const delay = flow.origin.kind === 'outside' ? OUTSIDE_DELAY : INTERNET_DELAY + this.dice.int(INTERNET_JITTER);
+      const delay = flow.origin.kind === 'outside' ? OUTSIDE_DELAY : INTERNET_DELAY + this.rng.int(INTERNET_JITTER);
       this.kernel.schedule(delay, 'flow.outside', 'world', walk.id, walk.cause);
       return 'wait';
     }
     // Before it is sent: a broken wire drops it at once.
     walk.message = this.hardware.state.nextMessage;
     this.kernel.because(walk.cause, () =>
-      this.hardware.send(channel({ protocol: wire.protocol, quiet: !flow.traced, dice: 'packet-wires' }), {
+      this.hardware.send(channel({ protocol: wire.protocol, quiet: !flow.traced, randomStream: 'packet-wires' }), {
         from: wire.from,
         to: wire.to,
         port: wire.port,
@@ -823,7 +823,7 @@ export class Fabric implements FabricApi, Ground {
     return this.kernel.now;
   }
 
-  get dice(): Random {
+  get rng(): Random {
     return this.kernel.random('packets');
   }
 
@@ -864,25 +864,25 @@ export class Fabric implements FabricApi, Ground {
     return port;
   }
 
-  hop(flow: Flow, walk: Walk, path: Path, facts: HopFacts): void {
+  hop(flow: Flow, walk: Walk, path: Path, info: HopInfo): void {
     const before = path.packet;
-    const after = facts.change ? { ...before, ...facts.change } : before;
+    const after = info.change ? { ...before, ...info.change } : before;
     path.packet = after;
     if (flow.state === 'resolving') flow.state = 'out';
-    if (flow.recorded || facts.wire)
+    if (flow.recorded || info.wire)
       flow.legs.push({
         machine: path.machine,
-        room: facts.room,
-        rule: facts.rule,
-        back: facts.back ?? null,
+        room: info.room,
+        rule: info.rule,
+        back: info.back ?? null,
         before,
         after,
-        network: facts.network ?? null,
-        wire: facts.wire ?? null,
+        network: info.network ?? null,
+        wire: info.wire ?? null,
       });
-    if (flow.recorded) this.record(flow, walk, path.machine, header(before), header(after), facts);
-    if (facts.result === 'dropped')
-      this.noteDrop(flow, path.machine, facts.room, facts.reason ?? 'timed out', facts.detail);
+    if (flow.recorded) this.record(flow, walk, path.machine, header(before), header(after), info);
+    if (info.result === 'dropped')
+      this.noteDrop(flow, path.machine, info.room, info.reason ?? 'timed out', info.detail);
   }
 
   private noteDrop(flow: Flow, machine: string, room: Room, reason: DropReason, detail?: DropDetail): void {
@@ -895,9 +895,9 @@ export class Fabric implements FabricApi, Ground {
     machine: string,
     before: PacketHeader,
     after: PacketHeader,
-    facts: HopFacts,
+    info: HopInfo,
   ): void {
-    const { change: _change, wire: _wire, back: _back, rule, detail, ...told } = facts;
+    const { change: _change, wire: _wire, back: _back, rule, detail, ...told } = info;
     const step = ++flow.steps;
     const hop: Omit<Hop, 'event'> = {
       result: 'passed',

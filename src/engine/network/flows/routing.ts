@@ -24,9 +24,9 @@ import { endText, type Flow, type Packet, type Path, type Stage, type Walk, type
 export type Go = 'on' | 'wait' | 'end';
 
 /** What the engine of packets does for an exploring one. */
-export interface Ground {
+export interface RoutingContext {
   readonly now: Micros;
-  readonly dice: Random;
+  readonly rng: Random;
   node(machine: string): NodeNetwork;
   /** The machine's name and address by either, or null. */
   machineNamed(nameOrAddress: string): { name: string; address: string } | null;
@@ -39,7 +39,7 @@ export interface Ground {
   /** The name is known to have these addresses; the first one is taken now. */
   resolved(flow: Flow, walk: Walk, addresses: readonly string[]): void;
   /** Notes a hop; the packet's addresses change as told. */
-  hop(flow: Flow, walk: Walk, path: Path, facts: HopFacts): void;
+  hop(flow: Flow, walk: Walk, path: Path, info: HopInfo): void;
   /** The packet goes no further, and nobody hears of it: the client waits until it gives up. */
   vanish(flow: Flow, walk: Walk, path: Path, room: Room, rule: HopRule, reason: DropReason, detail?: DropDetail): Go;
   /** The packet is turned away: the refusal goes back the way it came. */
@@ -61,7 +61,7 @@ export interface Ground {
   answer(flow: Flow, walk: Walk, response: AppResponse): Go;
 }
 
-export interface HopFacts
+export interface HopInfo
   extends Partial<
     Omit<
       Hop,
@@ -80,11 +80,11 @@ export interface HopFacts
 /** Linux gives up asking for an address after three tries. */
 const ARP_TIME: Micros = 3_000_000;
 
-export function explore(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  return STAGES[path.stage](ground, flow, walk, path);
+export function explore(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  return STAGES[path.stage](context, flow, walk, path);
 }
 
-type StageOf = (ground: Ground, flow: Flow, walk: Walk, path: Path) => Go;
+type StageOf = (context: RoutingContext, flow: Flow, walk: Walk, path: Path) => Go;
 
 const STAGES: Readonly<Record<Stage, StageOf>> = {
   resolve,
@@ -116,44 +116,44 @@ function next(path: Path, stage: Stage): Go {
 // ---- the client
 
 /** Finds the address of a name. */
-function resolve(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
+function resolve(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
   const { host } = flow.target;
-  const answer = lookUp(ground, flow, host);
+  const answer = lookUp(context, flow, host);
   const failed = !answer.ok || answer.addresses.length === 0;
   if (flow.origin.kind === 'container' && !isAddress(host) && answer.ok && answer.source !== 'hosts')
-    ground.hop(flow, walk, path, {
+    context.hop(flow, walk, path, {
       room: 'resolver',
       rule: resolverRule(host, answer),
       answer: answer.addresses,
       ...(answer.network !== null && { network: answer.network }),
     });
   if (failed) {
-    ground.hop(flow, walk, path, {
+    context.hop(flow, walk, path, {
       room: 'resolver',
       rule: { code: 'dns-unknown', name: host },
       result: 'dropped',
       reason: 'name not found',
     });
-    return ground.fail(flow, walk, 0, 'name not found');
+    return context.fail(flow, walk, 0, 'name not found');
   }
   flow.remote = { address: answer.addresses[0]!, port: flow.target.port };
-  ground.resolved(flow, walk, answer.addresses);
+  context.resolved(flow, walk, answer.addresses);
   path.packet = { ...path.packet, dst: answer.addresses[0]! };
   return next(path, 'leave');
 }
 
-function lookUp(ground: Ground, flow: Flow, host: string): ResolveResult {
-  const machine = (name: string): string | null => ground.machineNamed(name)?.address ?? null;
+function lookUp(context: RoutingContext, flow: Flow, host: string): ResolveResult {
+  const machine = (name: string): string | null => context.machineNamed(name)?.address ?? null;
   if (flow.origin.kind === 'outside') {
     const address = isAddress(host) ? host : machine(host);
     return address
       ? { ok: true, name: host, addresses: [address], source: 'outside', network: null, pointer: null }
       : { ok: false, name: host, reason: 'name not found' };
   }
-  const node = ground.node(flow.origin.machine);
+  const node = context.node(flow.origin.machine);
   const sandbox = flow.origin.kind === 'container' ? node.state.sandboxes.get(flow.origin.container) : null;
   const outside = (name: string): string | null => machine(name) ?? publicAddress(name);
-  return resolveName(node, sandbox ?? null, host, { hosts: true, outside, dice: ground.dice });
+  return resolveName(node, sandbox ?? null, host, { hosts: true, outside, rng: context.rng });
 }
 
 function resolverRule(host: string, answer: ResolveResult & { ok: true }): HopRule {
@@ -163,13 +163,13 @@ function resolverRule(host: string, answer: ResolveResult & { ok: true }): HopRu
 }
 
 /** Routing in the client's own namespace. */
-function leave(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  if (flow.origin.kind === 'outside') return leaveOutside(ground, flow, walk, path);
-  const node = ground.node(path.machine);
+function leave(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  if (flow.origin.kind === 'outside') return leaveOutside(context, flow, walk, path);
+  const node = context.node(path.machine);
   const { dst } = path.packet;
   const sandbox = flow.origin.kind === 'container' ? node.state.sandboxes.get(flow.origin.container) : undefined;
-  if (flow.origin.kind === 'host' || sandbox?.host) return leaveHost(ground, flow, walk, path, node);
-  if (!sandbox) return ground.fail(flow, walk, 0, 'network unreachable');
+  if (flow.origin.kind === 'host' || sandbox?.host) return leaveHost(context, flow, walk, path, node);
+  if (!sandbox) return context.fail(flow, walk, 0, 'network unreachable');
   const start = (src: string): void => {
     path.packet = { ...path.packet, src, srcPort: node.nextPort() };
     flow.local = { address: src, port: path.packet.srcPort };
@@ -177,7 +177,7 @@ function leave(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   if (dst.startsWith('127.') || sandbox.interfaces.some(({ address }) => address === dst)) {
     start(dst);
     path.container = sandbox.container;
-    ground.hop(flow, walk, path, {
+    context.hop(flow, walk, path, {
       room: 'client',
       rule: { code: 'loopback', container: sandbox.name },
       back: { code: 'reply-arrives' },
@@ -188,7 +188,7 @@ function leave(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   if (route && route.kind !== 'gateway' && !node.isOwnAddress(dst)) {
     start(route.address);
     path.network = route.network;
-    ground.hop(flow, walk, path, {
+    context.hop(flow, walk, path, {
       room: 'client',
       rule: { code: 'route', container: sandbox.name, device: route.device, address: dst, network: route.networkName },
       back: { code: 'reply-at-container', container: sandbox.name },
@@ -201,16 +201,16 @@ function leave(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   }
   const way = sandbox.interfaces.find(({ kind }) => kind !== 'overlay');
   if (!way) {
-    ground.hop(flow, walk, path, {
+    context.hop(flow, walk, path, {
       room: 'client',
       rule: { code: 'no-route', container: sandbox.name, address: dst, networks: namesOf(sandbox) },
       result: 'dropped',
       reason: 'not on this network',
     });
-    return ground.fail(flow, walk, 0, 'network unreachable');
+    return context.fail(flow, walk, 0, 'network unreachable');
   }
   start(way.address);
-  ground.hop(flow, walk, path, {
+  context.hop(flow, walk, path, {
     room: 'client',
     rule: { code: 'default-route', address: dst, networks: namesOf(sandbox), device: way.device },
     back: { code: 'reply-at-container', container: sandbox.name },
@@ -226,33 +226,33 @@ function namesOf(sandbox: Sandbox): string {
     .join(', ');
 }
 
-function leaveHost(ground: Ground, flow: Flow, walk: Walk, path: Path, node: NodeNetwork): Go {
+function leaveHost(context: RoutingContext, flow: Flow, walk: Walk, path: Path, node: NodeNetwork): Go {
   const { dst } = path.packet;
   const isLocal = node.isOwnAddress(dst);
   const src = isLocal ? dst : node.address;
   path.packet = { ...path.packet, src, srcPort: node.nextPort() };
   flow.local = { address: src, port: path.packet.srcPort };
-  ground.hop(flow, walk, path, {
+  context.hop(flow, walk, path, {
     room: 'client',
     rule: isLocal ? { code: 'host-local', node: path.machine } : { code: 'host-sends', node: path.machine },
     back: { code: 'reply-at-node', node: path.machine },
   });
-  return isLocal ? next(path, 'nat') : routeFromHost(ground, flow, walk, path);
+  return isLocal ? next(path, 'nat') : routeFromHost(context, flow, walk, path);
 }
 
 /** From a host: to a container of its own, another machine, the internet, or nowhere. */
-function routeFromHost(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
+function routeFromHost(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
   const { dst } = path.packet;
-  const node = ground.node(path.machine);
+  const node = context.node(path.machine);
   for (const sandbox of node.state.sandboxes.values()) {
     if (!sandbox.interfaces.some(({ kind, address }) => kind !== 'overlay' && address === dst)) continue;
     path.container = sandbox.container;
     return next(path, 'published-bridge');
   }
   if (node.isOwnAddress(dst)) return next(path, 'nat');
-  if (ground.machineNamed(dst)) return next(path, 'send-plain');
-  if (isPublic(dst)) return sendOutside(ground, flow, walk, path);
-  return ground.vanish(
+  if (context.machineNamed(dst)) return next(path, 'send-plain');
+  if (isPublic(dst)) return sendOutside(context, flow, walk, path);
+  return context.vanish(
     flow,
     walk,
     path,
@@ -268,13 +268,13 @@ function isOverlayAddress(node: NodeNetwork, address: string): boolean {
   return address.startsWith('10.');
 }
 
-function leaveOutside(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  const machine = ground.machineNamed(path.packet.dst);
-  if (!machine) return ground.fail(flow, walk, ARP_TIME, 'host unreachable');
+function leaveOutside(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  const machine = context.machineNamed(path.packet.dst);
+  if (!machine) return context.fail(flow, walk, ARP_TIME, 'host unreachable');
   const src = outsideAddress(machine.address);
-  path.packet = { ...path.packet, src, srcPort: ground.outsidePort() };
+  path.packet = { ...path.packet, src, srcPort: context.outsidePort() };
   flow.local = { address: src, port: path.packet.srcPort };
-  ground.hop(flow, walk, path, {
+  context.hop(flow, walk, path, {
     room: 'client',
     rule: { code: 'client-sends', node: machine.name },
     back: { code: 'reply-at-client' },
@@ -289,14 +289,14 @@ function outsideAddress(machine: string): string {
 }
 
 /** Out of a container by docker_gwbridge (or its bridge): the host's address takes the place of the container's. */
-function gateway(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  const node = ground.node(path.machine);
+function gateway(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  const node = context.node(path.machine);
   const { src, dst } = path.packet;
   const own = bridgeNameOf(node, src);
   const isOwn = node.isOwnAddress(dst);
   const other = isOwn ? null : bridgeNameOf(node, dst);
   if (!isOwn && own !== null && node.bridgeOf(own)?.internal)
-    return ground.vanish(
+    return context.vanish(
       flow,
       walk,
       path,
@@ -309,9 +309,9 @@ function gateway(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
       other === own
         ? { code: 'icc-disabled', bridge: other }
         : { code: 'iptables', rule: `filter DOCKER-ISOLATION-STAGE-2: from ${own} to ${other}: DROP` };
-    return ground.vanish(flow, walk, path, 'docker_gwbridge', rule, 'not on this network');
+    return context.vanish(flow, walk, path, 'docker_gwbridge', rule, 'not on this network');
   }
-  ground.hop(flow, walk, path, {
+  context.hop(flow, walk, path, {
     room: 'docker_gwbridge',
     rule: isOwn
       ? { code: 'bridge-host', bridge: String(own), address: dst }
@@ -319,7 +319,7 @@ function gateway(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
     back: isOwn ? null : { code: 'nat-undone', target: 'MASQUERADE', from: node.address, to: src },
     change: isOwn ? {} : { src: node.address },
   });
-  return isOwn ? next(path, 'nat') : routeFromHost(ground, flow, walk, path);
+  return isOwn ? next(path, 'nat') : routeFromHost(context, flow, walk, path);
 }
 
 /** The bridge of this host that a container with this address is on. */
@@ -331,9 +331,9 @@ function bridgeNameOf(node: NodeNetwork, address: string): string | null {
 
 // ---- between machines, without a tunnel
 
-function sendPlain(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
+function sendPlain(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
   const { dst, dstPort, protocol } = path.packet;
-  const to = ground.machineNamed(dst)!;
+  const to = context.machineNamed(dst)!;
   const from = flow.origin.kind === 'outside' ? '' : path.machine;
   const wire: Wire = {
     from,
@@ -342,7 +342,7 @@ function sendPlain(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
     protocol: protocol === 'udp' ? 'udp' : 'tcp',
     encapsulation: null,
   };
-  ground.hop(flow, walk, path, {
+  context.hop(flow, walk, path, {
     room: 'wire',
     rule: { code: 'wire', from, to: to.name },
     back: { code: 'wire', from: to.name, to: from },
@@ -350,14 +350,14 @@ function sendPlain(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   });
   path.machine = to.name;
   path.stage = 'eth0';
-  return ground.transmit(flow, walk, wire);
+  return context.transmit(flow, walk, wire);
 }
 
-function sendOutside(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
+function sendOutside(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
   const { dstPort, protocol } = path.packet;
   const from = path.machine;
   const wire: Wire = { from, to: '', port: dstPort, protocol: protocol === 'udp' ? 'udp' : 'tcp', encapsulation: null };
-  ground.hop(flow, walk, path, {
+  context.hop(flow, walk, path, {
     room: 'wire',
     rule: { code: 'to-internet', node: from },
     back: { code: 'from-internet', node: from },
@@ -365,14 +365,14 @@ function sendOutside(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   });
   path.machine = '';
   path.stage = 'internet';
-  return ground.transmit(flow, walk, wire);
+  return context.transmit(flow, walk, wire);
 }
 
-function internet(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
+function internet(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
   const { protocol, dst, dstPort } = path.packet;
   const answer = walk.cargo.kind === 'question' ? answerFromOutside(walk.cargo.payload, protocol, dstPort) : null;
   if (!answer)
-    return ground.vanish(
+    return context.vanish(
       flow,
       walk,
       path,
@@ -381,12 +381,12 @@ function internet(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
       'port closed',
     );
   const rule: HopRule = { code: 'internet-replies', host: flow.target.host };
-  ground.hop(flow, walk, path, { room: 'app', rule, result: 'delivered' });
-  return ground.answer(flow, walk, answer);
+  context.hop(flow, walk, path, { room: 'app', rule, result: 'delivered' });
+  return context.answer(flow, walk, answer);
 }
 
-function eth0(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  ground.hop(flow, walk, path, {
+function eth0(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  context.hop(flow, walk, path, {
     room: 'eth0',
     rule: { code: 'node-in', node: path.machine },
     back: { code: 'node-out', node: path.machine },
@@ -397,15 +397,15 @@ function eth0(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
 // ---- published ports
 
 /** Chains DOCKER-INGRESS and DOCKER of the host's nat table. */
-function nat(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  const node = ground.node(path.machine);
+function nat(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  const node = context.node(path.machine);
   const { dst, dstPort, protocol } = path.packet;
-  if (protocol === 'icmp') return ground.deliver(flow, walk, path, null);
+  if (protocol === 'icmp') return context.deliver(flow, walk, path, null);
   const { ingress } = node;
   const service = ingress ? byPublishedPort(node.state, ingress.id, dstPort, protocol) : null;
   if (ingress && service && node.state.ingressGateway) {
     const to = node.state.ingressGateway;
-    ground.hop(flow, walk, path, {
+    context.hop(flow, walk, path, {
       room: 'nat',
       rule: {
         code: 'iptables',
@@ -419,23 +419,23 @@ function nat(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
     return next(path, 'published-bridge');
   }
   const holder = node.holderOf(dstPort, protocol, dst);
-  if (holder) return natToContainer(ground, flow, walk, path, holder);
+  if (holder) return natToContainer(context, flow, walk, path, holder);
   for (const sandbox of node.state.sandboxes.values()) {
-    if (!sandbox.host || !ground.isListening(path.machine, sandbox.container, dstPort, protocol)) continue;
+    if (!sandbox.host || !context.isListening(path.machine, sandbox.container, dstPort, protocol)) continue;
     path.container = sandbox.container;
     return next(path, 'app');
   }
-  const process = ground.hostProcess(path.machine, dstPort, protocol);
+  const process = context.hostProcess(path.machine, dstPort, protocol);
   if (process !== null) {
     // Simplified: it takes the connection, and has nothing to say to strangers.
-    ground.hop(flow, walk, path, {
+    context.hop(flow, walk, path, {
       room: 'app',
       rule: { code: 'host-process', process, port: dstPort },
       result: 'delivered',
     });
-    return ground.answer(flow, walk, { status: 0, headers: {}, body: '' });
+    return context.answer(flow, walk, { status: 0, headers: {}, body: '' });
   }
-  return ground.refuse(
+  return context.refuse(
     flow,
     walk,
     path,
@@ -447,13 +447,21 @@ function nat(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
 }
 
 /** A port published in host mode, or by `docker run -p`. */
-function natToContainer(ground: Ground, flow: Flow, walk: Walk, path: Path, holder: Sandbox): Go {
+function natToContainer(context: RoutingContext, flow: Flow, walk: Walk, path: Path, holder: Sandbox): Go {
   const { dst, dstPort, protocol } = path.packet;
   const mapping = holder.hostPorts.find((one) => isHeld(one, dstPort, protocol, dst))!;
   const to = holder.interfaces.find(({ kind }) => kind !== 'overlay');
   if (!to)
-    return ground.refuse(flow, walk, path, 'nat', { code: 'no-interface' }, 'port not published', 'connection refused');
-  ground.hop(flow, walk, path, {
+    return context.refuse(
+      flow,
+      walk,
+      path,
+      'nat',
+      { code: 'no-interface' },
+      'port not published',
+      'connection refused',
+    );
+  context.hop(flow, walk, path, {
     room: 'nat',
     rule: {
       code: 'iptables',
@@ -466,10 +474,10 @@ function natToContainer(ground: Ground, flow: Flow, walk: Walk, path: Path, hold
   return next(path, 'published-bridge');
 }
 
-function publishedBridge(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  const sandbox = path.container ? ground.node(path.machine).state.sandboxes.get(path.container) : undefined;
+function publishedBridge(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  const sandbox = path.container ? context.node(path.machine).state.sandboxes.get(path.container) : undefined;
   const name = sandbox?.interfaces.find(({ kind }) => kind !== 'overlay')?.networkName ?? 'docker_gwbridge';
-  ground.hop(flow, walk, path, {
+  context.hop(flow, walk, path, {
     room: 'docker_gwbridge',
     rule: { code: 'bridge-to', bridge: name, container: sandbox ? sandbox.name : 'ingress_sbox' },
     back: { code: 'bridge-from', bridge: name, container: sandbox ? sandbox.name : 'ingress_sbox' },
@@ -477,9 +485,9 @@ function publishedBridge(ground: Ground, flow: Flow, walk: Walk, path: Path): Go
   return next(path, path.container ? 'task' : 'ingress-sandbox');
 }
 
-function ingressSandbox(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
+function ingressSandbox(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
   path.mesh = true;
-  ground.hop(flow, walk, path, {
+  context.hop(flow, walk, path, {
     room: 'ingress_sbox',
     rule: { code: 'ingress-in' },
     back: { code: 'ingress-out' },
@@ -490,27 +498,27 @@ function ingressSandbox(ground: Ground, flow: Flow, walk: Walk, path: Path): Go 
 // ---- virtual IPs
 
 /** The virtual IP is in the load balancer's sandbox on the client's own node. */
-function balancer(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  const node = ground.node(path.machine);
+function balancer(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  const node = context.node(path.machine);
   const overlay = node.state.present.get(path.network ?? '');
   const service = byAddress(node.state, path.network ?? '', path.packet.dst);
   if (!service || !overlay) return next(path, 'bridge');
   path.service = service.service;
-  ground.hop(flow, walk, path, {
+  context.hop(flow, walk, path, {
     room: 'lb',
     rule: { code: 'vip', network: overlay.name, address: path.packet.dst, service: service.name },
     back: { code: 'lb-out', network: overlay.name },
     network: overlay.name,
   });
-  return path.packet.protocol === 'icmp' ? ground.deliver(flow, walk, path, null) : next(path, 'mark');
+  return path.packet.protocol === 'icmp' ? context.deliver(flow, walk, path, null) : next(path, 'mark');
 }
 
-function mark(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  const service = serviceOf(ground, path);
-  if (!service) return noBackend(ground, flow, walk, path);
+function mark(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  const service = serviceOf(context, path);
+  if (!service) return noBackend(context, flow, walk, path);
   const { dst, dstPort, protocol } = path.packet;
   const what = path.mesh ? `PREROUTING: ${protocol} dpt:${dstPort}` : `INPUT: destination ${dst}`;
-  ground.hop(flow, walk, path, {
+  context.hop(flow, walk, path, {
     room: 'mark',
     rule: { code: 'iptables', rule: `mangle ${what} MARK set ${service.mark} (0x${service.mark.toString(16)})` },
     mark: service.mark,
@@ -518,16 +526,16 @@ function mark(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   return next(path, 'ipvs');
 }
 
-function ipvs(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  const service = serviceOf(ground, path);
+function ipvs(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  const service = serviceOf(context, path);
   const candidates = flow.recorded
     ? service?.destinations.map(({ endpoint, name, address, weight }) => ({ endpoint, name, address, weight }))
     : undefined;
   const chosen = service ? choose(service) : null;
-  if (chosen) ground.node(path.machine).revisions.pointers++;
-  if (!service || !chosen) return noBackend(ground, flow, walk, path);
+  if (chosen) context.node(path.machine).revisions.pointers++;
+  if (!service || !chosen) return noBackend(context, flow, walk, path);
   const { dst } = path.packet;
-  ground.hop(flow, walk, path, {
+  context.hop(flow, walk, path, {
     room: 'ipvs',
     rule: {
       code: 'ipvs',
@@ -543,23 +551,23 @@ function ipvs(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   return next(path, 'snat');
 }
 
-function noBackend(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  return ground.refuse(flow, walk, path, 'ipvs', { code: 'no-backend' }, 'no backend', 'connection refused');
+function noBackend(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  return context.refuse(flow, walk, path, 'ipvs', { code: 'no-backend' }, 'no backend', 'connection refused');
 }
 
-function serviceOf(ground: Ground, path: Path): VirtualService | null {
+function serviceOf(context: RoutingContext, path: Path): VirtualService | null {
   return (
-    ground
+    context
       .node(path.machine)
       .state.balancers.get(path.network ?? '')
       ?.get(path.service ?? '') ?? null
   );
 }
 
-function snat(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  const node = ground.node(path.machine);
+function snat(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  const node = context.node(path.machine);
   const to = node.state.present.get(path.network ?? '')?.balancer || path.packet.src;
-  ground.hop(flow, walk, path, {
+  context.hop(flow, walk, path, {
     room: 'snat',
     rule: { code: 'nat', target: 'SNAT', from: path.packet.src, to },
     back: { code: 'nat-undone', target: 'SNAT', from: to, to: path.packet.src },
@@ -571,15 +579,15 @@ function snat(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
 // ---- overlays
 
 /** The network's bridge on this machine: the destination is here, or behind the VXLAN device. */
-function bridge(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  const node = ground.node(path.machine);
+function bridge(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  const node = context.node(path.machine);
   const { dst } = path.packet;
   const network = path.network ?? '';
   const overlay = node.state.present.get(network);
   const sandbox = node.at(network, dst);
   if (sandbox) {
     path.container = sandbox.container;
-    ground.hop(flow, walk, path, {
+    context.hop(flow, walk, path, {
       room: 'bridge',
       rule: { code: 'bridge-local', address: dst, container: sandbox.name },
       back: { code: 'bridge-back' },
@@ -588,27 +596,27 @@ function bridge(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
     return next(path, 'task');
   }
   if (overlay && (dst === overlay.balancer || dst === overlay.gateway) && path.packet.protocol === 'icmp')
-    return ground.deliver(flow, walk, path, null);
+    return context.deliver(flow, walk, path, null);
   if (!overlay || node.tunnelTo(network, dst) === null) {
-    ground.hop(flow, walk, path, {
+    context.hop(flow, walk, path, {
       room: 'bridge',
       rule: { code: 'address-unknown', address: dst },
       result: 'dropped',
       reason: 'no such address',
     });
-    return ground.fail(flow, walk, ARP_TIME, 'host unreachable');
+    return context.fail(flow, walk, ARP_TIME, 'host unreachable');
   }
   return next(path, 'encapsulate');
 }
 
-function encapsulate(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  const node = ground.node(path.machine);
+function encapsulate(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  const node = context.node(path.machine);
   const overlay = node.state.present.get(path.network ?? '')!;
   const peer = node.tunnelTo(overlay.id, path.packet.dst);
   if (peer === null) return next(path, 'bridge');
   const encapsulation = encapsulationOf(node, overlay, peer);
   const { encrypted, port } = encapsulation;
-  ground.hop(flow, walk, path, {
+  context.hop(flow, walk, path, {
     room: 'vxlan',
     rule: { code: 'encapsulate', address: path.packet.dst, peer, port, vni: overlay.vni, esp: encrypted },
     back: { code: 'decapsulate-reply' },
@@ -632,17 +640,17 @@ function encapsulationOf(node: NodeNetwork, overlay: HostOverlay, outerDst: stri
   };
 }
 
-function sendTunnel(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  const node = ground.node(path.machine);
+function sendTunnel(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  const node = context.node(path.machine);
   const overlay = node.state.present.get(path.network ?? '');
   const peer = overlay ? node.tunnelTo(overlay.id, path.packet.dst) : null;
-  const to = peer === null ? null : ground.machineNamed(peer);
+  const to = peer === null ? null : context.machineNamed(peer);
   if (!overlay || peer === null || !to)
-    return ground.vanish(flow, walk, path, 'vxlan', { code: 'peer-gone' }, 'no such address');
+    return context.vanish(flow, walk, path, 'vxlan', { code: 'peer-gone' }, 'no such address');
   const encapsulation = encapsulationOf(node, overlay, peer);
   const { port, encrypted } = encapsulation;
   const wire: Wire = { from: path.machine, to: to.name, port, protocol: 'udp', encapsulation };
-  ground.hop(flow, walk, path, {
+  context.hop(flow, walk, path, {
     room: 'wire',
     rule: { code: 'tunnel', from: path.machine, to: to.name, port, vni: overlay.vni, encrypted: encrypted !== null },
     back: { code: 'tunnel', from: to.name, to: path.machine, port, vni: overlay.vni, encrypted: encrypted !== null },
@@ -652,14 +660,14 @@ function sendTunnel(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   });
   path.machine = to.name;
   path.stage = 'decapsulate';
-  return ground.transmit(flow, walk, wire);
+  return context.transmit(flow, walk, wire);
 }
 
-function decapsulate(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  const node = ground.node(path.machine);
+function decapsulate(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  const node = context.node(path.machine);
   const overlay = node.state.present.get(path.network ?? '');
-  if (!overlay) return ground.vanish(flow, walk, path, 'vxlan', { code: 'network-absent' }, 'network not here');
-  ground.hop(flow, walk, path, {
+  if (!overlay) return context.vanish(flow, walk, path, 'vxlan', { code: 'network-absent' }, 'network not here');
+  context.hop(flow, walk, path, {
     room: 'vxlan',
     rule: { code: 'decapsulate', vni: overlay.vni, network: overlay.name },
     back: { code: 'encapsulate-reply', vni: overlay.vni },
@@ -667,29 +675,29 @@ function decapsulate(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
   });
   const { dst } = path.packet;
   if (node.at(overlay.id, dst) || path.packet.protocol === 'icmp') return next(path, 'bridge');
-  return ground.vanish(flow, walk, path, 'bridge', { code: 'address-gone', address: dst }, 'no such address');
+  return context.vanish(flow, walk, path, 'bridge', { code: 'address-gone', address: dst }, 'no such address');
 }
 
 // ---- the task
 
 /** In the task's namespace: what came by the mesh is redirected to the target port. */
-function task(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  const sandbox = ground.node(path.machine).state.sandboxes.get(path.container ?? '');
-  if (!sandbox) return ground.vanish(flow, walk, path, 'task', { code: 'container-gone' }, 'no such address');
+function task(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  const sandbox = context.node(path.machine).state.sandboxes.get(path.container ?? '');
+  if (!sandbox) return context.vanish(flow, walk, path, 'task', { code: 'container-gone' }, 'no such address');
   const { dstPort, protocol } = path.packet;
-  const facts = { container: sandbox.container, ...(sandbox.task !== null && { task: sandbox.task }) };
+  const info = { container: sandbox.container, ...(sandbox.task !== null && { task: sandbox.task }) };
   if (!path.mesh) {
-    ground.hop(flow, walk, path, {
+    context.hop(flow, walk, path, {
       room: 'task',
       rule: { code: 'container-in', container: sandbox.name },
       back: { code: 'container-out', container: sandbox.name },
-      ...facts,
+      ...info,
     });
     return next(path, 'app');
   }
   const port = sandbox.ingressPorts.find((one) => one.published === dstPort && one.protocol === protocol);
   if (!port)
-    return ground.refuse(
+    return context.refuse(
       flow,
       walk,
       path,
@@ -698,23 +706,23 @@ function task(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
       'connection refused',
       'connection refused',
     );
-  ground.hop(flow, walk, path, {
+  context.hop(flow, walk, path, {
     room: 'task',
     rule: { code: 'nat', target: 'REDIRECT', from: String(dstPort), to: String(port.target) },
     back: { code: 'nat-undone', target: 'REDIRECT', from: String(port.target), to: String(dstPort) },
     change: { dstPort: port.target },
-    ...facts,
+    ...info,
   });
   return next(path, 'app');
 }
 
-function app(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
-  const sandbox = ground.node(path.machine).state.sandboxes.get(path.container ?? '');
-  if (!sandbox) return ground.vanish(flow, walk, path, 'app', { code: 'container-gone' }, 'no such address');
+function app(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+  const sandbox = context.node(path.machine).state.sandboxes.get(path.container ?? '');
+  if (!sandbox) return context.vanish(flow, walk, path, 'app', { code: 'container-gone' }, 'no such address');
   const { dstPort, protocol, dst } = path.packet;
-  if (protocol === 'icmp') return ground.deliver(flow, walk, path, sandbox);
-  if (!ground.isListening(path.machine, sandbox.container, dstPort, protocol))
-    return ground.refuse(
+  if (protocol === 'icmp') return context.deliver(flow, walk, path, sandbox);
+  if (!context.isListening(path.machine, sandbox.container, dstPort, protocol))
+    return context.refuse(
       flow,
       walk,
       path,
@@ -723,7 +731,7 @@ function app(ground: Ground, flow: Flow, walk: Walk, path: Path): Go {
       'connection refused',
       'connection refused',
     );
-  if (ground.isFrozen(path.machine, sandbox.container))
-    return ground.vanish(flow, walk, path, 'app', { code: 'paused', container: sandbox.name }, 'does not answer');
-  return ground.deliver(flow, walk, path, sandbox);
+  if (context.isFrozen(path.machine, sandbox.container))
+    return context.vanish(flow, walk, path, 'app', { code: 'paused', container: sandbox.name }, 'does not answer');
+  return context.deliver(flow, walk, path, sandbox);
 }

@@ -16,18 +16,18 @@ test('a thing is told four times per power of ten of nodes, the least told first
 });
 
 test('what goes next is what looking through all that waits would find', () => {
-  const dice = new Random(seedStream(7, 'broadcasts'));
+  const rng = new Random(seedStream(7, 'broadcasts'));
   const queue = emptyQueue<string>();
   let all: { what: string; key: string; left: number }[] = [];
   for (let turn = 0; turn < 3000; turn++) {
-    const nodes = [5, 50, 500][dice.int(3)]!;
-    if (dice.int(10) < 3) {
-      const [key, what] = [`k${dice.int(60)}`, `w${turn}`];
+    const nodes = [5, 50, 500][rng.int(3)]!;
+    if (rng.int(10) < 3) {
+      const [key, what] = [`k${rng.int(60)}`, `w${turn}`];
       queueBroadcast(queue, word(what), key, nodes);
       const left = GOSSIP.retransmitMultiplier * Math.ceil(Math.log10(nodes + 1));
       all = [...all.filter((each) => each.key !== key), { what, key, left }];
     }
-    const most = 1 + dice.int(4);
+    const most = 1 + rng.int(4);
     const next = all.length <= most ? all : all.toSorted((a, b) => b.left - a.left).slice(0, most);
     expect(takeBroadcasts(queue, most).map(({ what }) => what)).toEqual(next.map(({ what }) => what));
     for (const each of next) each.left--;

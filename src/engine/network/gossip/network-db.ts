@@ -42,8 +42,8 @@ import {
   withdrawEntry,
 } from './tables.ts';
 
-const PACKETS = channel({ protocol: 'udp', quiet: true, dice: 'gossip-wires' });
-const STREAMS = channel({ quiet: true, dice: 'gossip-wires' });
+const PACKETS = channel({ protocol: 'udp', quiet: true, randomStream: 'gossip-wires' });
+const STREAMS = channel({ quiet: true, randomStream: 'gossip-wires' });
 
 export interface NetworkDbState {
   membership: MembershipState;
@@ -176,12 +176,12 @@ export class NetworkDb {
   /** Takes part: looks for the others at the managers' addresses. */
   start(): void {
     if (this.isRunning) return;
-    const dice = this.kernel.random('gossip');
-    this.state.phase = dice.int(GOSSIP.gossipInterval);
-    this.membership.begin(hexId(dice, 12), this.machine, this.hardware.machine(this.machine).address);
+    const rng = this.kernel.random('gossip');
+    this.state.phase = rng.int(GOSSIP.gossipInterval);
+    this.membership.begin(hexId(rng, 12), this.machine, this.hardware.machine(this.machine).address);
     this.bootstrap();
-    this.schedule(dice.int(GOSSIP.probeInterval), 'gossip.probe', {});
-    this.schedule(GOSSIP.syncInterval + dice.int(GOSSIP.probeInterval), 'gossip.sync', {});
+    this.schedule(rng.int(GOSSIP.probeInterval), 'gossip.probe', {});
+    this.schedule(GOSSIP.syncInterval + rng.int(GOSSIP.probeInterval), 'gossip.sync', {});
     this.schedule(GOSSIP.rejoinInterval, 'gossip.rejoin', {});
   }
 
@@ -196,7 +196,7 @@ export class NetworkDb {
 
   /** The daemon stops: all this was in memory. */
   halt(): void {
-    this.kernel.endLife(this.owner);
+    this.kernel.endIncarnation(this.owner);
     Object.assign(this.state, initialNetworkDb());
     this.membership = this.makeMembership();
   }
@@ -685,13 +685,13 @@ export class NetworkDb {
   /** Some of the members, at random. */
   private pick(members: readonly Member[], count: number): Member[] {
     if (members.length <= count) return [...members];
-    const dice = this.kernel.random('gossip');
-    if (count === 1) return [members[dice.int(members.length)]!];
+    const rng = this.kernel.random('gossip');
+    if (count === 1) return [members[rng.int(members.length)]!];
     // The first few cards of a shuffled pack: only those that have moved are kept in mind.
     const moved = new Map<number, Member>();
     const chosen: Member[] = [];
     for (let i = 0; i < count; i++) {
-      const j = i + dice.int(members.length - i);
+      const j = i + rng.int(members.length - i);
       chosen.push(moved.get(j) ?? members[j]!);
       moved.set(j, moved.get(i) ?? members[i]!);
     }
@@ -699,9 +699,9 @@ export class NetworkDb {
   }
 
   private shuffle(names: string[]): void {
-    const dice = this.kernel.random('gossip');
+    const rng = this.kernel.random('gossip');
     for (let i = names.length - 1; i > 0; i--) {
-      const j = dice.int(i + 1);
+      const j = rng.int(i + 1);
       [names[i], names[j]] = [names[j]!, names[i]!];
     }
   }

@@ -2,7 +2,7 @@
 
 import { ownValue } from '../../../lib/go-template/own-value.ts';
 import type { Image } from '../container.ts';
-import { factsOf, isPlainServer, repositoryOf } from '../image-metadata.ts';
+import { isPlainServer, metadataOf, repositoryOf } from '../image-metadata.ts';
 import { runcFailed } from '../validate-config.ts';
 import { mysql, postgres } from './database.ts';
 import { drupal } from './drupal.ts';
@@ -143,8 +143,8 @@ function isServing(image: Image, [first]: readonly string[]): boolean {
 
 /** Images that are known to be something else have no interpreter. */
 function mayInterpret(image: Image): boolean {
-  const facts = factsOf(repositoryOf(image));
-  return facts === undefined || INTERPRETERS.test(facts.command[0] ?? '');
+  const info = metadataOf(repositoryOf(image));
+  return info === undefined || INTERPRETERS.test(info.command[0] ?? '');
 }
 
 /** The program of a command that is run beside the main one (`docker exec`, a health check). */

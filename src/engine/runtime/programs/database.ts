@@ -165,8 +165,8 @@ export const mysql = database({
     if (password !== undefined) return { user: 'root', password, trust: false };
     if (given('ALLOW_EMPTY_PASSWORD')) return { user: 'root', password: '', trust: true };
     if (given('RANDOM_ROOT_PASSWORD')) {
-      const dice = context.random('passwords');
-      const random = Array.from({ length: 4 }, () => dice.next().toString(36))
+      const rng = context.random('passwords');
+      const random = Array.from({ length: 4 }, () => rng.next().toString(36))
         .join('')
         .slice(0, 24);
       context.log('stdout', `[Note] [Entrypoint]: GENERATED ROOT PASSWORD: ${random}`);

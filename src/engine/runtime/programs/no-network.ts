@@ -12,5 +12,5 @@ const silent: ReturnType<ProcessNetwork['sockets']> = {
 
 export const noNetwork: ProcessNetwork = {
   sockets: () => silent,
-  facts: () => ({ interfaces: [], nameserver: '' }),
+  info: () => ({ interfaces: [], nameserver: '' }),
 };

@@ -24,7 +24,7 @@ export interface NetworkInterface {
 }
 
 /** What a process can see of its network without asking anybody. */
-export interface NetworkFacts {
+export interface NetworkInfo {
   /** Without the loopback. */
   readonly interfaces: readonly NetworkInterface[];
   /** First line of `/etc/resolv.conf`: `127.0.0.11` on networks with docker's resolver. */
@@ -51,7 +51,7 @@ export interface ProgramContext {
   schedule(delay: Micros, kind: string): void;
   exit(code: number): void;
   readonly sockets: Sockets;
-  readonly network: NetworkFacts;
+  readonly network: NetworkInfo;
   /** Dice for a purpose. */
   random(purpose: string): Random;
   /**
@@ -113,5 +113,5 @@ export type ProcessMessage =
 export interface ProcessNetwork {
   sockets(container: Container): Omit<Sockets, 'listen' | 'unlisten'>;
   /** What a container sees of its network. */
-  facts(container: Container): NetworkFacts;
+  info(container: Container): NetworkInfo;
 }

@@ -93,8 +93,8 @@ export const vote: Program<VoteState> = {
 const SERVER = 'gunicorn';
 
 function voterId(context: ProgramContext): string {
-  const dice = context.random('voters');
-  return (dice.next().toString(16) + dice.next().toString(16)).slice(0, 16);
+  const rng = context.random('voters');
+  return (rng.next().toString(16) + rng.next().toString(16)).slice(0, 16);
 }
 
 function votePage(context: ProgramContext, voter: string, chosen: string | null): AppResponse {

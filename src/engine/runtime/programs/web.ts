@@ -2,7 +2,7 @@
  * Web servers: nginx, httpd, whoami, elasticsearch, the visualizer, and whatever an unknown image may be.
  */
 
-import { factsOf } from '../image-metadata.ts';
+import { metadataOf } from '../image-metadata.ts';
 import { hash64 } from '../registry.ts';
 import {
   answering,
@@ -148,7 +148,7 @@ export const plainWeb = answering(
   'web-server',
   (context, argv) => {
     const { config } = context;
-    const published = factsOf(imageParts(context).repository)
+    const published = metadataOf(imageParts(context).repository)
       ? []
       : [
           ...(config.meshPorts ?? []),

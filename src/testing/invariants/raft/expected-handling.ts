@@ -154,7 +154,7 @@ function counted(
 }
 
 /** May ask for votes: a member with all that it knows to be committed about the members in force. */
-export function mayLead({ toldRemoved, log, configuration }: RaftState, { id }: RaftConfig): boolean {
+export function mayLead({ notifiedRemoved: toldRemoved, log, configuration }: RaftState, { id }: RaftConfig): boolean {
   if (toldRemoved || log.pendingSnapshot !== null || !configuration.members.has(id)) return false;
   return !log.entries.some(({ index, type }) => type === 'conf' && index > log.applied && index <= log.commit);
 }

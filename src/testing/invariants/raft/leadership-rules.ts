@@ -245,7 +245,7 @@ export class LeadershipRules {
   /** CheckQuorum looks at the last election time; a member that was only just added counts. */
   private steppedDown({ id, machine, state }: Member, heard: Heard): void {
     const { members } = state.configuration;
-    if (state.toldRemoved || !members.has(id)) return;
+    if (state.notifiedRemoved || !members.has(id)) return;
     const { ticks, shortest } = this.timing(machine);
     // Whom it had heard before the first look is not known.
     if (this.now - this.firstLook < ticks * shortest) return;

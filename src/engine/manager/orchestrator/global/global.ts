@@ -10,7 +10,7 @@ import type { Node, Service, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
 import type { LeaderContext, Subsystem } from '../../subsystem.ts';
-import { same } from '../deep-equal.ts';
+import { deepEqual } from '../deep-equal.ts';
 import { initialRestarts, type RestartState, RestartSupervisor } from '../restart/restart.ts';
 import { CHANGES_PER_TURN, isGlobal, removeServiceTasks } from '../service.ts';
 import { bySlot, slotKey } from '../slot.ts';
@@ -147,7 +147,7 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
     if (action === 'remove') {
       this.state.nodes.delete(node.id);
       this.state.removedNodes.set(node.id, this.context.cause);
-    } else if (!old || isOtherPlace(old as Node, node)) this.state.nodes.set(node.id, this.context.cause);
+    } else if (!old || affectsPlacement(old as Node, node)) this.state.nodes.set(node.id, this.context.cause);
   }
 
   /** What events would have brought about under the leader before. */
@@ -274,12 +274,12 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
  * Has the node changed in a way that matters for who may run on it.
  * Simplified: swarmkit looks at the node after every change, also of addresses that its own allocator gave.
  */
-function isOtherPlace(old: Node, node: Node): boolean {
+function affectsPlacement(old: Node, node: Node): boolean {
   return (
     old.status.state !== node.status.state ||
     old.status.address !== node.status.address ||
     old.role !== node.role ||
-    !same(old.spec, node.spec) ||
-    !same(old.description, node.description)
+    !deepEqual(old.spec, node.spec) ||
+    !deepEqual(old.description, node.description)
   );
 }

@@ -81,8 +81,8 @@ export class RestartSupervisor {
     setDesiredState(this.context, transaction, task, TaskState.shutdown, why, cause);
     if (!this.shouldRestart(task, service)) {
       const { condition, maxAttempts } = task.spec.restart;
-      const facts = { service: service.spec.annotations.name, slot: task.slot, condition, maxAttempts };
-      this.context.emit('task.left', taskRefs(task), { ...facts, state: taskStateName(task.status.state) }, cause);
+      const payload = { service: service.spec.annotations.name, slot: task.slot, condition, maxAttempts };
+      this.context.emit('task.left', taskRefs(task), { ...payload, state: taskStateName(task.status.state) }, cause);
       return;
     }
 

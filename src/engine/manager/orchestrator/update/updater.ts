@@ -13,7 +13,7 @@ import type { Service, ServiceSpec, Task, UpdateConfig, UpdateState, UpdateStatu
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, StoreReader, Transaction } from '../../../store/store.ts';
 import type { LeaderContext } from '../../subsystem.ts';
-import { same } from '../deep-equal.ts';
+import { deepEqual } from '../deep-equal.ts';
 import type { RestartSupervisor } from '../restart/restart.ts';
 import { CHANGES_PER_TURN, DEFAULT_UPDATE, isPerNode } from '../service.ts';
 import { slotKey } from '../slot.ts';
@@ -44,7 +44,7 @@ interface Update {
   updatedTasks: Map<string, Micros | null>;
   /** Those that failed while watched, and those whose failure is still to be judged. */
   failed: Set<string>;
-  unjudged: string[];
+  unevaluated: string[];
   timers: number[];
   cause: EventId;
 }
@@ -90,7 +90,7 @@ export class UpdateSupervisor {
   ): void {
     const running = this.state.updates.get(service.id);
     if (running) {
-      if (same(running.spec, service.spec)) return;
+      if (deepEqual(running.spec, service.spec)) return;
       this.cancel(service.id);
     }
     const status = service.updateStatus?.state;
@@ -121,7 +121,7 @@ export class UpdateSupervisor {
       phase: 'slots',
       updatedTasks: new Map(),
       failed: new Set(),
-      unjudged: [],
+      unevaluated: [],
       timers: [],
       cause,
     });
@@ -164,7 +164,7 @@ export class UpdateSupervisor {
 
   /** Has a task of an update failed that is still to be judged. */
   hasFailures(): boolean {
-    return [...this.state.updates.values()].some(({ unjudged }) => unjudged.length > 0);
+    return [...this.state.updates.values()].some(({ unevaluated: unjudged }) => unjudged.length > 0);
   }
 
   /** Moves updates on. Returns false if a turn was not enough. */
@@ -189,9 +189,9 @@ export class UpdateSupervisor {
     if (task.status.state >= TaskState.running && startedAt === null) update.updatedTasks.set(task.id, now);
     const watched = update.config.failureAction !== 'continue' && isTerminal(task) && !update.failed.has(task.id);
     const inTime = startedAt === null || now - startedAt <= this.monitorPeriod(update);
-    if (watched && inTime && !update.unjudged.includes(task.id)) update.unjudged.push(task.id);
+    if (watched && inTime && !update.unevaluated.includes(task.id)) update.unevaluated.push(task.id);
     const awaited = update.workers.some((work) => work?.step === 'running' && work.taskId === task.id);
-    if (!removed && !awaited && update.unjudged.length === 0) return;
+    if (!removed && !awaited && update.unevaluated.length === 0) return;
     update.cause = this.context.cause;
     this.wake(update.serviceId);
   }
@@ -210,9 +210,9 @@ export class UpdateSupervisor {
       return;
     }
     // The spec has changed again: the orchestrator is about to start another update in its place.
-    if (!same(service.spec, update.spec)) return;
+    if (!deepEqual(service.spec, update.spec)) return;
     // The last workers are waited for before failures are judged again.
-    if (update.phase !== 'draining') this.judgeFailures(transaction, update);
+    if (update.phase !== 'draining') this.evaluateFailures(transaction, update);
     for (let worker = 0; worker < update.workers.length; worker++)
       this.advanceWorker(transaction, service, update, worker);
     if (update.phase === 'slots' && update.queue.length === 0) update.phase = 'draining';
@@ -227,7 +227,7 @@ export class UpdateSupervisor {
 
   private startMonitoring(transaction: Transaction, update: Update): void {
     update.phase = 'monitoring';
-    this.judgeFailures(transaction, update);
+    this.evaluateFailures(transaction, update);
     if (update.phase !== 'monitoring') return;
     const data: TimerData = { serviceId: update.serviceId, worker: 0 };
     update.timers.push(this.context.schedule(this.owner, this.monitorPeriod(update), 'update.monitor', data));
@@ -357,8 +357,8 @@ export class UpdateSupervisor {
 
   // ---- failures
 
-  private judgeFailures(transaction: Transaction, update: Update): void {
-    for (const taskId of update.unjudged.splice(0)) {
+  private evaluateFailures(transaction: Transaction, update: Update): void {
+    for (const taskId of update.unevaluated.splice(0)) {
       if (update.phase === 'stopping' || update.failed.has(taskId)) continue;
       update.failed.add(taskId);
       // As swarmkit compares: in single precision.
@@ -445,9 +445,9 @@ export class UpdateSupervisor {
 
   /** Slots are updated in an order of chance, as the map of slots that swarmkit walks has none. */
   private shuffled(slots: string[], service: string): string[] {
-    const dice = this.context.random('updater.order', service);
+    const rng = this.context.random('updater.order', service);
     for (let i = slots.length - 1; i > 0; i--) {
-      const j = dice.int(i + 1);
+      const j = rng.int(i + 1);
       const swapped = slots[i]!;
       slots[i] = slots[j]!;
       slots[j] = swapped;
