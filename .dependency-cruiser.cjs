@@ -6,7 +6,7 @@ const mayImport = {
   protocol: [],
   lib: ['protocol'],
   engine: ['lib', 'protocol'],
-  shell: ['cli', 'lib', 'protocol'],
+  shell: ['lib', 'protocol'],
   cli: ['shell', 'lib', 'protocol'],
   content: ['lib', 'protocol'],
   scripting: ['lib', 'protocol'],

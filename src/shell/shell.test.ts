@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { type Outcome, ShellFixture, settle } from '../testing/fixtures/shell/shell-fixture.ts';
 import type { Program } from './process.ts';
-import { type Outcome, ShellFixture, settle } from './shell-fixture.ts';
 
 /** Command, what it prints, and its exit status if that is not 0. Checked against GNU bash 5.2. */
 type Row = [command: string, out: string, status?: number];

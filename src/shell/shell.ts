@@ -4,16 +4,16 @@
  */
 import type { CancelSignal } from '../protocol/api.ts';
 import { builtins } from './builtins/registry.ts';
-import { DeviceFiles } from './device-files.ts';
-import { Interpreter } from './interpreter.ts';
-import { type Descriptor, type Io, withDescriptor } from './io.ts';
-import { JobTable } from './jobs.ts';
+import { Interpreter } from './interpreter/interpreter.ts';
+import { type Descriptor, type Io, withDescriptor } from './interpreter/io.ts';
+import { JobTable } from './interpreter/jobs.ts';
+import { ShellState } from './interpreter/shell-state.ts';
+import { runExitTrap, signalShell } from './interpreter/traps.ts';
+import { DeviceFiles } from './os/device-files.ts';
+import { signalNumbers } from './os/signals.ts';
+import { nowhere, TextInput } from './os/streams.ts';
 import type { HostContext, InputStream, OutputStream, Program } from './process.ts';
-import { ShellState } from './shell-state.ts';
-import { signalNumbers } from './signals.ts';
-import { nowhere, TextInput } from './streams.ts';
-import { tools } from './tools/tool-names.ts';
-import { runExitTrap, signalShell } from './traps.ts';
+import { tools } from './tools/lazy-tools.ts';
 
 /** Where a command line reads and writes. */
 export interface ShellIo {

@@ -1,9 +1,9 @@
 import { Terminal } from '@xterm/headless';
 import { describe, expect, test } from 'vitest';
+import { ShellFixture, settle } from '../testing/fixtures/shell/shell-fixture.ts';
 import type { Completer, Program } from './process.ts';
-import { Screen } from './screen.ts';
-import { ShellFixture, settle } from './shell-fixture.ts';
 import { TerminalSession } from './terminal-session.ts';
+import { Screen } from './text/screen.ts';
 
 const LEFT = '\x1b[D';
 const RIGHT = '\x1b[C';

@@ -4,18 +4,18 @@
  * Simplified: what waits is not echoed until somebody reads it, so that it does not disturb a display being redrawn.
  */
 import type { CancelSignal } from '../protocol/api.ts';
-import { CancelSource } from './cancel.ts';
-import { layOutColumns } from './columns.ts';
-import { type Completions, commonPrefix, completeLine, displayNames, writeWord } from './completion.ts';
-import { expandHistory } from './history-expansion.ts';
-import { type Key, KeyDecoder } from './keys.ts';
-import { type LineBuffer, replace, textBeforeCursor } from './line-buffer.ts';
-import { LineEditor } from './line-editor.ts';
-import { LinePainter } from './line-painter.ts';
+import { parseShell } from './interpreter/syntax.ts';
+import { type Completions, commonPrefix, completeLine, displayNames, writeWord } from './line-editor/completion.ts';
+import { expandHistory } from './line-editor/history-expansion.ts';
+import { type Key, KeyDecoder } from './line-editor/keys.ts';
+import { type LineBuffer, replace, textBeforeCursor } from './line-editor/line-buffer.ts';
+import { LineEditor } from './line-editor/line-editor.ts';
+import { LinePainter } from './line-editor/line-painter.ts';
+import { CancelSource } from './os/cancel.ts';
+import type { ShellInput } from './os/streams.ts';
 import type { Completer, InputStream, OutputStream } from './process.ts';
 import type { Shell } from './shell.ts';
-import type { ShellInput } from './streams.ts';
-import { parseShell } from './syntax.ts';
+import { layOutColumns } from './text/columns.ts';
 
 const PASTE_ON = '\x1b[?2004h';
 const PASTE_OFF = '\x1b[?2004l';

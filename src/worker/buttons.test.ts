@@ -7,7 +7,7 @@ import { ambientOrder } from '../protocol/network-call.ts';
 import type { LoadView } from '../protocol/network-view.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../protocol/worker-messages.ts';
-import { Screen } from '../shell/screen.ts';
+import { Screen } from '../shell/text/screen.ts';
 import { countUserInputs } from './ambient-clients.ts';
 import * as commands from './commands.ts';
 import { createMessageTurn } from './message-turn.ts';

@@ -6,8 +6,8 @@
 import { t } from '@lingui/core/macro';
 import type { ButtonRequest, ButtonResult } from '../protocol/buttons.ts';
 import type { MachineView } from '../protocol/snapshot.ts';
-import { CancelSource } from '../shell/cancel.ts';
-import { Capture, TextInput } from '../shell/streams.ts';
+import { CancelSource } from '../shell/os/cancel.ts';
+import { Capture, TextInput } from '../shell/os/streams.ts';
 import type { CommandRunner } from './command-runner.ts';
 import type { TerminalSessions } from './terminal-sessions.ts';
 

@@ -4,14 +4,15 @@
  */
 
 import { completeDocker, completeDockerCompose, docker, dockerCompose } from '../cli/docker/docker.ts';
+import { editors } from '../cli/editor/lazy-editors.ts';
 import { hostTools } from '../cli/host/host-tools.ts';
 import { completeDockerMachine, dockerMachine } from '../cli/machine/docker-machine.ts';
 import { netTools } from '../cli/net/net-tools.ts';
 import type { Fault } from '../protocol/faults.ts';
 import { type Snapshot, usualLink } from '../protocol/snapshot.ts';
-import { CancelSource } from '../shell/cancel.ts';
-import { DAEMON_JSON } from '../shell/daemon-json.ts';
-import { createHostFiles, MemoryFiles, type MemoryFilesData } from '../shell/memory-files.ts';
+import { CancelSource } from '../shell/os/cancel.ts';
+import { createHostFiles, MemoryFiles, type MemoryFilesData } from '../shell/os/memory-files.ts';
+import { TextInput } from '../shell/os/streams.ts';
 import type {
   Completer,
   FileSystem,
@@ -22,10 +23,10 @@ import type {
   OutputStream,
   Program,
 } from '../shell/process.ts';
-import { Screen } from '../shell/screen.ts';
 import { HOME, Shell } from '../shell/shell.ts';
-import { TextInput } from '../shell/streams.ts';
 import { TerminalSession } from '../shell/terminal-session.ts';
+import { Screen } from '../shell/text/screen.ts';
+import { DAEMON_JSON } from '../shell/tools/daemon-json.ts';
 import { help } from './help-command.ts';
 import type { WorldDriver } from './world-driver.ts';
 
@@ -35,6 +36,7 @@ export const programs: ReadonlyMap<string, Program> = new Map([
   ['docker-compose', dockerCompose],
   ['docker-machine', dockerMachine],
   ['help', help],
+  ...editors,
   ...netTools,
   ...hostTools,
 ]);

@@ -5,10 +5,10 @@
 
 import type { Preview } from '../protocol/preview.ts';
 import type { Snapshot, TaskView } from '../protocol/snapshot.ts';
-import { CancelSource } from '../shell/cancel.ts';
+import { CancelSource } from '../shell/os/cancel.ts';
 import type { InputStream } from '../shell/process.ts';
-import { Screen } from '../shell/screen.ts';
 import type { Shell } from '../shell/shell.ts';
+import { Screen } from '../shell/text/screen.ts';
 import type { CommandRunner } from './command-runner.ts';
 import { failureVerdict, verdictsOf } from './preview-verdicts.ts';
 import type { World, WorldCheckpoint } from './world.ts';

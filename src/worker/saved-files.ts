@@ -1,7 +1,7 @@
 /** The shells' files in saved work. They are plain data beside the recording, so they never depend on a replay. */
 
 import type { SavedFile } from '../protocol/kept.ts';
-import type { MemoryFilesData } from '../shell/memory-files.ts';
+import type { MemoryFilesData } from '../shell/os/memory-files.ts';
 
 /** Whole disks by host name. A host that is not listed has a fresh disk. */
 export type SavedFiles = Record<string, MemoryFilesData>;

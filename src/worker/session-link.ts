@@ -9,7 +9,7 @@ import type { Micros } from '../protocol/events.ts';
 import type { Mark } from '../protocol/kept.ts';
 import { type Decisions, MAX_DECISIONS, MAX_DRAW_POSITION, type Outcome } from '../protocol/replay.ts';
 import type { Start } from '../protocol/start.ts';
-import type { MemoryFilesData } from '../shell/memory-files.ts';
+import type { MemoryFilesData } from '../shell/os/memory-files.ts';
 import { shortened } from './outcome.ts';
 import type { Position, RecordedInput } from './recording.ts';
 

@@ -6,7 +6,7 @@ import type { NetworkView } from '../protocol/network-view.ts';
 import { type NetworkTable, networkKeys, type Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../protocol/worker-messages.ts';
-import { Screen } from '../shell/screen.ts';
+import { Screen } from '../shell/text/screen.ts';
 import * as commands from './commands.ts';
 import { diffSnapshots } from './delta.ts';
 import { createMessageTurn } from './message-turn.ts';

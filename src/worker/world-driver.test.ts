@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type ApiChunk, ConnectionError, StreamError } from '../protocol/api.ts';
-import { CancelSource } from '../shell/cancel.ts';
+import { CancelSource } from '../shell/os/cancel.ts';
 import { type Answers, FakeWorld, responseOf } from './fake-world.ts';
 import { createMessageTurn } from './message-turn.ts';
 import { type DriverInput, WorldDriver } from './world-driver.ts';

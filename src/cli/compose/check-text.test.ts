@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { badStacks, goodStacks, reference } from '../../testing/fixtures/cli/reference-stacks.ts';
 import { parsed, unparsable } from '../flags/flag.ts';
 import { checkText } from './check-text.ts';
 import type { LoadContext } from './load-context.ts';
-import { badStacks, goodStacks, reference } from './testing/reference-stacks.ts';
 
 const context: LoadContext = {
   workingDirectory: '/home/docker',

@@ -7,9 +7,9 @@ import { complaintAboutImage } from '../opts/image-reference.ts';
 import { convertService } from './convert-service.ts';
 import { loadStackFiles } from './load.ts';
 import type { LoadContext } from './load-context.ts';
-import { TextPlaces } from './places-in-text.ts';
 import { deprecatedProperties, forbiddenProperties, unsupportedProperties } from './property-notes.ts';
 import { readYaml } from './read-yaml.ts';
+import { TextPlaces } from './source-positions.ts';
 import type { FileReferenceConfig, ServiceConfig, StackFile } from './stack-file.ts';
 import { isMapping, type Mapping } from './value.ts';
 

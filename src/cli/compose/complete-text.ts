@@ -3,7 +3,7 @@
  * names that the file itself defines. A text that is being typed is seldom whole YAML, so the place is read from the indentation.
  */
 import type { EditorCompletion, EditorOption } from '../../protocol/editor.ts';
-import { newestVersion, rulesFor } from './rules.ts';
+import { newestVersion, rulesFor } from './schema.ts';
 import type { Rule, TypeName } from './validate.ts';
 
 /** What could stand at `at`; null where nothing is known. */

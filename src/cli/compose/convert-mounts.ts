@@ -1,8 +1,8 @@
 /** What a service mounts, as the engine wants it. Source: `cli: cli/compose/convert/volume.go`. */
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { Mount, MountType } from '../../protocol/engine-api.ts';
-import { withoutEmpty } from '../docker/service/without-empty.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
+import { withoutEmpty } from '../spec/omit-empty.ts';
 import { recordOf, scoped, stackLabels } from './namespace.ts';
 import type { MountConfig, VolumeConfig } from './stack-file.ts';
 

@@ -18,13 +18,13 @@ import type {
   ServiceSpec,
   UpdateOrder,
 } from '../../protocol/engine-api.ts';
-import { privilegesWith, sentContainerSpec, sentHealthConfig, sentUpdateConfig } from '../docker/service/spec-parts.ts';
-import { unlessEmpty, withoutEmpty } from '../docker/service/without-empty.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { newCapabilities } from '../opts/capability.ts';
 import { cut } from '../opts/cut.ts';
 import { parseDecimalInt } from '../opts/go-number.ts';
 import { parseNanoCpus } from '../opts/nano-cpus.ts';
+import { unlessEmpty, withoutEmpty } from '../spec/omit-empty.ts';
+import { privilegesWith, sentContainerSpec, sentHealthConfig, sentUpdateConfig } from '../spec/spec-parts.ts';
 import { convertMounts } from './convert-mounts.ts';
 import { defaultNetwork } from './convert-networks.ts';
 import { imageLabel, recordOf, scoped, stackLabels } from './namespace.ts';

@@ -1,11 +1,11 @@
 /** Files that are no stacks: damaged, hostile, huge. Whatever is read, there is an answer, and nothing is thrown. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { reference } from '../../testing/fixtures/cli/reference-stacks.ts';
 import { parsed, unparsable } from '../flags/flag.ts';
 import { loadStackFiles } from './load.ts';
 import { printStack } from './print-stack.ts';
 import { readYaml } from './read-yaml.ts';
-import { reference } from './testing/reference-stacks.ts';
 import { isMapping } from './value.ts';
 
 /** What `docker stack config` prints, or the complaint. */

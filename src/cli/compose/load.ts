@@ -8,7 +8,7 @@ import { extrasOf, type LoadContext, type SourceFile } from './load-context.ts';
 import { loadFileObjects, loadNetworks, loadVolumes } from './load-objects.ts';
 import { loadService } from './load-service.ts';
 import { forbiddenProperties } from './property-notes.ts';
-import { newestVersion, rulesFor } from './rules.ts';
+import { newestVersion, rulesFor } from './schema.ts';
 import { mapOf } from './shape.ts';
 import {
   fileObjectsShape,

@@ -1,5 +1,5 @@
 /** Paths in stack files. Source: Go `path/filepath` (`Join`, `Clean`). */
-import { resolvePath } from '../../shell/paths.ts';
+import { resolvePath } from '../../shell/os/paths.ts';
 
 /** The path seen from a directory; one that is absolute stays as it is. */
 export function absolutePath(directory: string, path: string): string {

@@ -1,11 +1,11 @@
 /** Reads the stack files a command names: paths, or `-` for standard input. Source: `cli: cli/command/stack/loader/loader.go`. */
 
 import { quote } from '../../lib/go-template/go-strconv.ts';
-import { formatDate } from '../../shell/date-format.ts';
-import { parentOf, resolvePath } from '../../shell/paths.ts';
+import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import type { Process } from '../../shell/process.ts';
-import { readTextFile, readToEnd } from '../docker/secret/content.ts';
+import { formatDate } from '../../shell/text/date-format.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
+import { readTextFile, readToEnd } from '../read-input.ts';
 import type { LoadContext, SourceFile } from './load-context.ts';
 import { readYaml } from './read-yaml.ts';
 import { isMapping } from './value.ts';

@@ -4,12 +4,12 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { FileSystem } from '../../shell/process.ts';
+import { testProcess, withoutTimes } from '../../testing/fixtures/cli/reference-stacks.ts';
 import { runGroup } from '../docker/root.ts';
 import { stackGroup } from '../docker/stack/stack-group.ts';
 import files from './testdata/files.cases.json';
 import values from './testdata/values.cases.json';
 import yaml from './testdata/yaml.cases.json';
-import { testProcess, withoutTimes } from './testing/reference-stacks.ts';
 
 interface Case {
   args: string[];

@@ -1,8 +1,5 @@
 /** Stack files against what the real client makes of them. */
 import { describe, expect, it } from 'vitest';
-import { loadStackFiles } from './load.ts';
-import { printStack } from './print-stack.ts';
-import { readStackFiles } from './source-files.ts';
 import {
   badStacks,
   goodStacks,
@@ -10,7 +7,10 @@ import {
   type ReferenceStack,
   reference,
   withoutTimes,
-} from './testing/reference-stacks.ts';
+} from '../../testing/fixtures/cli/reference-stacks.ts';
+import { loadStackFiles } from './load.ts';
+import { printStack } from './print-stack.ts';
+import { readStackFiles } from './source-files.ts';
 
 const noDaemon = {
   request: () => Promise.reject(new Error('no daemon is asked')),

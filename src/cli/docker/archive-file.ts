@@ -1,11 +1,11 @@
 /** Archives that commands write to files and read from them: `save -o`, `export > x.tar`, `load -i`. Source: `cli: cli/command/utils.go`. */
 import { type Archive, isArchive } from '../../lib/archive.ts';
 import { archiveOfText, tarText } from '../../lib/tar-text.ts';
-import { whyNotWritable } from '../../shell/memory-files.ts';
-import { parentOf, resolvePath } from '../../shell/paths.ts';
+import { whyNotWritable } from '../../shell/os/memory-files.ts';
+import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
+import { readTextFile, readToEnd } from '../read-input.ts';
 import type { CommandContext } from './command.ts';
-import { readTextFile, readToEnd } from './secret/content.ts';
 
 /** What is wrong with a place to write to, before anything is asked for; null: nothing. */
 export function complaintAboutOutput({ process }: CommandContext, output: string): string | null {

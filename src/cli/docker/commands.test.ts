@@ -1,12 +1,12 @@
 /** Commands against recordings of the real client 28.2.2: what it prints, its exit status, what it asks of the daemon. */
 import { describe, expect, it } from 'vitest';
+import { comparable, play, type Recording } from '../../testing/fixtures/cli/recorded-commands.ts';
 import type { CommandGroup } from './command.ts';
 import config from './config/testdata/config.json';
 import { dockerCommands } from './docker.ts';
 import network from './network/testdata/network.json';
 import node from './node/testdata/node.json';
 import secret from './secret/testdata/secret.json';
-import { comparable, play, type Recording } from './service/testing/recording.ts';
 import stack from './stack/testdata/stack.json';
 import swarm from './swarm/testdata/swarm.json';
 import system from './system/testdata/system.json';

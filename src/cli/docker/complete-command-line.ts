@@ -3,17 +3,17 @@
  * line means (`-H`, `DOCKER_HOST`, a context), files. Candidates that do not begin with what is typed are dropped by the shell.
  */
 
-import { fileNames } from '../../shell/file-names.ts';
+import { fileNames } from '../../shell/os/complete-file-name.ts';
+import { nowhere, TextInput } from '../../shell/os/streams.ts';
 import type { HostContext, Process, ShellPlace } from '../../shell/process.ts';
-import { nowhere, TextInput } from '../../shell/streams.ts';
 import type { Flag } from '../flags/flag.ts';
 import { parseCommandLine } from '../flags/flag-set.ts';
-import { withDaemon } from './chosen-daemon.ts';
 import { DockerClient } from './client.ts';
 import type { Command, CommandGroup, CompletionContext } from './command.ts';
 import { completeArgument } from './complete-argument.ts';
 import { completeFlagValue } from './complete-flag-value.ts';
 import { DEFAULT_CONTEXT, keptContexts } from './context/context-store.ts';
+import { withDaemon } from './resolve-daemon.ts';
 import { findCommand } from './root.ts';
 import { rootFlags } from './root-flags.ts';
 

@@ -6,7 +6,6 @@
 import type { Completer, Process, Program } from '../../shell/process.ts';
 import { type CommandLine, parseCommandLine } from '../flags/flag-set.ts';
 import { flagUsages } from '../flags/flag-usages.ts';
-import { withDaemon } from './chosen-daemon.ts';
 import type { Command, CommandContext, CommandGroup } from './command.ts';
 import { completeCommandLine } from './complete-command-line.ts';
 import { composeGroup } from './compose/compose-group.ts';
@@ -20,6 +19,7 @@ import { nodeCommand } from './node/node-command.ts';
 import { notModelled } from './not-modelled.ts';
 import { builderGroup, manifestGroup, pluginGroup, trustGroup } from './not-modelled-groups.ts';
 import { loginCommand, logoutCommand } from './registry/login.ts';
+import { withDaemon } from './resolve-daemon.ts';
 import { badFlagStatus, findCommand, helpPage, runAny, swarmPlace } from './root.ts';
 import { rootFlags, rootFlagsComplaint, wantsVersion } from './root-flags.ts';
 import { secretGroup } from './secret/secret-group.ts';

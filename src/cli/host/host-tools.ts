@@ -1,7 +1,7 @@
 /** What the superuser of a host does to it, by name: each is a fault for the swarm. */
 
-import { killall, pidof, pkill } from '../../shell/daemon-signals.ts';
 import type { Program } from '../../shell/process.ts';
+import { killall, pidof, pkill } from '../../shell/tools/daemon-signals.ts';
 import { iptables } from './iptables.ts';
 import { halt, poweroff, reboot, shutdown } from './power.ts';
 import { ssh } from './ssh.ts';

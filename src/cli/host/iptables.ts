@@ -6,7 +6,7 @@
  */
 import type { Fault } from '../../protocol/faults.ts';
 import type { Machine, Process, Program } from '../../shell/process.ts';
-import { machineAt, thisMachine } from '../../shell/this-machine.ts';
+import { machineAt, thisMachine } from '../../shell/tools/local-machine.ts';
 import { fail } from '../../shell/tools/tool-input.ts';
 
 type Chain = 'INPUT' | 'OUTPUT';

@@ -1,7 +1,7 @@
 /** `poweroff`, `halt`, `shutdown`, `reboot`: the daemon ends in good order before the machine does. */
 
 import type { Machine, Process, Program } from '../../shell/process.ts';
-import { thisMachine } from '../../shell/this-machine.ts';
+import { thisMachine } from '../../shell/tools/local-machine.ts';
 import { fail } from '../../shell/tools/tool-input.ts';
 import { endDaemon } from '../machine/power.ts';
 

@@ -6,7 +6,7 @@
 
 import { usualLink } from '../../protocol/snapshot.ts';
 import type { Machine, Process, Program } from '../../shell/process.ts';
-import { thisMachine } from '../../shell/this-machine.ts';
+import { thisMachine } from '../../shell/tools/local-machine.ts';
 import { fail } from '../../shell/tools/tool-input.ts';
 import { machinesOf } from '../machine/machine-call.ts';
 

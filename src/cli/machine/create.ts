@@ -5,8 +5,8 @@
  * Source: `docker/machine: commands/create.go`, `drivers/virtualbox/virtualbox.go`, `libmachine/provision/boot2docker.go`.
  */
 import { type ParseResult, parsed } from '../../lib/go-template/parse-result.ts';
-import { readDaemonJson } from '../../shell/daemon-json.ts';
 import type { MachineOrder } from '../../shell/process.ts';
+import { readDaemonJson } from '../../shell/tools/daemon-json.ts';
 import { findMachine, type MachineCall } from './machine-call.ts';
 
 /** Hypervisors on one's own computer: here they all make the same. */

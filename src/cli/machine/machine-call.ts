@@ -1,7 +1,7 @@
 /** What the commands of `docker-machine` share: a call of one of them, the machines, and how they are called. */
 
-import type { ParsedOptions } from '../../shell/options.ts';
 import type { Machine, Process } from '../../shell/process.ts';
+import type { ParsedOptions } from '../../shell/text/getopt.ts';
 import { compareNaturally } from '../table/natural-order.ts';
 
 export interface MachineCall {

@@ -1,6 +1,7 @@
 /** `docker-machine ssh NAME [COMMAND...]`. */
-import { enter } from '../host/ssh.ts';
+
 import { describeMissing, findMachine, type MachineCall } from './machine-call.ts';
+import { runRemoteShell } from './remote-shell.ts';
 
 export async function ssh(call: MachineCall): Promise<number> {
   const { process, options } = call;
@@ -10,7 +11,7 @@ export async function ssh(call: MachineCall): Promise<number> {
   if (!machine) return call.fail(describeMissing(name));
   if (!machine.state().power) return call.fail(`Error: Cannot run SSH command: Host "${name}" is not running`);
   if (command[0] === '--') command.shift();
-  const status = await enter(process, machine, command);
+  const status = await runRemoteShell(process, machine, command);
   if (status === 0) return 0;
   // docker-machine says how the command over there ended, and ends with 1 itself.
   const why = status === null ? `ssh: connect to host ${machine.address} port 22: No route to host\n` : '';

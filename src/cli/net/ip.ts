@@ -1,7 +1,7 @@
 /** `ip addr`, `ip link`, `ip route` of a host, and `ip link set eth0 down`, which is as good as pulling its cable. Layout: iproute2. */
 import type { InterfaceFacts } from '../../protocol/network-call.ts';
 import type { Process, Program } from '../../shell/process.ts';
-import { thisMachine } from '../../shell/this-machine.ts';
+import { thisMachine } from '../../shell/tools/local-machine.ts';
 
 export const ip: Program = async (process) => {
   const brief = process.args.some((word) => word === '-br' || word === '-brief');

@@ -1,8 +1,8 @@
 /** Clients of the network in a host's shell: what they ask, print, and end with. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { ShellFixture } from '../../shell/shell-fixture.ts';
+import { failure, page } from '../../testing/fixtures/cli/test-network.ts';
+import { ShellFixture } from '../../testing/fixtures/shell/shell-fixture.ts';
 import { netTools } from './net-tools.ts';
-import { failure, page } from './testing-network.ts';
 
 let shell: ShellFixture;
 beforeEach(() => {

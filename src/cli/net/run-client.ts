@@ -3,7 +3,7 @@
  * pauses are virtual time, Ctrl-C ends it.
  */
 import type { Client, ClientIo } from '../../lib/clients/client.ts';
-import { resolvePath } from '../../shell/paths.ts';
+import { resolvePath } from '../../shell/os/paths.ts';
 import type { Process, Program } from '../../shell/process.ts';
 
 /** Exit status after Ctrl-C. */

@@ -2,7 +2,7 @@
  * The first record of a comma-separated text, as the long forms of `--mount`, `--publish`, `--secret`, `--network` are written.
  * Source: Go `encoding/csv` with its defaults: fields may be quoted, `""` is a quote within quotes; columns count bytes.
  */
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 
 const BARE_QUOTE = 'bare " in non-quoted-field';
 const STRAY_QUOTE = 'extraneous or missing " in quoted-field';

@@ -4,8 +4,8 @@
  */
 
 import { parseUint } from '../../lib/go-template/go-strconv.ts';
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import type { FileTarget } from '../../protocol/engine-api.ts';
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { parseCsv } from './csv.ts';
 import { cut } from './cut.ts';
 

@@ -2,8 +2,9 @@
  * Resources that only their users understand: `gpu=2`.
  * Source: `cli: cli/command/service/generic_resource_opts.go`, `swarmkit: api/genericresource/parse.go`.
  */
+
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import type { GenericResource } from '../../protocol/engine-api.ts';
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { cut } from './cut.ts';
 import { parseDecimalInt } from './go-number.ts';
 

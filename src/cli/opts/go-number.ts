@@ -5,7 +5,7 @@
  */
 
 import { parseFloat64, quote } from '../../lib/go-template/go-strconv.ts';
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 
 /** Why Go refuses a number. */
 export type NumberFault = 'invalid syntax' | 'value out of range';

@@ -4,7 +4,7 @@
  */
 
 import { quote } from '../../lib/go-template/go-strconv.ts';
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import { cut } from './cut.ts';
 import { canonicalIp } from './ip-address.ts';
 

@@ -2,7 +2,7 @@
  * `KEY=value` texts: environment variables, labels, options of drivers.
  * Source: `cli: opts/env.go`, `opts.go` (`ValidateLabel`), `parse.go`, `pkg/kvfile`.
  */
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import { cut } from './cut.ts';
 
 /** An environment variable: only its name must not be empty. */

@@ -4,7 +4,7 @@
  */
 
 import { parseFloat64 } from '../../lib/go-template/go-strconv.ts';
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 
 const BINARY: Record<string, number> = { k: 2 ** 10, m: 2 ** 20, g: 2 ** 30, t: 2 ** 40, p: 2 ** 50 };
 

@@ -5,8 +5,8 @@
 
 import { parseBool } from '../../lib/go-template/go-strconv.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import type { Mount, MountType } from '../../protocol/engine-api.ts';
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { parseCsv } from './csv.ts';
 import { cut } from './cut.ts';
 import { parseOctal } from './go-number.ts';

@@ -2,7 +2,7 @@
  * Shares of CPUs as exact fractions: `0.5`, `1/2`, `5e-1`, in billionths of a CPU.
  * Source: `cli: opts/opts.go` (`ParseCPUs`), Go `math/big.Rat.SetString`; errors checked against the real client.
  */
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 
 interface Fraction {
   numerator: bigint;

@@ -5,7 +5,7 @@
 
 import { quote } from '../../lib/go-template/go-strconv.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 
 const SYSTEMS = new Set(
   'aix android darwin dragonfly freebsd hurd illumos ios js linux nacl netbsd openbsd plan9 solaris windows zos'.split(

@@ -2,8 +2,9 @@
  * Published ports of `docker run`: `[ip:][8080:]80[/udp]`, ranges, and the long form `published=8080,target=80,protocol=tcp`.
  * Source: `cli: cli/command/container/opts.go`, `go-connections: nat/nat.go`.
  */
+
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import type { PortConfig } from '../../protocol/engine-api.ts';
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { parseCsv } from './csv.ts';
 import { cut } from './cut.ts';
 import { decimalOrFault } from './go-number.ts';

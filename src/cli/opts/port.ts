@@ -2,8 +2,9 @@
  * Published ports: short `8080:80/udp`, `8000-8002:80-82`, and long `published=8080,target=80,mode=host`.
  * Source: `cli: opts/swarmopts/port.go`, `go-connections: nat/nat.go`; errors checked against the real client.
  */
+
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import type { PortConfig, PortProtocol, PublishMode } from '../../protocol/engine-api.ts';
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { parseCsv } from './csv.ts';
 import { cut } from './cut.ts';
 import { decimalOrFault } from './go-number.ts';

@@ -2,7 +2,7 @@
  * A text split into words as a simple shell would: `--entrypoint "sh -c 'echo hi'"`, `--args`.
  * Source: `google/shlex`, the package that the real client uses; errors checked against it. `#` starts a comment.
  */
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 
 /** Words of `text`; quotes and backslashes are taken away. */
 export function splitWords(text: string): ParseResult<string[]> {

@@ -1,6 +1,6 @@
 /** Limits of processes: `nofile=1024:2048`. Source: `go-units: ulimit.go`; errors checked against the real client. */
 
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import { cut } from './cut.ts';
 import { parseDecimalInt } from './go-number.ts';
 

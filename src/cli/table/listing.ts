@@ -15,8 +15,8 @@ import {
   intValue,
   stringValue,
 } from '../../lib/go-template/go-value.ts';
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import { createTemplate } from '../../lib/go-template/template.ts';
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { alignTabs } from './tab-writer.ts';
 
 /** One thing a template can ask of a row. */

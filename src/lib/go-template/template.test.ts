@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CommandGroup } from '../../cli/docker/command.ts';
 import { dockerCommands } from '../../cli/docker/docker.ts';
-import { play, type Recording } from '../../cli/docker/service/testing/recording.ts';
+import { play, type Recording } from '../../testing/fixtures/cli/recorded-commands.ts';
 import templates from './testdata/templates.json';
 
 const docker: CommandGroup = { kind: 'group', name: 'docker', description: '', commands: dockerCommands };

@@ -1,13 +1,15 @@
 /** The shell beside a watched swarm: docker and the text tools, with the watched daemon behind them and files of its own. */
+
 import { completeDocker, docker } from '../../cli/docker/docker.ts';
+import { editors } from '../../cli/editor/lazy-editors.ts';
 import type { ApiClient, CancelSignal } from '../../protocol/api.ts';
 import type { NetworkClient } from '../../protocol/network-call.ts';
-import { createHostFiles, MemoryFiles } from '../../shell/memory-files.ts';
+import { createHostFiles, MemoryFiles } from '../../shell/os/memory-files.ts';
 import type { Completer, Program } from '../../shell/process.ts';
 import { Shell } from '../../shell/shell.ts';
 import type { Wall } from './follower.ts';
 
-const programs: ReadonlyMap<string, Program> = new Map([['docker', docker]]);
+const programs: ReadonlyMap<string, Program> = new Map([['docker', docker], ...editors]);
 
 /** What completes their arguments. */
 export const completers: ReadonlyMap<string, Completer> = new Map([['docker', completeDocker]]);

@@ -1,11 +1,12 @@
 /** Builtins that steer what runs next: `exit`, `return`, `break`, `continue`, `eval`, `source`, `exec`, `trap`. */
 
-import { readAll } from '../line-reader.ts';
-import { resolvePath } from '../paths.ts';
-import { quoteForReading } from '../quoting.ts';
-import { signalList, signalName, signalNumber } from '../signals.ts';
-import { trapEvents } from '../traps.ts';
-import { type Builtin, type BuiltinCall, complain } from './builtin.ts';
+import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
+import { trapEvents } from '../interpreter/traps.ts';
+import { readAll } from '../os/line-reader.ts';
+import { resolvePath } from '../os/paths.ts';
+import { signalList, signalName, signalNumber } from '../os/signals.ts';
+import { quoteForReading } from '../text/quoting.ts';
+import { complain } from './builtin-support.ts';
 
 export const colon: Builtin = () => 0;
 

@@ -1,6 +1,8 @@
 /** `cd`, `pwd` and the stack of directories: `pushd`, `popd`, `dirs`. */
-import { resolvePath } from '../paths.ts';
-import { type Builtin, type BuiltinCall, complain } from './builtin.ts';
+
+import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
+import { resolvePath } from '../os/paths.ts';
+import { complain } from './builtin-support.ts';
 
 /** Goes there; a complaint's status if it cannot. */
 function change(call: BuiltinCall, target: string): number {

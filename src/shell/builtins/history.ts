@@ -1,5 +1,6 @@
 /** `history`: the lines typed so far. */
-import { type Builtin, complain } from './builtin.ts';
+import type { Builtin } from '../interpreter/builtin.ts';
+import { complain } from './builtin-support.ts';
 
 export const history: Builtin = (call) => {
   const lines = call.shell.state.history;

@@ -1,10 +1,12 @@
 /** Builtins for what runs in the background: `jobs`, `fg`, `bg`, `wait`, `kill`, `disown`, `suspend`. */
-import { DAEMON_PID, signalDaemon } from '../daemon-signals.ts';
-import { waitInForeground } from '../job-control.ts';
-import { type Job, stateOf } from '../jobs.ts';
-import { signalList, signalName, signalNumber } from '../signals.ts';
-import { signalShell } from '../traps.ts';
-import { type Builtin, type BuiltinCall, complain, takeOptions } from './builtin.ts';
+
+import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
+import { waitInForeground } from '../interpreter/job-control.ts';
+import { type Job, stateOf } from '../interpreter/jobs.ts';
+import { signalShell } from '../interpreter/traps.ts';
+import { signalList, signalName, signalNumber } from '../os/signals.ts';
+import { DAEMON_PID, signalDaemon } from '../tools/daemon-signals.ts';
+import { complain, takeOptions } from './builtin-support.ts';
 
 const INTERRUPTED = 130;
 const NOT_FOUND = 127;

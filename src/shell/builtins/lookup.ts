@@ -1,5 +1,6 @@
 /** Builtins that tell what a name means: `type`, `which`, `command`. */
-import { type Builtin, type BuiltinCall, complain, takeOptions } from './builtin.ts';
+import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
+import { complain, takeOptions } from './builtin-support.ts';
 
 /** Commands that are files on a real host; the other builtins exist only in the shell. */
 const files = new Set([

@@ -1,7 +1,8 @@
 /** `printf`: with `-v` into a variable, else to the output. */
-import { assignElement, assignText } from '../assignments.ts';
+import { assignElement, assignText } from '../interpreter/assignments.ts';
+import type { Builtin } from '../interpreter/builtin.ts';
 import { formatArguments } from '../tools/printf.ts';
-import { type Builtin, complain } from './builtin.ts';
+import { complain } from './builtin-support.ts';
 
 export const printfBuiltin: Builtin = async (call) => {
   const args = [...call.args];

@@ -1,12 +1,13 @@
 /** `read`, `mapfile` and `getopts`: input and arguments into variables. Source: bash(1), SHELL BUILTIN COMMANDS. */
 
-import { assignElement, assignText } from '../assignments.ts';
-import { CancelSource } from '../cancel.ts';
-import { descriptorOf } from '../io.ts';
-import { LineReader, readAll } from '../line-reader.ts';
+import { assignElement, assignText } from '../interpreter/assignments.ts';
+import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
+import { descriptorOf } from '../interpreter/io.ts';
+import { CancelSource } from '../os/cancel.ts';
+import { LineReader, readAll } from '../os/line-reader.ts';
+import type { ShellInput } from '../os/streams.ts';
 import type { InputStream } from '../process.ts';
-import type { ShellInput } from '../streams.ts';
-import { type Builtin, type BuiltinCall, complain, takeOptions } from './builtin.ts';
+import { complain, takeOptions } from './builtin-support.ts';
 
 /** Status after `-t` ran out: above 128. */
 const TIMED_OUT = 142;

@@ -1,5 +1,5 @@
 /** All builtins by name. */
-import type { Builtin } from './builtin.ts';
+import type { Builtin } from '../interpreter/builtin.ts';
 import {
   breakLoop,
   colon,
@@ -18,7 +18,7 @@ import { bg, disown, fg, jobs, kill, wait } from './jobs.ts';
 import { commandBuiltin, type, which } from './lookup.ts';
 import { printfBuiltin } from './printf.ts';
 import { getopts, mapfile, read } from './read.ts';
-import { env, shellProgram, sudo, time, timeout, watch } from './running.ts';
+import { env, shellProgram, sudo, time, timeout, watch } from './run-commands.ts';
 import { alias, builtinCommand, caller, enable, hash, shopt, times, ulimit, umask, unalias } from './settings.ts';
 import { test } from './test.ts';
 import { declare, exportVariables, letBuiltin, local, printenv, readonly, set, shift, unset } from './variables.ts';

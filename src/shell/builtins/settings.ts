@@ -1,7 +1,9 @@
 /** Builtins for how the shell behaves: `shopt`, `alias`, `unalias`, `umask`, `ulimit`, `hash`, `times`, `caller`, `enable`, `builtin`. */
-import { quoteForReading } from '../quoting.ts';
-import { shoptNames } from '../shell-state.ts';
-import { type Builtin, complain, takeOptions } from './builtin.ts';
+
+import type { Builtin } from '../interpreter/builtin.ts';
+import { shoptNames } from '../interpreter/shell-state.ts';
+import { quoteForReading } from '../text/quoting.ts';
+import { complain, takeOptions } from './builtin-support.ts';
 
 /** Options of `shopt` that bash has and that change nothing here. */
 const idle = new Set(

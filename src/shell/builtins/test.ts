@@ -1,8 +1,9 @@
 /** `test` and `[`: POSIX's rules by number of arguments, plus `!`, `-a`, `-o` and parentheses. */
 
-import { binaryOperators, testBinary, testUnary, unaryOperators } from '../test-expression.ts';
-import { testScope } from '../test-scope.ts';
-import { type Builtin, type BuiltinCall, complain } from './builtin.ts';
+import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
+import { binaryOperators, testBinary, testUnary, unaryOperators } from '../interpreter/test-expression.ts';
+import { testScope } from '../interpreter/test-scope.ts';
+import { complain } from './builtin-support.ts';
 
 type Answer = boolean | { message: string };
 

@@ -1,11 +1,12 @@
 /** Builtins for variables and parameters: `declare`, `export`, `local`, `readonly`, `unset`, `set`, `shift`, `printenv`, `let`. */
-import { assign, assignText } from '../assignments.ts';
-import { arithmeticValue, parameterScope } from '../expansion.ts';
-import { declaration, keyFor } from '../parameters.ts';
-import { quoteForTrace } from '../quoting.ts';
-import type { ShellOptions } from '../shell-state.ts';
-import { createVariable, makeArray, type Variable } from '../variables.ts';
-import { type Builtin, type BuiltinCall, complain, takeOptions } from './builtin.ts';
+import { assign, assignText } from '../interpreter/assignments.ts';
+import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
+import { arithmeticValue, parameterScope } from '../interpreter/expansion.ts';
+import { declaration, keyFor } from '../interpreter/parameters.ts';
+import type { ShellOptions } from '../interpreter/shell-state.ts';
+import { createVariable, makeArray, type Variable } from '../interpreter/variables.ts';
+import { quoteForTrace } from '../text/quoting.ts';
+import { complain, takeOptions } from './builtin-support.ts';
 
 const namePattern = /^[A-Za-z_]\w*$/;
 

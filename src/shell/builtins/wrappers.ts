@@ -2,8 +2,10 @@
  * Commands that run another one in changed circumstances: `nice`, `nohup`, `stdbuf`. Source: GNU coreutils manual, "Modified command invocation".
  * Simplified: programs here have neither priorities nor buffers, and none is hung up; the command runs as it would without.
  */
-import { parseOptions } from '../options.ts';
-import { type Builtin, isKnown, printError } from './builtin.ts';
+
+import type { Builtin } from '../interpreter/builtin.ts';
+import { parseOptions } from '../text/getopt.ts';
+import { isKnown, printError } from './builtin-support.ts';
 
 interface Wrapper {
   name: string;

@@ -1,9 +1,11 @@
 /** `xargs`: runs a command with what it reads as arguments. Source: findutils manual, "xargs options". */
-import { readAll } from '../line-reader.ts';
-import { type ParsedOptions, parseOptions } from '../options.ts';
-import { resolvePath } from '../paths.ts';
-import { TextInput } from '../streams.ts';
-import { type Builtin, type BuiltinCall, isKnown, printError } from './builtin.ts';
+
+import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
+import { readAll } from '../os/line-reader.ts';
+import { resolvePath } from '../os/paths.ts';
+import { TextInput } from '../os/streams.ts';
+import { type ParsedOptions, parseOptions } from '../text/getopt.ts';
+import { isKnown, printError } from './builtin-support.ts';
 
 const INTERRUPTED = 130;
 

@@ -2,11 +2,12 @@
  * A compiled pattern: finds matches in time that does not explode, whatever it was given. What is simple or short goes to the
  * platform's engine; the rest, and whatever needs POSIX's longest match, to a machine of our own.
  */
-import { followAll, MAX_EFFORT } from './follow-all.ts';
+
+import { tryEach } from './backtracking.ts';
 import { nativeSource } from './native-source.ts';
+import { followAll, MAX_EFFORT } from './pike-vm.ts';
 import { compile, type Program } from './program.ts';
 import type { RegexNode, RegexParse } from './syntax-tree.ts';
-import { tryEach } from './try-each.ts';
 
 /** A place where a pattern matches. Groups that took no part are undefined. */
 export interface Match {

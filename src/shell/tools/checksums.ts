@@ -1,10 +1,10 @@
 /** `md5sum`, `sha1sum`, `sha256sum`, `sha512sum`, `cksum`: print and check sums. Source: RFC 1321, FIPS 180-4, POSIX `cksum`. */
 import { sha256 } from '../../lib/sha256.ts';
-import { bytesOf } from '../bytes.ts';
-import { splitLines } from '../line-reader.ts';
-import { parseOptions } from '../options.ts';
-import { resolvePath } from '../paths.ts';
+import { splitLines } from '../os/line-reader.ts';
+import { resolvePath } from '../os/paths.ts';
 import type { Program } from '../process.ts';
+import { bytesOf } from '../text/bytes.ts';
+import { parseOptions } from '../text/getopt.ts';
 import { fail, openInputs } from './tool-input.ts';
 
 /** The text's bytes, filled up to blocks of 64 with its length at the end. */

@@ -1,9 +1,9 @@
 /** Tools that hold two files against one another: `diff`, `cmp`, `comm`, `join`. Source: their GNU manuals. */
 
-import { splitLines } from '../line-reader.ts';
-import { parseOptions } from '../options.ts';
-import { resolvePath } from '../paths.ts';
+import { splitLines } from '../os/line-reader.ts';
+import { resolvePath } from '../os/paths.ts';
 import type { Process, Program } from '../process.ts';
+import { parseOptions } from '../text/getopt.ts';
 import { fail, openInputs } from './tool-input.ts';
 
 /** The text of an operand; null after a complaint. */

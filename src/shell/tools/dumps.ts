@@ -1,8 +1,8 @@
 /** Bytes made visible: `od`, `hexdump`, `xxd`. Source: GNU coreutils manual, "od invocation"; hexdump(1); xxd(1). */
 
-import { bytesOf, textOf } from '../bytes.ts';
-import { type ParsedOptions, parseOptions } from '../options.ts';
 import type { Process, Program } from '../process.ts';
+import { bytesOf, textOf } from '../text/bytes.ts';
+import { type ParsedOptions, parseOptions } from '../text/getopt.ts';
 import { fail, openInputs } from './tool-input.ts';
 
 /** Longer inputs are shown up to here. */

@@ -1,9 +1,9 @@
 /** `base64`, and of `openssl` what people use beside it: `rand`, `base64`, `dgst`, `version`. */
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import { sha256 } from '../../lib/sha256.ts';
-import { bytesOf, textOf } from '../bytes.ts';
-import { parseOptions } from '../options.ts';
 import type { HostContext, Process, Program } from '../process.ts';
+import { bytesOf, textOf } from '../text/bytes.ts';
+import { parseOptions } from '../text/getopt.ts';
 import { md5, sha1, sha512 } from './checksums.ts';
 import { fail, openInputs } from './tool-input.ts';
 

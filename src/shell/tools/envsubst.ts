@@ -1,6 +1,6 @@
 /** `envsubst`: a text with the environment's variables put in. Source: GNU gettext manual. */
 
-import { readAll } from '../line-reader.ts';
+import { readAll } from '../os/line-reader.ts';
 import type { Program } from '../process.ts';
 import { INTERRUPTED } from './tool-input.ts';
 

@@ -3,13 +3,13 @@
  * and nobody reads them, so that the tests for those are not there.
  */
 
-import { byteLength } from '../bytes.ts';
-import { globPattern } from '../glob.ts';
-import { nameOf, parentOf, resolvePath } from '../paths.ts';
+import { globPattern } from '../os/glob.ts';
+import { nameOf, parentOf, resolvePath } from '../os/paths.ts';
+import { TextInput } from '../os/streams.ts';
 import type { Process, Program } from '../process.ts';
-import { quoteForReading } from '../quoting.ts';
 import { posixPattern } from '../regex/compile.ts';
-import { TextInput } from '../streams.ts';
+import { byteLength } from '../text/bytes.ts';
+import { quoteForReading } from '../text/quoting.ts';
 import { createPacer } from './pacer.ts';
 import { fail, INTERRUPTED } from './tool-input.ts';
 

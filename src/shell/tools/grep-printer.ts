@@ -1,9 +1,9 @@
 /** What `grep` shows: selected lines, lines around them, their places, and colours if it is told to. Source: GNU grep manual, "Output". */
 
-import { byteLength } from '../bytes.ts';
-import type { ParsedOptions } from '../options.ts';
 import type { OutputStream } from '../process.ts';
 import type { Match, Pattern } from '../regex/pattern.ts';
+import { byteLength } from '../text/bytes.ts';
+import type { ParsedOptions } from '../text/getopt.ts';
 
 /** A line and where it stands; `offset` in bytes. */
 interface Place {

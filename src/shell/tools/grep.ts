@@ -1,13 +1,13 @@
 /** `grep`: basic, extended, Perl's and fixed patterns, line by line as they come. Source: GNU grep manual. */
 
-import { byteLength } from '../bytes.ts';
-import { globPattern } from '../glob.ts';
-import { splitLines } from '../line-reader.ts';
-import { type OptionSpec, type ParsedOptions, parseOptions } from '../options.ts';
-import { nameOf, resolvePath } from '../paths.ts';
+import { globPattern } from '../os/glob.ts';
+import { splitLines } from '../os/line-reader.ts';
+import { nameOf, resolvePath } from '../os/paths.ts';
 import type { Process, Program } from '../process.ts';
 import { literalPattern, perlPattern, posixPattern } from '../regex/compile.ts';
 import { type Pattern, TooCostlyError } from '../regex/pattern.ts';
+import { byteLength } from '../text/bytes.ts';
+import { type OptionSpec, type ParsedOptions, parseOptions } from '../text/getopt.ts';
 import { GrepPrinter } from './grep-printer.ts';
 import { INTERRUPTED, openInputs, recordsOf, type ToolInput } from './tool-input.ts';
 

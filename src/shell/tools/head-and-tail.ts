@@ -1,10 +1,10 @@
 /** `head` and `tail`: the beginning or the end of files, in lines or bytes. Source: GNU coreutils manual, "Output of parts of files". */
 
-import { byteLength, bytesOf, textOf } from '../bytes.ts';
-import type { Line } from '../line-reader.ts';
-import { type ParsedOptions, parseOptions } from '../options.ts';
-import { resolvePath } from '../paths.ts';
+import type { Line } from '../os/line-reader.ts';
+import { resolvePath } from '../os/paths.ts';
 import type { Process, Program } from '../process.ts';
+import { byteLength, bytesOf, textOf } from '../text/bytes.ts';
+import { type ParsedOptions, parseOptions } from '../text/getopt.ts';
 import { createPacer } from './pacer.ts';
 import { fail, INTERRUPTED, openInputs, recordsOf, type ToolInput } from './tool-input.ts';
 

@@ -1,11 +1,11 @@
 /** Tools that count, cut and join lines: `wc`, `cut`, `uniq`, `nl`, `tac`, `rev`, `paste`, `column`. */
 
-import { byteLength } from '../bytes.ts';
-import { readAll, splitLines } from '../line-reader.ts';
-import { type ParsedOptions, parseOptions } from '../options.ts';
-import { resolvePath } from '../paths.ts';
+import { readAll, splitLines } from '../os/line-reader.ts';
+import { resolvePath } from '../os/paths.ts';
 import type { Process, Program } from '../process.ts';
 import { posixPattern } from '../regex/compile.ts';
+import { byteLength } from '../text/bytes.ts';
+import { type ParsedOptions, parseOptions } from '../text/getopt.ts';
 import { fail, INTERRUPTED, openInputs } from './tool-input.ts';
 
 // --- wc -----------------------------------------------------------------------------------------------------------------

@@ -1,11 +1,11 @@
 /** `ls`: names in folders, with what is known of them. Source: GNU coreutils manual, "Directory listing". */
 
-import { byteLength } from '../bytes.ts';
-import { layOutColumns } from '../columns.ts';
-import { formatDate } from '../date-format.ts';
-import { type ParsedOptions, parseOptions } from '../options.ts';
-import { parentOf, resolvePath } from '../paths.ts';
+import { parentOf, resolvePath } from '../os/paths.ts';
 import type { Process, Program } from '../process.ts';
+import { byteLength } from '../text/bytes.ts';
+import { layOutColumns } from '../text/columns.ts';
+import { formatDate } from '../text/date-format.ts';
+import { type ParsedOptions, parseOptions } from '../text/getopt.ts';
 
 import { fail } from './tool-input.ts';
 

@@ -1,7 +1,7 @@
 /** `man`: what `--help` says of a command. Simplified: pages are short, and there are no sections. */
 
-import { helpPage } from '../help-pages.ts';
 import type { Program } from '../process.ts';
+import { helpPage } from './help-pages.ts';
 
 export const man: Program = async ({ args, stdout, stderr, run, stdin, signal }) => {
   const words = args.filter((word) => !/^(-.*|\d)$/.test(word));

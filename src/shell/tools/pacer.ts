@@ -1,6 +1,6 @@
 /** Tools that work for long without waiting let others have a turn: `yes`, `seq 1e9`, patterns over long texts. */
 import type { Process } from '../process.ts';
-import { effort } from '../regex/follow-all.ts';
+import { effort } from '../regex/pike-vm.ts';
 
 const ROUNDS_PER_MILLISECOND = 4000;
 const EFFORT_PER_MILLISECOND = 2_000_000;

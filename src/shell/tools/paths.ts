@@ -1,11 +1,11 @@
 /** Tools about paths and sizes: `mktemp`, `realpath`, `readlink`, `stat`, `du`, `truncate`; and small ones: `shuf`, `nproc`, `tty`, `sync`, `file`. */
 
-import { byteLength } from '../bytes.ts';
-import { splitLines } from '../line-reader.ts';
-import { whyNotWritable } from '../memory-files.ts';
-import { parseOptions } from '../options.ts';
-import { parentOf, resolvePath } from '../paths.ts';
+import { splitLines } from '../os/line-reader.ts';
+import { whyNotWritable } from '../os/memory-files.ts';
+import { parentOf, resolvePath } from '../os/paths.ts';
 import type { Process, Program } from '../process.ts';
+import { byteLength } from '../text/bytes.ts';
+import { parseOptions } from '../text/getopt.ts';
 import { randomBytes } from './encoding.ts';
 import { humanSize } from './ls.ts';
 import { fail, openInputs } from './tool-input.ts';

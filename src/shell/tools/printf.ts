@@ -1,9 +1,9 @@
 /** `printf`, and what `echo -e` shares with it. Source: bash(1), printf. */
 
-import { joinedBytes, textOf } from '../bytes.ts';
-import { formatDate } from '../date-format.ts';
 import type { Process, Program } from '../process.ts';
-import { quoteWithBackslashes } from '../quoting.ts';
+import { joinedBytes, textOf } from '../text/bytes.ts';
+import { formatDate } from '../text/date-format.ts';
+import { quoteWithBackslashes } from '../text/quoting.ts';
 import { formatFloat, formatInteger, pad } from './c-format.ts';
 
 const simpleEscapes: Readonly<Record<string, string>> = {

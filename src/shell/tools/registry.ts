@@ -1,14 +1,12 @@
 /** The small tools by name: one part of the program, fetched when the first of them is run. */
 import type { Program } from '../process.ts';
-import { awk } from './awk.ts';
+import { awk } from './awk/awk.ts';
 import { bc } from './bc.ts';
 import { cksum, md5sum, sha1sum, sha256sum, sha512sum } from './checksums.ts';
 import { cmp, comm, diff, join } from './compare-files.ts';
-import { cp, ln, mv } from './copying.ts';
-import { service, systemctl } from './daemon.ts';
+import { cp, ln, mv } from './cp-mv-ln.ts';
 import { hexdump, od, xxd } from './dumps.ts';
 import { echo } from './echo.ts';
-import { editor } from './edit.ts';
 import { base64, openssl } from './encoding.ts';
 import { envsubst } from './envsubst.ts';
 import { expr } from './expr.ts';
@@ -16,21 +14,22 @@ import { basename, cat, chmod, chown, dirname, mkdir, rm, rmdir, tee, touch } fr
 import { find } from './find.ts';
 import { grep } from './grep.ts';
 import { head, tail } from './head-and-tail.ts';
-import { df, free, id, ps, uptime } from './host-facts.ts';
+import { df, free, id, ps, uptime } from './host-status.ts';
 import { jq } from './jq/jq.ts';
+import type { ToolName } from './lazy-tools.ts';
 import { column, cut, nl, paste, rev, tac, uniq, wc } from './lines.ts';
 import { ls } from './ls.ts';
 import { man } from './man.ts';
 import { factor, getconf, numfmt } from './numbers.ts';
 import { du, file, install, mktemp, nproc, readlink, realpath, shuf, stat, sync, truncate, tty } from './paths.ts';
 import { printf } from './printf.ts';
-import { expand, fmt, fold, split, tsort, unexpand } from './reshaping.ts';
+import { expand, fmt, fold, split, tsort, unexpand } from './reformat.ts';
 import { sed } from './sed.ts';
 import { sleep } from './sleep.ts';
 import { sort } from './sort.ts';
 import { clear, date, hostname, seq, uname, whoami, yes } from './system.ts';
+import { service, systemctl } from './systemctl.ts';
 import { tar } from './tar.ts';
-import type { ToolName } from './tool-names.ts';
 import { tr } from './tr.ts';
 
 export const tools: Readonly<Record<ToolName, Program>> = {
@@ -94,7 +93,6 @@ export const tools: Readonly<Record<ToolName, Program>> = {
   date,
   dirname,
   echo,
-  edit: editor('edit'),
   grep,
   head,
   hostname,
@@ -102,7 +100,6 @@ export const tools: Readonly<Record<ToolName, Program>> = {
   ls,
   mkdir,
   mv,
-  nano: editor('nano'),
   nl,
   paste,
   printf,
@@ -122,8 +119,6 @@ export const tools: Readonly<Record<ToolName, Program>> = {
   tr,
   uname,
   uniq,
-  vi: editor('vi'),
-  vim: editor('vim'),
   wc,
   whoami,
 };

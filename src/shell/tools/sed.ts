@@ -3,13 +3,13 @@
  * Source: GNU sed manual.
  */
 
-import { bytesOf } from '../bytes.ts';
-import { splitLines } from '../line-reader.ts';
-import { type ParsedOptions, parseOptions } from '../options.ts';
-import { nameOf, parentOf, resolvePath } from '../paths.ts';
+import { splitLines } from '../os/line-reader.ts';
+import { nameOf, parentOf, resolvePath } from '../os/paths.ts';
 import type { FileSystem, Process, Program } from '../process.ts';
 import { replaceMatches } from '../regex/compile.ts';
 import { TooCostlyError } from '../regex/pattern.ts';
+import { bytesOf } from '../text/bytes.ts';
+import { type ParsedOptions, parseOptions } from '../text/getopt.ts';
 import { createPacer } from './pacer.ts';
 import { compileSed, type SedAddress, type SedCommand } from './sed-script.ts';
 import { fail, INTERRUPTED, openInputs, recordsOf, type ToolInput } from './tool-input.ts';

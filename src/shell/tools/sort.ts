@@ -3,10 +3,10 @@
  * Simplified: real hosts of the recordings sort in the C locale, too; other locales are not offered.
  */
 
-import { splitLines } from '../line-reader.ts';
-import { type ParsedOptions, parseOptions } from '../options.ts';
-import { resolvePath } from '../paths.ts';
+import { splitLines } from '../os/line-reader.ts';
+import { resolvePath } from '../os/paths.ts';
 import type { Program } from '../process.ts';
+import { type ParsedOptions, parseOptions } from '../text/getopt.ts';
 import { fail, INTERRUPTED, openInputs } from './tool-input.ts';
 
 interface Key {

@@ -1,11 +1,11 @@
 /** Small tools that say something about the host, the time or nothing at all. */
 
-import { formatDate } from '../date-format.ts';
-import { momentOf } from '../date-reader.ts';
-import { parseOptions } from '../options.ts';
-import { resolvePath } from '../paths.ts';
+import { resolvePath } from '../os/paths.ts';
 import type { Process, Program } from '../process.ts';
-import { thisMachine } from '../this-machine.ts';
+import { formatDate } from '../text/date-format.ts';
+import { momentOf } from '../text/date-parser.ts';
+import { parseOptions } from '../text/getopt.ts';
+import { thisMachine } from './local-machine.ts';
 import { formatArguments } from './printf.ts';
 import { fail, INTERRUPTED } from './tool-input.ts';
 

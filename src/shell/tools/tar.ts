@@ -1,13 +1,13 @@
 /** `tar`: lists, unpacks and makes archives. Simplified: they hold texts, and are not compressed (`z` is taken and ignored). Source: GNU tar. */
 import type { ArchiveEntry } from '../../lib/archive.ts';
 import { archiveOfText, tarText } from '../../lib/tar-text.ts';
-import { byteLength } from '../bytes.ts';
-import { formatDate } from '../date-format.ts';
-import { readAll } from '../line-reader.ts';
-import { whyNotWritable } from '../memory-files.ts';
-import { parseOptions } from '../options.ts';
-import { resolvePath } from '../paths.ts';
+import { readAll } from '../os/line-reader.ts';
+import { whyNotWritable } from '../os/memory-files.ts';
+import { resolvePath } from '../os/paths.ts';
 import type { Process, Program } from '../process.ts';
+import { byteLength } from '../text/bytes.ts';
+import { formatDate } from '../text/date-format.ts';
+import { parseOptions } from '../text/getopt.ts';
 
 export const tar: Program = async (process) => {
   const [first = '', ...rest] = process.args;

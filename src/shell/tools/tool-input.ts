@@ -1,9 +1,9 @@
 /** What text tools share: their input (files named as operands, `-`, or the standard input) and their complaints. */
 
-import { type Line, LineReader, readAll } from '../line-reader.ts';
-import { resolvePath } from '../paths.ts';
+import { type Line, LineReader, readAll } from '../os/line-reader.ts';
+import { resolvePath } from '../os/paths.ts';
+import { TextInput } from '../os/streams.ts';
 import type { Process } from '../process.ts';
-import { TextInput } from '../streams.ts';
 import { createPacer } from './pacer.ts';
 
 /** One input of a tool; `name` is what messages and prefixes call it. */

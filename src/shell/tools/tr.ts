@@ -1,7 +1,7 @@
 /** `tr`: other characters for characters, or none. Source: GNU coreutils manual, "Translating". */
 
-import { type ParsedOptions, parseOptions } from '../options.ts';
 import type { Program } from '../process.ts';
+import { type ParsedOptions, parseOptions } from '../text/getopt.ts';
 import { fail, INTERRUPTED } from './tool-input.ts';
 
 const namedSets: Readonly<Record<string, RegExp>> = {

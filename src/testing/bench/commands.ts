@@ -5,8 +5,8 @@
 
 import { startOfSize } from '../../content/scenarios/starts.ts';
 import { Cluster } from '../../engine/cluster.ts';
-import { CancelSource } from '../../shell/cancel.ts';
-import { Capture, TextInput } from '../../shell/streams.ts';
+import { CancelSource } from '../../shell/os/cancel.ts';
+import { Capture, TextInput } from '../../shell/os/streams.ts';
 import { CommandRunner } from '../../worker/command-runner.ts';
 import { WorldDriver } from '../../worker/world-driver.ts';
 import { type Measurement, median, type Section } from './measurement.ts';

@@ -3,7 +3,7 @@
  * above, with its override file. Source: `compose-go: cli/options.go`.
  */
 
-import { parentOf, resolvePath } from '../../../shell/paths.ts';
+import { parentOf, resolvePath } from '../../../shell/os/paths.ts';
 import type { Process } from '../../../shell/process.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import type { Lookup } from '../substitute.ts';

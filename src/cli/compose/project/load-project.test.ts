@@ -1,7 +1,7 @@
 /** What Docker Compose makes of a folder: which files, which names, which variables, what it refuses. */
 import { describe, expect, it } from 'vitest';
 import type { FileSystem } from '../../../shell/process.ts';
-import { testProcess } from '../testing/reference-stacks.ts';
+import { testProcess } from '../../../testing/fixtures/cli/reference-stacks.ts';
 import type { ProjectOptions } from './find-files.ts';
 import { loadProject } from './load-project.ts';
 import { printProject } from './print-project.ts';

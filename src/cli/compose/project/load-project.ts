@@ -4,10 +4,10 @@
  * Simplified: `include`, and the tags `!reset` and `!override`, are not modelled.
  */
 
-import { nameOf, parentOf } from '../../../shell/paths.ts';
+import { nameOf, parentOf } from '../../../shell/os/paths.ts';
 import type { Process } from '../../../shell/process.ts';
-import { readTextFile, readToEnd } from '../../docker/secret/content.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
+import { readTextFile, readToEnd } from '../../read-input.ts';
 import { interpolate } from '../interpolate.ts';
 import { extrasOf } from '../load-context.ts';
 import { absolutePath } from '../paths.ts';
@@ -28,7 +28,7 @@ import {
   servicesShape,
   volumesShape,
 } from './project.ts';
-import { projectRules } from './rules.ts';
+import { projectRules } from './schema.ts';
 import { withProfiles } from './selection.ts';
 import { composeInterpolation } from './variables.ts';
 

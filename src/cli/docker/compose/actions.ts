@@ -1,11 +1,11 @@
 /** What the commands of `docker compose` do, by their names: fetched when one of them is first run. */
 import type { CommandContext } from '../command.ts';
 import { config } from './config.ts';
+import { attach, cp, exec, run, stats } from './container-commands.ts';
 import { build, pull, push } from './image-commands.ts';
-import { down, kill, pause, restart, rm, start, stop, unpause, wait } from './life.ts';
+import { down, kill, pause, restart, rm, start, stop, unpause, wait } from './lifecycle.ts';
 import { images, ls, port, ps, top, version } from './listings.ts';
 import { logs } from './logs.ts';
-import { attach, cp, exec, run, stats } from './one-container.ts';
 import { create, scale, up } from './up.ts';
 
 export const actions = {

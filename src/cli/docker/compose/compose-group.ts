@@ -3,7 +3,7 @@
  * Source: `compose: cmd/compose/compose.go`.
  */
 
-import { fetched } from '../../../shell/fetch-code.ts';
+import { fetched } from '../../../shell/os/lazy-import.ts';
 import type { Flag } from '../../flags/flag.ts';
 import { anyArgs, type Command, type CommandContext, type CommandGroup, type CompleteWord } from '../command.ts';
 import { notModelled } from '../not-modelled.ts';

@@ -1,12 +1,12 @@
 /** `docker compose config`: what the files come to. Source: `compose: cmd/compose/config.go`. */
 
-import { resolvePath } from '../../../shell/paths.ts';
+import { resolvePath } from '../../../shell/os/paths.ts';
 import { printProject, projectJson } from '../../compose/project/print-project.ts';
 import { imageOf, type Project } from '../../compose/project/project.ts';
 import type { CommandContext } from '../command.ts';
 import { serviceHash } from './container-request.ts';
 import { configFlags } from './flags.ts';
-import { ComposeError, projectOf } from './work.ts';
+import { ComposeError, projectOf } from './operation.ts';
 
 export async function config(context: CommandContext): Promise<number> {
   const { args, fail, flags, out, process } = context;

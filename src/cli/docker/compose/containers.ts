@@ -3,7 +3,7 @@ import type { ContainerSummary } from '../../../protocol/engine-api.ts';
 import type { Project } from '../../compose/project/project.ts';
 import { type DockerClient, filtersQuery } from '../client.ts';
 import { composeLabels, isOneOff } from './labels.ts';
-import { ComposeError } from './work.ts';
+import { ComposeError } from './operation.ts';
 
 /** Which of them are wanted. */
 export interface Wanted {

@@ -9,12 +9,12 @@ import { describeError } from '../client.ts';
 import { withHostFiles } from '../container/host-files.ts';
 import { containerRequest, serviceHash } from './container-request.ts';
 import { containersOf, lineOf, nameOf, numberOf, orphansOf, serviceOf } from './containers.ts';
-import { giveFiles } from './given-files.ts';
 import { ensureImages, type Images, type ImageWishes } from './images.ts';
 import { composeLabels, isOneOff } from './labels.ts';
 import { ensureNetworks, ensureVolumes, NOT_HERE_YET } from './networks-and-volumes.ts';
+import type { Work } from './operation.ts';
+import { giveFiles } from './secrets-and-configs.ts';
 import { allOf, stopAndRemove, stopContainer } from './stop-and-remove.ts';
-import type { Work } from './work.ts';
 
 type Recreate = 'if changed' | 'always' | 'never';
 

@@ -6,8 +6,8 @@ import { describeError, isNotFound } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { buildFlags, pullFlags, pushFlags } from './flags.ts';
 import { buildImage, pullImage, pushImage } from './images.ts';
+import { orFail, projectOf, type Work, withProgress, workOn } from './operation.ts';
 import { allOf } from './stop-and-remove.ts';
-import { orFail, projectOf, type Work, withProgress, workOn } from './work.ts';
 
 /** The services named; what they depend on only where that is asked for. */
 async function servicesOf(context: CommandContext, withDependencies: boolean): Promise<Project> {

@@ -3,7 +3,7 @@
  * Simplified: images are built as with `DOCKER_BUILDKIT=0`, for the daemon here has that builder alone.
  */
 import { type ApiChunk, StreamError } from '../../../protocol/api.ts';
-import { resolvePath } from '../../../shell/paths.ts';
+import { resolvePath } from '../../../shell/os/paths.ts';
 import { imageOf, type Project, type ServiceConfig } from '../../compose/project/project.ts';
 import { inDependencyOrder } from '../../compose/project/selection.ts';
 import { parseImageReference, withDefaultTag } from '../../opts/image-reference.ts';
@@ -11,8 +11,8 @@ import { ApiError, isNotFound } from '../client.ts';
 import { pairsQuery, readBuildContext, sendBuild, sendingLine } from '../image/send-build.ts';
 import { authHeader } from '../registry/credentials.ts';
 import { composeLabels } from './labels.ts';
+import { ComposeError, orFail, type Work } from './operation.ts';
 import { allOf } from './stop-and-remove.ts';
-import { ComposeError, orFail, type Work } from './work.ts';
 
 /** IDs by the names that services use. */
 export type Images = Map<string, string>;

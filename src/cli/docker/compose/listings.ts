@@ -15,7 +15,7 @@ import { type ContainerRow, containerListing } from '../container/container-list
 import { containerOf, containersOf, nameOf, numberOf, serviceOf } from './containers.ts';
 import { imagesFlags, index, lsFlags, protocol, psFlags, versionFlags } from './flags.ts';
 import { composeLabels, composeVersion } from './labels.ts';
-import { projectOrName } from './work.ts';
+import { projectOrName } from './operation.ts';
 
 // ---- ps
 

@@ -7,8 +7,8 @@ import { interruptedStatus } from '../root.ts';
 import { containersOf, numberOf, serviceOf, shortNameOf } from './containers.ts';
 import { index, logsFlags } from './flags.ts';
 import { LogPrinter } from './log-printer.ts';
+import { orFail, projectOrName } from './operation.ts';
 import { allOf } from './stop-and-remove.ts';
-import { orFail, projectOrName } from './work.ts';
 
 export async function logs(context: CommandContext): Promise<number> {
   const { api, args, fail, flags, process } = context;

@@ -12,8 +12,8 @@ import { networksShape, volumesShape } from '../../compose/project/project.ts';
 import { ApiError, filtersQuery, forStep, isNotFound } from '../client.ts';
 import { containersOf } from './containers.ts';
 import { composeLabels, composeVersion } from './labels.ts';
+import { ComposeError, type Work } from './operation.ts';
 import { stopContainer } from './stop-and-remove.ts';
-import { ComposeError, type Work } from './work.ts';
 
 /** IDs by the names that the files give them. */
 export async function ensureNetworks(work: Work): Promise<ReadonlyMap<string, string>> {

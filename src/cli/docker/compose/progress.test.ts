@@ -1,7 +1,7 @@
 /** Progress of a project: lines on a pipe, a drawing on a terminal. */
 import { expect, it } from 'vitest';
 import type { VirtualClock } from '../../../protocol/api.ts';
-import { Screen } from '../../../shell/screen.ts';
+import { Screen } from '../../../shell/text/screen.ts';
 import { createProgress, type Progress } from './progress.ts';
 
 let now = 0;

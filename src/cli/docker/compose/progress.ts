@@ -3,7 +3,7 @@
  * elsewhere. Source: `compose: pkg/progress/writer.go, event.go, tty.go, plain.go`.
  */
 import type { CancelSignal, VirtualClock } from '../../../protocol/api.ts';
-import { CancelSource } from '../../../shell/cancel.ts';
+import { CancelSource } from '../../../shell/os/cancel.ts';
 import type { OutputStream } from '../../../shell/process.ts';
 import { displayWidth } from '../../table/display-width.ts';
 

@@ -7,8 +7,8 @@ import { type DependencyConfig, type Project, scaleOf } from '../../compose/proj
 import { inDependencyOrder } from '../../compose/project/selection.ts';
 import { Interrupted } from '../client.ts';
 import { containersOf, lineOf, numberOf, serviceOf } from './containers.ts';
+import { ComposeError, type Work } from './operation.ts';
 import { allOf } from './stop-and-remove.ts';
-import { ComposeError, type Work } from './work.ts';
 
 const LOOK_MS = 500;
 

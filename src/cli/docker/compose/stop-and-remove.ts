@@ -2,7 +2,7 @@
 import type { ContainerSummary } from '../../../protocol/engine-api.ts';
 import { ApiError, isNotFound } from '../client.ts';
 import { lineOf } from './containers.ts';
-import type { Work } from './work.ts';
+import type { Work } from './operation.ts';
 
 type Workplace = Pick<Work, 'api' | 'progress'>;
 

@@ -12,11 +12,11 @@ import { interruptedStatus } from '../root.ts';
 import { containersOf, numberOf, serviceOf, shortNameOf } from './containers.ts';
 import { type CreateWishes, createContainers } from './converge.ts';
 import { createFlags, timeout, upFlags } from './flags.ts';
-import { stopServices } from './life.ts';
+import { stopServices } from './lifecycle.ts';
 import { LogPrinter } from './log-printer.ts';
+import { ComposeError, orFail, projectOf, withProgress, workOn } from './operation.ts';
 import { quietProgress } from './progress.ts';
 import { startContainers, waitForAll } from './start.ts';
-import { ComposeError, orFail, projectOf, withProgress, workOn } from './work.ts';
 
 export async function up(context: CommandContext): Promise<number> {
   const { args, flags } = context;

@@ -1,7 +1,7 @@
 /** `docker container` and `docker ps`, `kill`, ... against recordings of the real client. */
 import { expect, it } from 'vitest';
+import { comparable, play, type Recording } from '../../../testing/fixtures/cli/recorded-commands.ts';
 import type { CommandGroup } from '../command.ts';
-import { comparable, play, type Recording } from '../service/testing/recording.ts';
 import { containerGroup, containerShortcuts } from './container-group.ts';
 import recorded from './testdata/container.json';
 

@@ -9,6 +9,7 @@ import type { Process } from '../../../shell/process.ts';
 import { type Flag, listFlag, type ParseResult, parsed, unparsable, valueFlag } from '../../flags/flag.ts';
 import { boolFlag, intFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
 import { canonicalCapabilities } from '../../opts/capability.ts';
+import { readVariables } from '../../opts/environment.ts';
 import { parseExtraHost } from '../../opts/host-entry.ts';
 import { parseEnv, parseLabel, toRecord } from '../../opts/key-value.ts';
 import { parseMemoryBytes } from '../../opts/memory-bytes.ts';
@@ -16,9 +17,8 @@ import { parseMount, withAbsoluteSource } from '../../opts/mount.ts';
 import { parseNanoCpus } from '../../opts/nano-cpus.ts';
 import { parseNetworkAttachment } from '../../opts/network-attachment.ts';
 import { parseExposed, parsePortBindings } from '../../opts/port-binding.ts';
+import { readTextFile } from '../../read-input.ts';
 import type { CommandContext } from '../command.ts';
-import { readTextFile } from '../secret/content.ts';
-import { readVariables } from '../service/environment.ts';
 import { hostConfigFlags, hostConfigOf } from './host-config.ts';
 
 function duration(name: string, description: string): Flag<number | null> {

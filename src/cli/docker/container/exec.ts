@@ -6,10 +6,10 @@ import { StreamError } from '../../../protocol/api.ts';
 import type { ContainerIdResponse, ExecCreateRequest, ExecInspect } from '../../../protocol/engine-api.ts';
 import { listFlag } from '../../flags/flag.ts';
 import { boolFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
+import { readVariables } from '../../opts/environment.ts';
 import { parseEnv } from '../../opts/key-value.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { completeContainers } from '../completion.ts';
-import { readVariables } from '../service/environment.ts';
 import { attachStreams, resizeTerminal } from './attached-streams.ts';
 
 const detach = boolFlag({ name: 'detach', shorthand: 'd', description: 'Leave the command running in the background' });

@@ -8,8 +8,8 @@ import { flagLines } from '../../flags/flag-lines.ts';
 import { intFlag, mapFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
 import { toRecord } from '../../opts/key-value.ts';
 import { parseMemoryBytes } from '../../opts/memory-bytes.ts';
+import { readTextFile } from '../../read-input.ts';
 import type { CommandContext } from '../command.ts';
-import { readTextFile } from '../secret/content.ts';
 
 /** Flags by the field that carries them. */
 const hostFields: Readonly<Record<string, string>> = {

@@ -6,7 +6,7 @@
  * Source: `cli: cli/command/container/run.go, create.go`.
  */
 
-import { whenAborted } from '../../../shell/cancel.ts';
+import { whenAborted } from '../../../shell/os/cancel.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { interruptedStatus } from '../root.ts';

@@ -3,7 +3,7 @@
  * Source: `cli: cli/command/image/build.go`.
  */
 
-import { resolvePath } from '../../../shell/paths.ts';
+import { resolvePath } from '../../../shell/os/paths.ts';
 import { listFlag } from '../../flags/flag.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { boolFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';

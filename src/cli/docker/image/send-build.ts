@@ -6,7 +6,7 @@
 import { ARCHIVE_TYPE, type Archive, type ArchiveEntry } from '../../../lib/archive.ts';
 import { utf8Bytes } from '../../../lib/base64.ts';
 import { type ApiChunk, type CancelSignal, StreamError } from '../../../protocol/api.ts';
-import { resolvePath } from '../../../shell/paths.ts';
+import { resolvePath } from '../../../shell/os/paths.ts';
 import type { FileSystem, OutputStream, Process } from '../../../shell/process.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { formatDecimalSize } from '../../opts/memory-bytes.ts';

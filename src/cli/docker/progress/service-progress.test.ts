@@ -1,8 +1,8 @@
 /** What a person sees while a service converges, against recordings of the real client: every byte sent to the terminal. */
 import { expect, it } from 'vitest';
+import { comparable, play, type Recording } from '../../../testing/fixtures/cli/recorded-commands.ts';
 import type { CommandGroup } from '../command.ts';
 import { serviceGroup } from '../service/service-group.ts';
-import { comparable, play, type Recording } from '../service/testing/recording.ts';
 import recorded from './testdata/convergence.json';
 
 const docker: CommandGroup = { kind: 'group', name: 'docker', description: '', commands: [serviceGroup] };

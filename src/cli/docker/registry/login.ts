@@ -2,8 +2,8 @@
 
 import type { Process } from '../../../shell/process.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
+import { readToEnd } from '../../read-input.ts';
 import { type Command, type CommandContext, requiresMaxArgs } from '../command.ts';
-import { readToEnd } from '../secret/content.ts';
 import {
   type Credentials,
   credentialsFor,

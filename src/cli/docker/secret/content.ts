@@ -4,9 +4,9 @@
  */
 
 import { encodeBase64, utf8Bytes } from '../../../lib/base64.ts';
-import { resolvePath } from '../../../shell/paths.ts';
 import type { Process } from '../../../shell/process.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
+import { readTextFile, readToEnd } from '../../read-input.ts';
 
 /** The most that is read: twice what the manager takes, in bytes. */
 const mostBytes = { secret: 2 * 500 * 1024, config: 2 * 1000 * 1024 };
@@ -24,23 +24,4 @@ export async function readContent(
   const bytes = utf8Bytes(content.value).slice(0, mostBytes[kind]);
   if (bytes.length === 0) return unparsable(`error reading from ${source}: data is empty`);
   return parsed(encodeBase64(bytes));
-}
-
-/** A file's text, or why it cannot be read, as Go's `os` says it. */
-export function readTextFile(process: Process, file: string): ParseResult<string> {
-  const { files } = process.host;
-  const path = resolvePath(process.cwd, file);
-  if (files.isDirectory(path)) return unparsable(`read ${file}: is a directory`);
-  const text = files.read(path);
-  return text === null ? unparsable(`open ${file}: no such file or directory`) : parsed(text);
-}
-
-/** Standard input to its end. */
-export async function readToEnd(process: Process): Promise<string> {
-  let text = '';
-  for (;;) {
-    const piece = await process.stdin.read(process.signal);
-    if (piece === null) return text;
-    text += piece;
-  }
 }

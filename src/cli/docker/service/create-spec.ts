@@ -18,14 +18,12 @@ import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import type { ParsedFlags } from '../../flags/flag-set.ts';
 import { newCapabilities } from '../../opts/capability.ts';
 import { isNoCredentialSpec } from '../../opts/credential-spec.ts';
+import { readEnvironment } from '../../opts/environment.ts';
 import { parseGenericResources } from '../../opts/generic-resource.ts';
 import { toHostsLine } from '../../opts/host-entry.ts';
 import { toRecord } from '../../opts/key-value.ts';
 import { withAbsoluteSource } from '../../opts/mount.ts';
-import type { CommandContext } from '../command.ts';
-import { readEnvironment } from './environment.ts';
-import { findNetworks } from './named-object.ts';
-import { createOnly as only, shared } from './service-flags.ts';
+import { unlessEmpty, withoutEmpty } from '../../spec/omit-empty.ts';
 import {
   defaultRestartPolicy,
   defaultUpdateConfig,
@@ -33,8 +31,10 @@ import {
   sentContainerSpec,
   sentHealthConfig,
   sentUpdateConfig,
-} from './spec-parts.ts';
-import { unlessEmpty, withoutEmpty } from './without-empty.ts';
+} from '../../spec/spec-parts.ts';
+import type { CommandContext } from '../command.ts';
+import { findNetworks } from './named-object.ts';
+import { createOnly as only, shared } from './service-flags.ts';
 
 /** Puts the spec together; networks are looked up on the way, secrets and configs after it. */
 export async function createSpec(context: CommandContext): Promise<ParseResult<ServiceSpec>> {

@@ -1,13 +1,13 @@
 /** `docker service create`. Source: `cli: cli/command/service/create.go`. */
 import type { ServiceSpec } from '../../../protocol/engine-api.ts';
 import { type ParseResult, parsed } from '../../flags/flag.ts';
+import { privilegesWith } from '../../spec/spec-parts.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { waitOnService } from '../progress/service-progress.ts';
 import { createSpec } from './create-spec.ts';
 import { findConfigs, findSecrets } from './named-object.ts';
 import { createService } from './send-service.ts';
 import { createFlags, createOnly, shared } from './service-flags.ts';
-import { privilegesWith } from './spec-parts.ts';
 
 export const createCommand: Command = {
   kind: 'command',

@@ -6,8 +6,8 @@
 import { ConnectionError } from '../../../protocol/api.ts';
 import type { DistributionInspect, Platform, TaskSpec } from '../../../protocol/engine-api.ts';
 import { withDefaultTag, withDigest } from '../../opts/image-reference.ts';
+import { withoutEmpty } from '../../spec/omit-empty.ts';
 import { ApiError, type DockerClient, EmptyReference } from '../client.ts';
-import { withoutEmpty } from './without-empty.ts';
 
 /** A task's spec ready to be sent, and what to tell the user about its image. */
 export interface PinnedTask {

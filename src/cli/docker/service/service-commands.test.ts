@@ -1,5 +1,6 @@
 /** `docker service` against recordings of the real client: what it prints and what it asks of the daemon. */
 import { describe, expect, it } from 'vitest';
+import { comparable, play, type Recording, withoutTimes } from '../../../testing/fixtures/cli/recorded-commands.ts';
 import type { CommandGroup } from '../command.ts';
 import { serviceGroup } from './service-group.ts';
 import create from './testdata/create.json';
@@ -8,7 +9,6 @@ import logs from './testdata/logs.json';
 import ls from './testdata/ls.json';
 import ps from './testdata/ps.json';
 import update from './testdata/update.json';
-import { comparable, play, type Recording, withoutTimes } from './testing/recording.ts';
 
 const docker: CommandGroup = { kind: 'group', name: 'docker', description: '', commands: [serviceGroup] };
 

@@ -23,10 +23,10 @@ import { toHostsLine } from '../../opts/host-entry.ts';
 import { sortedRecord, toRecord, withInheritedValue } from '../../opts/key-value.ts';
 import { withAbsoluteSource } from '../../opts/mount.ts';
 import { portKey } from '../../opts/port.ts';
+import { withoutEmpty } from '../../spec/omit-empty.ts';
+import { sentHealthConfig } from '../../spec/spec-parts.ts';
 import { logDriverOf, restartPolicyOf, updateConfigOf } from './create-spec.ts';
 import { updateOnly as only, shared } from './service-flags.ts';
-import { sentHealthConfig } from './spec-parts.ts';
-import { withoutEmpty } from './without-empty.ts';
 
 /** The spec after all flags that need no daemon; or the first contradiction. */
 export function updateSpec(before: ServiceSpec, flags: ParsedFlags, process: Process): ParseResult<ServiceSpec> {

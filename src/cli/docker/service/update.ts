@@ -11,13 +11,13 @@ import type {
 } from '../../../protocol/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { isNoCredentialSpec } from '../../opts/credential-spec.ts';
+import { privilegesWith, sentContainerSpec } from '../../spec/spec-parts.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { completeServices } from '../completion.ts';
 import { converge } from './create.ts';
 import { byTarget, complaintAboutBlank, findConfigs, findNetworkId, findSecrets } from './named-object.ts';
 import { updateService } from './send-service.ts';
 import { updateOnly as only, shared, updateFlags } from './service-flags.ts';
-import { privilegesWith, sentContainerSpec } from './spec-parts.ts';
 import { updateSpec } from './update-spec.ts';
 
 export const updateCommand: Command = {

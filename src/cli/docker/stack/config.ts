@@ -1,5 +1,5 @@
 /** `docker stack config`. What reads stack files is loaded when it is first needed: few who type commands deploy stacks. */
-import { fetched } from '../../../shell/fetch-code.ts';
+import { fetched } from '../../../shell/os/lazy-import.ts';
 import { type Command, noArgs } from '../command.ts';
 import { composeFiles, skipInterpolation } from './deploy-flags.ts';
 

@@ -8,7 +8,7 @@ import {
   type ReferenceStack,
   reference,
   withoutTimes,
-} from '../../compose/testing/reference-stacks.ts';
+} from '../../../testing/fixtures/cli/reference-stacks.ts';
 import { runGroup } from '../root.ts';
 import { stackGroup } from './stack-group.ts';
 

@@ -1,5 +1,5 @@
 /** `docker stack deploy`. What reads stack files is loaded when it is first needed. */
-import { fetched } from '../../../shell/fetch-code.ts';
+import { fetched } from '../../../shell/os/lazy-import.ts';
 import { type Command, exactArgs } from '../command.ts';
 import { deployFlags } from './deploy-flags.ts';
 import { completeStacks } from './stack-objects.ts';

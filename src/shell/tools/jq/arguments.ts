@@ -1,6 +1,6 @@
 /** The command line of `jq`. Source: jq(1), "Invoking jq"; words of its complaints: version 1.6. */
 
-import { resolvePath } from '../../paths.ts';
+import { resolvePath } from '../../os/paths.ts';
 import type { FileSystem } from '../../process.ts';
 import { JsonTextError, parseJson, readAllJson } from './json-reader.ts';
 import type { Json } from './values.ts';

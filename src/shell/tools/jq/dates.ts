@@ -1,6 +1,6 @@
 /** Dates in jq: "broken down time" is a list of year, month from 0, day, hours, minutes, seconds, weekday, day of the year. Source: jq(1), "Dates". */
-import { calendarOf, formatDate, unixMsOf } from '../../date-format.ts';
-import { readDate } from '../../date-reader.ts';
+import { calendarOf, formatDate, unixMsOf } from '../../text/date-format.ts';
+import { readDate } from '../../text/date-parser.ts';
 import { isArray, type Json, raise } from './values.ts';
 
 export function calendarArray(seconds: number): Json {

@@ -1,6 +1,6 @@
 /** `jq`: picks out of JSON and makes other JSON of it. Source of flags, errors and exit statuses: jq(1), version 1.6. */
 
-import { resolvePath } from '../../paths.ts';
+import { resolvePath } from '../../os/paths.ts';
 import type { Process, Program } from '../../process.ts';
 import { createPacer } from '../pacer.ts';
 import { INTERRUPTED } from '../tool-input.ts';

@@ -14,7 +14,7 @@ import { API_VERSION, MIN_API_VERSION } from '../../../engine/dockerd/version.ts
 import { createEngineServer } from '../../../node/serve/engine-server.ts';
 import { createGate } from '../../../node/serve/gate.ts';
 import type { ApiClient, ApiRequest } from '../../../protocol/api.ts';
-import { Screen } from '../../../shell/screen.ts';
+import { Screen } from '../../../shell/text/screen.ts';
 import type { World } from '../../../worker/world.ts';
 import { WorldDriver } from '../../../worker/world-driver.ts';
 

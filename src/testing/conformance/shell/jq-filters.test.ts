@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { quoteForReading } from '../../../shell/quoting.ts';
-import { ShellFixture } from '../../../shell/shell-fixture.ts';
+import { quoteForReading } from '../../../shell/text/quoting.ts';
+import { ShellFixture } from '../../fixtures/shell/shell-fixture.ts';
 
 interface JqAnswer {
   stdout: string;

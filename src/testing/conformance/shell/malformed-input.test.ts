@@ -4,9 +4,9 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { quoteForReading } from '../../../shell/quoting.ts';
-import { ShellFixture } from '../../../shell/shell-fixture.ts';
+import { quoteForReading } from '../../../shell/text/quoting.ts';
 import { isWithin } from '../../bench/calibration.ts';
+import { ShellFixture } from '../../fixtures/shell/shell-fixture.ts';
 
 const LONGEST_MS = 1000;
 

@@ -24,8 +24,8 @@ import {
 } from '../../../cli/flags/flag-types.ts';
 import { fromJson } from '../../../lib/go-template/go-value.ts';
 import { createTemplate } from '../../../lib/go-template/template.ts';
-import { ShellFixture } from '../../../shell/shell-fixture.ts';
 import { isWithin } from '../../bench/calibration.ts';
+import { ShellFixture } from '../../fixtures/shell/shell-fixture.ts';
 
 const LONGEST_MS = 1000;
 

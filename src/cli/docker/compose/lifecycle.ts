@@ -1,0 +1,218 @@
+/**
+ * What happens to containers that a project has: `down`, `start`, `stop`, `restart`, `kill`, `pause`, `unpause`, `rm`, `wait`.
+ * Source: `compose: pkg/compose/down.go, start.go, stop.go, restart.go, kill.go, pause.go, remove.go, wait.go`.
+ */
+import type { ContainerInspect, ContainerSummary } from '../../../protocol/engine-api.ts';
+import { imageOf, type Project } from '../../compose/project/project.ts';
+import { inDependencyOrder, withSelected } from '../../compose/project/selection.ts';
+import type { CommandContext } from '../command.ts';
+import { waitForExit } from '../container/wait-for-exit.ts';
+import { confirm } from '../prompt.ts';
+import { containersOf, lineOf, nameOf, orphansOf, serviceOf } from './containers.ts';
+import { downFlags, killFlags, restartFlags, rmFlags, timeout } from './flags.ts';
+import { removeNetwork, removeUnlessUsed } from './networks-and-volumes.ts';
+import { orFail, projectOrName, type Work, withProgress, workOn } from './operation.ts';
+import { knownProject } from './project-from-labels.ts';
+import { startContainers } from './start.ts';
+import { allOf, stopAndRemove, stopContainer } from './stop-and-remove.ts';
+
+/** The project of the files, or what is known of the one that was named. */
+async function projectHere(context: CommandContext, services: readonly string[]): Promise<Project> {
+  const { project, name } = await projectOrName(context, services);
+  return project ?? orFail(withSelected(await knownProject(context.api, name), services));
+}
+
+function secondsOf({ flags }: CommandContext): number | null {
+  return flags.changed(timeout) ? flags.get(timeout) : null;
+}
+
+export async function down(context: CommandContext): Promise<number> {
+  const { api, args, flags } = context;
+  const rmi = flags.get(downFlags.rmi);
+  if (!['', 'all', 'local'].includes(rmi)) return context.fail(`invalid value for --rmi: "${rmi}"`);
+  const given = await projectOrName(context);
+  const project = given.project ?? (await knownProject(api, given.name));
+  const unknown = args.find((name) => !project.services.has(name));
+  if (unknown !== undefined && given.project) return context.fail(`no such service: ${unknown}: not found`);
+  const removesOrphans = flags.get(downFlags.removeOrphans);
+  const containers = await containersOf(api, project.name, { all: true, ...(removesOrphans && { oneOff: 'too' }) });
+  await withProgress(context, 'Running', async (progress) => {
+    const work = workOn(context, project, progress);
+    const options = { seconds: secondsOf(context), volumes: flags.get(downFlags.volumes) };
+    await inDependencyOrder(project.services, 'backward', async (name) => {
+      if (args.length > 0 && !args.includes(name)) return;
+      await allOf(containers.filter((one) => serviceOf(one) === name).map((one) => stopAndRemove(work, one, options)));
+    });
+    if (removesOrphans) await allOf(orphansOf(project, containers).map((one) => stopAndRemove(work, one, options)));
+    const isAnythingGone = await removeWhatIsShared(work, rmi, options.volumes);
+    if (!isAnythingGone && containers.length === 0)
+      work.warn(`Warning: No resource found to remove for project "${project.name}".`);
+  });
+  return 0;
+}
+
+/** Networks, and what the flags name; false if there was nothing. */
+async function removeWhatIsShared(work: Work, rmi: string, volumes: boolean): Promise<boolean> {
+  const { api, project } = work;
+  const own = <T extends { external: { external: boolean } }>(objects: ReadonlyMap<string, T>): [string, T][] =>
+    [...objects].filter(([, { external }]) => !external.external);
+  const networks = own(project.networks).map(([key, { name }]) => removeNetwork(work, key, name));
+  const images = [...project.services]
+    .filter(([, { image }]) => rmi === 'all' || (rmi === 'local' && image === ''))
+    .map(([name]) => imageOf(project, name));
+  const there = volumes ? ((await api.get<{ Volumes: { Name: string }[] | null }>('/volumes')).Volumes ?? []) : [];
+  const removed = own(project.volumes).filter(([, { name }]) => there.some(({ Name }) => Name === name));
+  const found = await allOf([
+    ...networks,
+    ...[...new Set(images)].map((image) =>
+      removeUnlessUsed(work, `Image ${image}`, `/images/${image}`).then(() => true),
+    ),
+    ...removed.map(([, { name }]) => removeUnlessUsed(work, `Volume ${name}`, `/volumes/${name}`).then(() => true)),
+  ]);
+  return found.some(Boolean);
+}
+
+/** Stops what depends on others first. No names: all. */
+export async function stopServices(
+  work: Pick<Work, 'api' | 'progress'>,
+  project: Project,
+  names: readonly string[],
+  seconds: number | null,
+): Promise<void> {
+  const containers = await containersOf(work.api, project.name, { all: true });
+  await inDependencyOrder(project.services, 'backward', async (name) => {
+    if (names.length > 0 && !names.includes(name)) return;
+    await allOf(containers.filter((one) => serviceOf(one) === name).map((one) => stopContainer(work, one, seconds)));
+  });
+}
+
+export async function stop(context: CommandContext): Promise<number> {
+  const project = await projectHere(context, context.args);
+  await withProgress(context, 'Stopping', (progress) =>
+    stopServices(workOn(context, project, progress), project, context.args, secondsOf(context)),
+  );
+  return 0;
+}
+
+export async function start(context: CommandContext): Promise<number> {
+  const project = await projectHere(context, context.args);
+  await withProgress(context, 'Running', (progress) => startContainers(workOn(context, project, progress)));
+  return 0;
+}
+
+/** With those services that are to start again with them. */
+export async function restart(context: CommandContext): Promise<number> {
+  const { api, args, flags } = context;
+  const project = await projectHere(context, []);
+  orFail(withSelected(project, args));
+  const names = new Set(args.length > 0 ? args : project.services.keys());
+  const isDependent = (name: string): boolean =>
+    [...(project.services.get(name)?.depends_on ?? [])].some(([other, one]) => one.restart && names.has(other));
+  if (!flags.get(restartFlags.noDeps))
+    for (const name of project.services.keys()) if (isDependent(name)) names.add(name);
+  const containers = await containersOf(api, project.name, { all: true, services: [...names] });
+  await withProgress(context, 'Restarting', (progress) =>
+    inDependencyOrder(project.services, 'forward', async (name) => {
+      const own = containers.filter((one) => serviceOf(one) === name);
+      await allOf(
+        own.map(async (container) => {
+          progress.event({ id: lineOf(container), status: 'working', statusText: 'Restarting' });
+          const seconds = secondsOf(context);
+          const query = { t: seconds === null ? undefined : String(seconds) };
+          await api.post(`/containers/${container.Id}/restart`, { query });
+          progress.event({ id: lineOf(container), status: 'done', statusText: 'Started' });
+        }),
+      );
+    }),
+  );
+  return 0;
+}
+
+/** Does the same to all running containers of the services. */
+async function toEach(
+  context: CommandContext,
+  title: string,
+  containers: readonly ContainerSummary[],
+  words: { doing?: string; done: string },
+  act: (container: ContainerSummary) => Promise<unknown>,
+): Promise<void> {
+  await withProgress(context, title, (progress) =>
+    allOf(
+      containers.map(async (container) => {
+        const id = lineOf(container);
+        if (words.doing) progress.event({ id, status: 'working', statusText: words.doing });
+        await act(container);
+        progress.event({ id, status: 'done', statusText: words.done });
+      }),
+    ),
+  );
+}
+
+export async function kill(context: CommandContext): Promise<number> {
+  const { api, args, flags } = context;
+  const project = await projectHere(context, args);
+  const running = await containersOf(api, project.name, { oneOff: 'too', services: args });
+  const known = flags.get(killFlags.removeOrphans)
+    ? running
+    : running.filter((one) => project.services.has(serviceOf(one)));
+  if (known.length === 0) {
+    context.err('no container to kill');
+    return 0;
+  }
+  const query = { signal: flags.get(killFlags.signal) };
+  await toEach(context, 'Killing', known, { doing: 'Killing', done: 'Killed' }, ({ Id }) =>
+    api.post(`/containers/${Id}/kill`, { query }),
+  );
+  return 0;
+}
+
+async function pauseOr(context: CommandContext, action: 'pause' | 'unpause'): Promise<number> {
+  const { api, args } = context;
+  const project = await projectHere(context, args);
+  const containers = await containersOf(api, project.name, { services: args });
+  const [title, done] = action === 'pause' ? ['Pausing', 'Paused'] : ['Running', 'Unpaused'];
+  await toEach(context, title!, containers, { done: done! }, ({ Id }) => api.post(`/containers/${Id}/${action}`));
+  return 0;
+}
+
+export const pause = (context: CommandContext): Promise<number> => pauseOr(context, 'pause');
+export const unpause = (context: CommandContext): Promise<number> => pauseOr(context, 'unpause');
+
+export async function rm(context: CommandContext): Promise<number> {
+  const { api, args, err, flags, out } = context;
+  const project = await projectHere(context, args);
+  if (flags.get(rmFlags.stop))
+    await withProgress(context, 'Stopping', (progress) => stopServices({ api, progress }, project, args, null));
+  const all = await containersOf(api, project.name, { all: true, services: args });
+  const stopped = all.filter(({ State }) => State !== 'running' && State !== 'paused');
+  if (stopped.length === 0) {
+    err('No stopped containers\n');
+    return 0;
+  }
+  const question = `Going to remove ${stopped.map(nameOf).join(', ')}`;
+  if (flags.get(rmFlags.force)) out(`${question}\n`);
+  else if (!(await confirm(context, question))) return 0;
+  const query = { force: flags.get(rmFlags.force) ? '1' : undefined, v: flags.get(rmFlags.volumes) ? '1' : undefined };
+  await toEach(context, 'Removing', stopped, { doing: 'Removing', done: 'Removed' }, ({ Id }) =>
+    api.delete(`/containers/${Id}`, query),
+  );
+  return 0;
+}
+
+/** `docker compose wait`: ends with the last exit code. */
+export async function wait(context: CommandContext): Promise<number> {
+  const { api, args, out } = context;
+  if (args.length === 0) return context.fail('"docker compose wait" requires at least 1 argument.');
+  const { name } = await projectOrName(context);
+  const containers = await containersOf(api, name, { services: args });
+  if (containers.length === 0) return context.fail(`no containers for project "${name}"`);
+  let status = 0;
+  await allOf(
+    containers.map(async ({ Id }) => {
+      const { exit } = await waitForExit(api, Id, 'not-running');
+      status = (await exit) ?? (await api.get<ContainerInspect>(`/containers/${Id}/json`)).State.ExitCode;
+      out(`container "${Id}" exited with status code ${status}\n`);
+    }),
+  );
+  return status;
+}

@@ -1,0 +1,118 @@
+/**
+ * What the steps of a `docker compose` command share, and the way a command reports: its progress, warnings, and the first thing that went wrong.
+ * Source: `compose: cmd/compose/compose.go`, `pkg/progress/writer.go` (`RunWithTitle`), `sirupsen/logrus: text_formatter.go`.
+ */
+import { quote } from '../../../lib/go-template/go-strconv.ts';
+import type { Process } from '../../../shell/process.ts';
+import { formatDate } from '../../../shell/text/date-format.ts';
+import { loadProject } from '../../compose/project/load-project.ts';
+import type { Project } from '../../compose/project/project.ts';
+import { withoutUnused, withSelected } from '../../compose/project/selection.ts';
+import type { ParseResult } from '../../flags/flag.ts';
+import { type DockerClient, FailedStep } from '../client.ts';
+import type { CommandContext } from '../command.ts';
+import { createProgress, type Progress, type ProgressMode } from './progress.ts';
+import { projectFlags } from './project-flags.ts';
+
+/** A project that is being worked on. */
+export interface Work {
+  process: Process;
+  api: DockerClient;
+  project: Project;
+  progress: Progress;
+  warn(message: string): void;
+}
+
+/** What cannot be done, in Compose's words: ends the command. */
+export class ComposeError extends FailedStep {
+  override name = 'ComposeError';
+}
+
+/** The value, or the end of the command. */
+export function orFail<T>(result: ParseResult<T>): T {
+  if (!result.ok) throw new ComposeError(result.message);
+  return result.value;
+}
+
+/** A line of the client's log: short on a terminal, with its time elsewhere. */
+export function warnOn({ stderr, host }: Process): (message: string) => void {
+  return (message) => {
+    const time = formatDate(host.clock.now(), '%Y-%m-%dT%H:%M:%SZ');
+    stderr.write(
+      stderr.terminal
+        ? `\x1b[33mWARN\x1b[0m[0000] ${message.padEnd(44)} \n`
+        : `time="${time}" level=warning msg=${quote(message)}\n`,
+    );
+  };
+}
+
+/** The project that the flags before the command mean, with the services named and all they need. */
+export async function projectOf(context: CommandContext, services: readonly string[] = []): Promise<Project> {
+  const { process, groupFlags: flags } = context;
+  const options = {
+    files: flags.get(projectFlags.file),
+    name: flags.get(projectFlags.name),
+    profiles: flags.get(projectFlags.profile),
+    envFiles: flags.get(projectFlags.envFile),
+    directory: flags.get(projectFlags.directory),
+  };
+  const project = orFail(await loadProject(process, options, warnOn(process)));
+  const selected = orFail(withSelected(project, services));
+  return flags.get(projectFlags.allResources) ? selected : withoutUnused(selected);
+}
+
+/** The project, if there is a file; else the name alone, where it is given. */
+export async function projectOrName(
+  context: CommandContext,
+  services: readonly string[] = [],
+): Promise<{ project: Project | null; name: string }> {
+  const { process, groupFlags: flags } = context;
+  const given = flags.get(projectFlags.name);
+  if (given !== '' && flags.get(projectFlags.file).length === 0) return { project: null, name: given };
+  try {
+    const project = await projectOf(context, services);
+    return { project, name: project.name };
+  } catch (error) {
+    const name = process.env.get('COMPOSE_PROJECT_NAME') ?? '';
+    if (!(error instanceof ComposeError) || name === '') throw error;
+    return { project: null, name };
+  }
+}
+
+/** Runs something with its progress on standard error. */
+export async function withProgress<T>(
+  context: CommandContext,
+  title: string,
+  run: (progress: Progress) => Promise<T>,
+): Promise<T> {
+  const { process } = context;
+  const progress = createProgress(process.stderr, process.host.clock, progressMode(context), title);
+  try {
+    return await run(progress);
+  } finally {
+    progress.close();
+  }
+}
+
+function progressMode({ process, groupFlags: flags }: CommandContext): ProgressMode {
+  const ansi = flags.changed(projectFlags.ansi)
+    ? flags.get(projectFlags.ansi)
+    : (process.env.get('COMPOSE_ANSI') ?? flags.get(projectFlags.ansi));
+  const mode = flags.changed(projectFlags.progress)
+    ? flags.get(projectFlags.progress)
+    : (process.env.get('COMPOSE_PROGRESS') ?? 'auto');
+  if (mode === 'none') return 'quiet';
+  if (!isMode(mode)) throw new ComposeError(`unsupported --progress value ${quote(mode)}`);
+  if (mode !== 'auto') return mode;
+  return ansi === 'never' ? 'plain' : ansi === 'always' ? 'tty' : 'auto';
+}
+
+function isMode(text: string): text is ProgressMode {
+  return ['auto', 'tty', 'plain', 'quiet', 'json'].includes(text);
+}
+
+/** The work on a project, shown on `progress`. */
+export function workOn({ process, api }: CommandContext, project: Project, progress: Progress): Work {
+  const warn = warnOn(process);
+  return { process, api, project, progress, warn: (message) => progress.aside(() => warn(message)) };
+}

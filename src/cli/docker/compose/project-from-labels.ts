@@ -1,0 +1,48 @@
+/**
+ * A project as its containers, networks and volumes tell of it, for commands that are given its name and no file.
+ * Source: `compose: pkg/compose/compose.go` (`projectFromName`, `actualNetworks`, `actualVolumes`).
+ */
+import type { Network, VolumeList } from '../../../protocol/engine-api.ts';
+import { networksShape, type Project, servicesShape, volumesShape } from '../../compose/project/project.ts';
+import { decode } from '../../compose/shape.ts';
+import type { Mapping, Value } from '../../compose/value.ts';
+import { type DockerClient, filtersQuery } from '../client.ts';
+import { containersOf, serviceOf } from './containers.ts';
+import { composeLabels } from './labels.ts';
+import { orFail } from './operation.ts';
+
+export async function knownProject(api: DockerClient, name: string): Promise<Project> {
+  const services = new Map<string, Value>();
+  for (const container of await containersOf(api, name, { all: true })) {
+    const dependencies = (container.Labels[composeLabels.dependencies] ?? '').split(',').filter((one) => one !== '');
+    const dependsOn = dependencies.map((text): [string, Value] => {
+      const [other = '', condition = 'service_started', restart = 'true'] = text.split(':');
+      return [other, mapping({ condition, restart: restart === 'true', required: false })];
+    });
+    services.set(serviceOf(container), mapping({ image: container.Image, depends_on: new Map(dependsOn) }));
+  }
+  const filters = filtersQuery({ label: [`${composeLabels.project}=${name}`] });
+  const networks = await api.get<Network[]>('/networks', { filters });
+  const { Volumes } = await api.get<VolumeList>('/volumes', { filters });
+  const byKey = (
+    objects: readonly { Name: string; Labels?: Record<string, string> | null }[],
+    label: string,
+  ): Mapping => new Map(objects.map(({ Name, Labels }) => [Labels?.[label] ?? Name, mapping({ name: Name })]));
+  return {
+    name,
+    workingDirectory: '/',
+    files: [],
+    services: orFail(decode(servicesShape, services)) ?? new Map(),
+    disabled: new Map(),
+    networks: orFail(decode(networksShape, byKey(networks, composeLabels.network))) ?? new Map(),
+    volumes: orFail(decode(volumesShape, byKey(Volumes ?? [], composeLabels.volume))) ?? new Map(),
+    secrets: new Map(),
+    configs: new Map(),
+    extras: new Map(),
+    variable: () => undefined,
+  };
+}
+
+function mapping(entries: Readonly<Record<string, Value>>): Mapping {
+  return new Map(Object.entries(entries));
+}

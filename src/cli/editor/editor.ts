@@ -1,0 +1,122 @@
+/**
+ * `nano`, `vi`, `vim`, `edit`: open a text in the page's editor and end when that is closed. The editor itself lives in the page; what it
+ * asks about the text (is it right, what could stand here) is answered here, and here it is written.
+ * Simplified: several files are opened one after the other; there are no settings, macros or swap files; vi's keys are those of the page's editor.
+ */
+
+import type { EditorAnswer, EditorProgram, EditorQuestion } from '../../protocol/editor.ts';
+import { whyNotWritable } from '../../shell/os/memory-files.ts';
+import { parentOf, resolvePath } from '../../shell/os/paths.ts';
+import type { EditedText, Process, Program } from '../../shell/process.ts';
+import { parseOptions } from '../../shell/text/getopt.ts';
+import { checkText, isStackFile } from '../compose/check-text.ts';
+import { completeText } from '../compose/complete-text.ts';
+import type { LoadContext } from '../compose/load-context.ts';
+import { parsed, unparsable } from '../flags/flag.ts';
+
+/** Longer texts than this are no files that somebody writes by hand. */
+const MOST_CHARACTERS = 2_000_000;
+
+/** Options without a meaning here are taken and ignored, as far as they are often typed. */
+const options: Readonly<Record<EditorProgram, { short: string; long?: Record<string, string> }>> = {
+  nano: {
+    short: 'lvixEcmKwT:SLBNPAR',
+    long: { linenumbers: 'l', view: 'v', autoindent: 'i', tabstospaces: 'E', tabsize: 'T', mouse: 'm', nowrap: 'w' },
+  },
+  vi: { short: 'RnNyeEsc:u:p', long: {} },
+  vim: { short: 'RnNyeEsc:u:p', long: {} },
+  edit: { short: '', long: {} },
+};
+
+/** The program of one name. */
+export function editor(program: EditorProgram): Program {
+  return async (process) => {
+    const lines: number[] = [];
+    const args = process.args.filter((word) => {
+      const line = /^\+(\d+)(,\d+)?$/.exec(word)?.[1];
+      if (line !== undefined) lines.push(Number(line));
+      return line === undefined;
+    });
+    const given = parseOptions(program, args, options[program]);
+    if (!given.ok) {
+      process.stderr.write(`${program}: ${given.error.message}\n`);
+      return 1;
+    }
+    const { edit } = process.stdin;
+    if (!edit || !process.stdin.isTerminal || !process.stdout.terminal) {
+      process.stderr.write(`${program}: Standard input is not a terminal\n`);
+      return 1;
+    }
+    const names = given.options.operands.length === 0 ? [''] : given.options.operands;
+    let status = 0;
+    for (const name of names) {
+      const text = open(process, program, name, lines[0] ?? 1, given.options.has(program === 'nano' ? 'v' : 'R'));
+      if (typeof text === 'string') {
+        process.stderr.write(`${program}: ${text}\n`);
+        status = 1;
+        continue;
+      }
+      status = await edit(text, process.signal);
+      if (process.signal.aborted) break;
+    }
+    return status;
+  };
+}
+
+/** The text, or why it cannot be opened. */
+function open(
+  process: Process,
+  program: EditorProgram,
+  name: string,
+  line: number,
+  readOnly: boolean,
+): EditedText | string {
+  const { files } = process.host;
+  const path = resolvePath(process.cwd, name);
+  if (name !== '' && files.isDirectory(path)) return `${name} is a directory`;
+  const text = name === '' ? null : files.read(path);
+  if ((text?.length ?? 0) > MOST_CHARACTERS) return `${name} is too large: at most ${MOST_CHARACTERS / 1e6} MB`;
+  return {
+    program,
+    name,
+    text: text ?? '',
+    isNew: text === null,
+    line,
+    readOnly,
+    answer: (question) => answer(process, name, question),
+  };
+}
+
+function answer(process: Process, opened: string, question: EditorQuestion): EditorAnswer {
+  switch (question.ask) {
+    case 'save':
+      return { ask: 'save', failure: save(process, question.name ?? opened, question.text) };
+    case 'check':
+      return { ask: 'check', problems: checkText(question.name, question.text, contextIn(process, question.name)) };
+    case 'complete': {
+      const knows = isStackFile(question.name, question.text);
+      return { ask: 'complete', completion: knows ? completeText(question.text, question.at) : null };
+    }
+  }
+}
+
+function save({ cwd, host: { files } }: Process, name: string, text: string): string | null {
+  if (name === '') return 'A name is needed to write it to';
+  const path = resolvePath(cwd, name);
+  const why = whyNotWritable(files, path);
+  if (why !== null) return `Error writing ${name}: ${why}`;
+  files.write(path, text);
+  return null;
+}
+
+function contextIn({ cwd, env, host: { files } }: Process, name: string): LoadContext {
+  return {
+    workingDirectory: parentOf(resolvePath(cwd, name)),
+    lookup: (variable) => env.get(variable),
+    readFile: (path) => {
+      const text = files.read(path);
+      return text === null ? unparsable(`open ${path}: no such file or directory`) : parsed(text);
+    },
+    warn: () => {},
+  };
+}

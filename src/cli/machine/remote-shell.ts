@@ -1,0 +1,44 @@
+/** The SSH session that `ssh` and `docker-machine ssh` share. */
+import type { Machine, Process } from '../../shell/process.ts';
+import { machineAt } from '../../shell/tools/local-machine.ts';
+
+/** The exit status of ssh when the connection fails. */
+export const SSH_ERROR = 255;
+
+/** Runs the command there, or opens a terminal; the exit status over there, or null if there is no way. */
+export async function runRemoteShell(
+  process: Process,
+  machine: Machine,
+  command: readonly string[],
+): Promise<number | null> {
+  const own = machineAt(process, process.host.name);
+  if (!machine.state().power || (own !== machine && !(own?.state().cable && machine.state().cable))) return null;
+  if (command.length > 0) return machine.run(command.join(' '), process);
+  const size = process.stdout.terminal;
+  // Without a terminal the shell over there reads its commands from the pipe.
+  if (!size || !process.stdin.isTerminal) return machine.run(await readScript(process), process);
+  process.stdin.setRaw?.(true);
+  const terminal = machine.logIn((bytes) => process.stdout.write(bytes), size, process.stdin.edit);
+  const left = terminal.left.then((status) => ({ status }));
+  try {
+    for (;;) {
+      const next = await Promise.race([left, process.stdin.read(process.signal)]);
+      if (next === null) return SSH_ERROR;
+      if (typeof next === 'object') return next.status;
+      if (!machine.state().power) {
+        process.stderr.write('client_loop: send disconnect: Broken pipe\n');
+        return SSH_ERROR;
+      }
+      terminal.input(next);
+    }
+  } finally {
+    terminal.close();
+    process.stdin.setRaw?.(false);
+  }
+}
+
+async function readScript({ stdin }: Process): Promise<string> {
+  let text = '';
+  for (let next = await stdin.read(); next !== null; next = await stdin.read()) text += next;
+  return text;
+}

@@ -1,0 +1,48 @@
+/** Error reporting and option parsing that the builtins share. */
+import type { BuiltinCall } from '../interpreter/builtin.ts';
+
+/** Writes bash's complaint about a builtin and returns its status. */
+export function complain(call: BuiltinCall, message: string, status = 1): number {
+  call.io.stderr.write(`${call.shell.complainer}: ${call.name}: ${message}\n`);
+  return status;
+}
+
+/** Writes a complaint of a program that only lives in the shell because it runs other ones. */
+export function printError(call: BuiltinCall, message: string, status: number): number {
+  call.io.stderr.write(`${call.name}: ${message}\n`);
+  return status;
+}
+
+/** Is there a command of this name? */
+export function isKnown(call: BuiltinCall, name: string): boolean {
+  return name.includes('/') || call.shell.services.programs.has(name) || call.shell.services.builtins.has(name);
+}
+
+/** Letters of leading options; null after a complaint about one that is not among `known`. A colon after a letter: it takes a value. */
+export function takeOptions(call: BuiltinCall, args: string[], known: string, usage = ''): Map<string, string> | null {
+  const given = new Map<string, string>();
+  while (/^-./.test(args[0] ?? '')) {
+    const option = args.shift()!;
+    if (option === '--') break;
+    for (let i = 1; i < option.length; i++) {
+      const letter = option[i]!;
+      const at = letter === ':' ? -1 : known.indexOf(letter);
+      if (at < 0) {
+        complain(call, `-${letter}: invalid option${usage === '' ? '' : `\n${call.name}: usage: ${usage}`}`, 2);
+        return null;
+      }
+      if (known[at + 1] !== ':') {
+        given.set(letter, '');
+        continue;
+      }
+      const value = option.slice(i + 1) || args.shift();
+      if (value === undefined) {
+        complain(call, `-${letter}: option requires an argument`, 2);
+        return null;
+      }
+      given.set(letter, value);
+      break;
+    }
+  }
+  return given;
+}

@@ -1,0 +1,423 @@
+/**
+ * Runs syntax trees the way bash does. Here is what a shell is - its services, its state, where it is in what it runs - and how lists go on from
+ * command to command; each kind of command has its module: `simple-command.ts`, `compound-commands.ts`, `pipeline.ts`, `subshell.ts`, `substitution.ts`;
+ * `invocation.ts` finds what a command's words call, `job-control.ts` runs it where Ctrl-Z can stop it.
+ * Everything waits in virtual time only; an interrupt (Ctrl-C) ends the whole line, a broken pipe ends its stage.
+ * Source of the behaviour: bash(1), POSIX.1-2024 Shell Command Language.
+ */
+import type { AndOr, Assignment, CommandNode, ParsedScript, PipelineNode, Statement } from 'unbash';
+import type { DeviceFiles } from '../os/device-files.ts';
+import { INTERRUPTED } from '../os/exit-status.ts';
+import type { HostContext, Program } from '../process.ts';
+import { TooCostlyError } from '../regex/pattern.ts';
+import type { Builtin } from './builtin.ts';
+import { runArithmeticFor, runCase, runFor, runIf, runSelect, runWhile } from './compound-commands.ts';
+import { evaluateCondition } from './conditions.ts';
+import { ExpansionError, type ExpansionScope, expandArithmetic } from './expansion.ts';
+import { runArguments } from './invocation.ts';
+import type { Io } from './io.ts';
+import { inForeground, startJob } from './job-control.ts';
+import type { JobTable } from './jobs.ts';
+import { keepPace, type Pace } from './pace.ts';
+import { isNegated, runPipeline } from './pipeline.ts';
+import { redirected } from './redirected-command.ts';
+import type { ShellState } from './shell-state.ts';
+import { runSimple } from './simple-command.ts';
+import { runSubshell } from './subshell.ts';
+import { openProcess, startProcess, substitute } from './substitution.ts';
+import { parseShell } from './syntax.ts';
+import { testScope } from './test-scope.ts';
+import { runTrap } from './traps.ts';
+
+/** What all shells of a host share. */
+export interface ShellServices {
+  /** Its files are `devices`. */
+  host: HostContext;
+  devices: DeviceFiles;
+  programs: ReadonlyMap<string, Program>;
+  builtins: ReadonlyMap<string, Builtin>;
+  /** What runs in the background: one list for a shell and its subshells. */
+  jobs: JobTable;
+  /** Shells by process number, for `kill $$`. */
+  shells: Map<number, Interpreter>;
+  /** What has been done since somebody else had a turn, and how many subshells are alive. */
+  pace: Pace;
+}
+
+/** Why the commands that follow are skipped. */
+export type Unwinding =
+  | { kind: 'break' | 'continue'; levels: number }
+  | { kind: 'return' }
+  | { kind: 'exit' }
+  | { kind: 'interrupt' };
+
+/** Where a shell is in what it runs. */
+export interface Place {
+  /** The text that is being run: a job is called by its part of it. */
+  source: string;
+  /** Where in it the command at hand begins. */
+  offset: number;
+  /** The command at hand. */
+  command: string;
+  functionDepth: number;
+  loopDepth: number;
+  /** Of `source` and its like in this shell. */
+  sourceDepth: number;
+  /** Sources within sources, those of the shells around this one among them. */
+  nesting: number;
+  /** Inside a condition `set -e` does not apply. */
+  conditionDepth: number;
+}
+
+/** `eval` and `source` within each other. */
+const MAX_SOURCE_DEPTH = 500;
+
+export class Interpreter {
+  readonly services: ShellServices;
+  readonly state: ShellState;
+  unwinding: Unwinding | null = null;
+  /** Traps whose signals have come. */
+  readonly pendingTraps: string[] = [];
+  readonly runningTraps = new Set<string>();
+  /** The shell of a terminal itself: its commands can be stopped. */
+  isMain = false;
+  readonly at: Place = {
+    source: '',
+    offset: 0,
+    command: '',
+    functionDepth: 0,
+    loopDepth: 0,
+    sourceDepth: 0,
+    nesting: 0,
+    conditionDepth: 0,
+  };
+  /** Status of the last `$(...)`, which is that of `A=$(...)`. */
+  substitutionStatus: number | null = null;
+  /** What runs behind `<(...)` and `>(...)` of the command at hand. */
+  processes: { end: () => void }[] = [];
+  #startedMs: number;
+  #ownPid: number | null = null;
+
+  constructor(services: ShellServices, state: ShellState) {
+    this.services = services;
+    this.state = state;
+    this.#startedMs = services.host.clock.now();
+  }
+
+  /** A subshell: sees everything, changes nothing here. */
+  fork(services: ShellServices = this.services): Interpreter {
+    const child = new Interpreter(services, this.state.fork());
+    child.at.source = this.at.source;
+    child.at.functionDepth = this.at.functionDepth;
+    child.at.conditionDepth = this.at.conditionDepth;
+    child.#startedMs = this.#startedMs;
+    child.at.nesting = this.at.nesting;
+    return child;
+  }
+
+  /** This shell with other services: what is set there is set here. */
+  alike(services: ShellServices): Interpreter {
+    const twin = new Interpreter(services, this.state);
+    twin.at.source = this.at.source;
+    twin.at.functionDepth = this.at.functionDepth;
+    return twin;
+  }
+
+  /** A shell of its own: `bash -c`. */
+  forkShell(jobs: JobTable): Interpreter {
+    const child = this.fork({ ...this.services, jobs });
+    child.state.shellPid = jobs.takePid();
+    child.at.functionDepth = 0;
+    child.at.conditionDepth = 0;
+    child.#startedMs = this.services.host.clock.now();
+    child.state.keepOnlyEnvironment();
+    this.services.shells.set(child.state.shellPid, child);
+    return child;
+  }
+
+  /** Runs source text: a line of the terminal, a script, what `eval` is given. */
+  async runSource(source: string, io: Io): Promise<number> {
+    const parsed = parseShell(source);
+    if (!parsed.ok) {
+      io.stderr.write(`${this.complainer}: ${parsed.error.message}\n`);
+      return this.setStatus(2);
+    }
+    if (this.state.options.verbose) io.stderr.write(source.endsWith('\n') ? source : `${source}\n`);
+    if (this.at.nesting >= MAX_SOURCE_DEPTH) {
+      io.stderr.write(`${this.complainer}: eval: maximum eval nesting level exceeded (${MAX_SOURCE_DEPTH})\n`);
+      this.unwind({ kind: 'interrupt' });
+      return this.setStatus(1);
+    }
+    const [outer, position] = [this.at.source, this.at.offset];
+    this.at.source = source;
+    this.at.nesting++;
+    try {
+      return await this.runScript(parsed.script, io);
+    } finally {
+      this.at.nesting--;
+      this.at.source = outer;
+      this.at.offset = position;
+    }
+  }
+
+  /** `source`: `return` ends it. */
+  async runSourced(source: string, io: Io): Promise<number> {
+    this.at.sourceDepth++;
+    let status = await this.runSource(source, io);
+    this.at.sourceDepth--;
+    if (this.unwinding?.kind === 'return') {
+      this.unwinding = null;
+      status = this.state.lastStatus;
+    }
+    return status;
+  }
+
+  async runScript(script: ParsedScript, io: Io): Promise<number> {
+    if (script.source !== undefined) this.at.source = script.source;
+    await this.runList(script.commands, io);
+    return this.state.lastStatus;
+  }
+
+  /** Runs one command given as its words: `xargs`, `env`, `command`. */
+  runArguments(
+    argv: string[],
+    io: Io,
+    skipFunctions = false,
+    declarations?: ReadonlyMap<number, Assignment>,
+  ): Promise<number> {
+    return runArguments(this, argv, io, skipFunctions, declarations);
+  }
+
+  /** Skips what follows; loops, functions and shells catch what is meant for them. */
+  unwind(unwinding: Unwinding): void {
+    this.unwinding = unwinding;
+  }
+
+  /** `exit` was called. */
+  get isExiting(): boolean {
+    return this.unwinding?.kind === 'exit';
+  }
+
+  get isInFunction(): boolean {
+    return this.at.functionDepth > 0;
+  }
+
+  get canReturn(): boolean {
+    return this.at.functionDepth > 0 || this.at.sourceDepth > 0;
+  }
+
+  get isInLoop(): boolean {
+    return this.at.loopDepth > 0;
+  }
+
+  /** `$BASHPID` */
+  get ownPid(): number {
+    if (this.state.depth === 0) return this.state.shellPid;
+    this.#ownPid ??= this.services.jobs.takePid();
+    this.services.shells.set(this.#ownPid, this);
+    return this.#ownPid;
+  }
+
+  /** A subshell has come to its end: nobody can send it a signal any more. */
+  giveUpPid(): void {
+    if (this.#ownPid !== null) this.services.shells.delete(this.#ownPid);
+  }
+
+  /** Ends what was started for `<(...)` and `>(...)` since there were `before` of them. */
+  endProcesses(before: number): void {
+    for (const { end } of this.processes.splice(before)) end();
+  }
+
+  /** Sets `$?`. */
+  setStatus(status: number): number {
+    this.state.lastStatus = status;
+    return status;
+  }
+
+  /** What expansion sees of this shell. */
+  scope(io: Io): ExpansionScope {
+    return {
+      state: this.state,
+      files: this.services.host.files,
+      facts: {
+        nowMs: this.services.host.clock.now(),
+        startedMs: this.#startedMs,
+        line: this.lineNumber,
+        command: this.at.command,
+        pid: () => this.ownPid,
+      },
+      substitute: (script) => substitute(this, script, io),
+      startProcess: (part) => startProcess(this, part, io),
+      openProcess: (part) => openProcess(this, part, io),
+      fail: (message) => {
+        throw new ExpansionError(message);
+      },
+    };
+  }
+
+  /** How complaints begin: a script, and what `bash -c` runs, say in which line. */
+  get complainer(): string {
+    return this.state.isInteractive ? 'bash' : `${this.state.name}: line ${this.lineNumber}`;
+  }
+
+  get lineNumber(): number {
+    let line = 1;
+    for (
+      let at = this.at.source.indexOf('\n');
+      at >= 0 && at < this.at.offset;
+      at = this.at.source.indexOf('\n', at + 1)
+    )
+      line++;
+    return line;
+  }
+
+  /** Statements one after the other, until something unwinds. */
+  async runList(statements: readonly Statement[], io: Io): Promise<number> {
+    let status = 0;
+    for (const statement of statements) {
+      status = await this.runStatement(statement, io);
+      this.noticeInterrupt(io);
+      if (this.pendingTraps.length > 0) await this.runPendingTraps(io);
+      if (this.unwinding) break;
+    }
+    return status;
+  }
+
+  async runPendingTraps(io: Io): Promise<void> {
+    for (const name of this.pendingTraps.splice(0)) await runTrap(this, name, io);
+  }
+
+  /** Simplified: of the programs that end normally when they are interrupted, only docker lets the line go on, and only outside of pipelines. */
+  noticeInterrupt(io: Io): void {
+    if (!io.signal.aborted || this.unwinding) return;
+    this.unwind({ kind: 'interrupt' });
+    this.setStatus(INTERRUPTED);
+  }
+
+  async runStatement(statement: Statement, io: Io): Promise<number> {
+    await keepPace(this, io);
+    if (this.state.options.noexec) return 0;
+    this.at.offset = statement.pos;
+    if (statement.background) return startJob(this, statement, io);
+    return this.run(statement.command, io);
+  }
+
+  /** A pipeline, or several with `&&` and `||`: sets `$?`, and sees failures. */
+  async run(node: PipelineNode | AndOr, io: Io): Promise<number> {
+    try {
+      const status = this.setStatus(await this.runNode(node, io));
+      if (status !== 0 && this.at.conditionDepth === 0 && !this.unwinding && !isTested(node))
+        await this.failed(node, io);
+      return this.state.lastStatus;
+    } catch (error) {
+      if (!(error instanceof ExpansionError || error instanceof TooCostlyError || error instanceof RangeError))
+        throw error;
+      io.stderr.write(`${this.complainer}: ${reasonOf(error)}\n`);
+      this.unwind(this.isMain || this.services.jobs.isInteractive ? { kind: 'interrupt' } : { kind: 'exit' });
+      return this.setStatus(1);
+    }
+  }
+
+  /** What `set -e` and the trap ERR are for. What fails within a group has been seen there. */
+  async failed(node: PipelineNode | AndOr, io: Io): Promise<void> {
+    const isGroup = !['Command', 'Pipeline', 'Subshell', 'TestCommand', 'ArithmeticCommand'].includes(node.type);
+    const hearsErrors = this.state.options.errtrace || (this.at.functionDepth === 0 && this.state.traps.has('ERR'));
+    if (!isGroup && hearsErrors && this.state.traps.get('ERR')) await runTrap(this, 'ERR', io);
+    if (this.state.options.errexit && !this.unwinding) this.unwind({ kind: 'exit' });
+  }
+
+  runNode(node: PipelineNode | AndOr, io: Io): Promise<number> {
+    if (node.type === 'AndOr') return this.runAndOr(node, io);
+    return node.type === 'Pipeline' ? runPipeline(this, node, io) : this.runSingle(node, io);
+  }
+
+  /** A pipeline of one command has a status to remember, too. */
+  async runSingle(node: CommandNode, io: Io): Promise<number> {
+    const status = await this.runCommand(node, io);
+    if (node.type === 'Command' || node.type === 'Subshell' || node.type === 'TestCommand')
+      this.state.pipeStatuses = [status];
+    return status;
+  }
+
+  async runAndOr(node: AndOr, io: Io): Promise<number> {
+    let status = 0;
+    for (const [index, command] of node.commands.entries()) {
+      const operator = node.operators[index - 1];
+      if (operator === '&&' && status !== 0) continue;
+      if (operator === '||' && status === 0) continue;
+      const last = index === node.commands.length - 1;
+      status = last ? await this.run(command, io) : await this.runCondition(() => this.run(command, io));
+      this.noticeInterrupt(io);
+      if (this.unwinding) return this.state.lastStatus;
+    }
+    return status;
+  }
+
+  /** Runs what is asked for its status: failures in it are no failures. */
+  async runCondition(run: () => Promise<number>): Promise<number> {
+    this.at.conditionDepth++;
+    try {
+      return await run();
+    } finally {
+      this.at.conditionDepth--;
+    }
+  }
+
+  /** One command of any kind. */
+  async runCommand(node: CommandNode, io: Io): Promise<number> {
+    switch (node.type) {
+      case 'Command':
+        return runSimple(this, node, io);
+      case 'Redirected':
+        return redirected(this, node.redirects, io, (inner) => this.runCommand(node.command, inner));
+      case 'BraceGroup':
+        return this.runList(node.body.commands, io);
+      case 'Subshell':
+        return inForeground(this, this.at.source.slice(node.pos, node.end), io, (shell, inner) =>
+          runSubshell(shell, node.body, inner),
+        );
+      case 'If':
+        return runIf(this, node, io);
+      case 'While':
+        return runWhile(this, node, io);
+      case 'For':
+        return runFor(this, node, io);
+      case 'Select':
+        return runSelect(this, node, io);
+      case 'ArithmeticFor':
+        return runArithmeticFor(this, node, io);
+      case 'Case':
+        return runCase(this, node, io);
+      case 'Function': {
+        const text = this.at.source.slice(node.pos, node.end);
+        this.state.functions.set(node.name.value, { body: node.body, source: this.at.source, text });
+        return 0;
+      }
+      case 'ArithmeticCommand':
+        this.trace(io, () => `(( ${node.body.trim()} ))`);
+        return node.expression && (await expandArithmetic(node.expression, this.scope(io))) !== 0n ? 0 : 1;
+      case 'TestCommand':
+        this.trace(io, () => this.at.source.slice(node.pos, node.end));
+        return (await evaluateCondition(node.expression, this.scope(io), testScope(this, io))) ? 0 : 1;
+      case 'Coproc':
+        io.stderr.write(`${this.complainer}: coproc is not modelled here\n`);
+        return 2;
+    }
+  }
+
+  /** `set -x` */
+  trace(io: Io, text: () => string): void {
+    if (this.state.options.xtrace) io.stderr.write(`${this.state.get('PS4') ?? '+ '}${text()}\n`);
+  }
+}
+
+/** A `RangeError` is the platform's word for what is nested too deeply or has become too long. */
+function reasonOf(error: Error): string {
+  if (error instanceof ExpansionError) return error.message;
+  return error instanceof TooCostlyError ? 'pattern: memory exhausted' : 'xrealloc: cannot allocate memory';
+}
+
+/** `!` looks at the status itself; of `&&` and `||` the last command has been seen. */
+function isTested(node: PipelineNode | AndOr): boolean {
+  return node.type === 'AndOr' || (node.type === 'Pipeline' && isNegated(node));
+}

@@ -1,0 +1,164 @@
+/** What is called by a command's words: a function, something built in, a program, or a script. Source: bash(1), COMMAND EXECUTION. */
+import type { Assignment } from 'unbash';
+import { whenAborted } from '../os/cancel.ts';
+import { INTERRUPTED, NOT_EXECUTABLE, NOT_FOUND } from '../os/exit-status.ts';
+import { resolvePath } from '../os/paths.ts';
+import { GuardedOutput } from '../os/streams.ts';
+import type { Process, Program } from '../process.ts';
+import { helpPage } from '../tools/help-pages.ts';
+import type { Interpreter } from './interpreter.ts';
+import type { Io } from './io.ts';
+import { inForeground } from './job-control.ts';
+import type { ShellFunction } from './shell-state.ts';
+import { runFork } from './subshell.ts';
+import { runTrap } from './traps.ts';
+
+const MAX_FUNCTION_DEPTH = 1000;
+
+/** A program has this many turns after an interrupt to say its last words; then it is no longer listened to. */
+const LAST_WORDS_TURNS = 500;
+
+/** What a command that is a file would do in a process of its own, and so can be stopped. */
+const ownProcess = new Set(['bash', 'env', 'sh', 'sudo', 'timeout', 'watch', 'xargs']);
+
+/** Programs that Ctrl-C does not kill: they end by themselves, with a status of their own. */
+const catchers = new Set(['docker', 'docker-compose', 'ping', 'watch']);
+
+/** Those that end as the program does that they run. */
+const carriers = new Set(['sudo', 'timeout']);
+
+function catchesInterrupt(shell: Interpreter, [name = '', ...args]: readonly string[]): boolean {
+  if (!carriers.has(name)) return catchers.has(name);
+  const { builtins, programs } = shell.services;
+  const carried = args.findIndex((word) => builtins.has(word) || programs.has(word));
+  return carried >= 0 && catchesInterrupt(shell, args.slice(carried));
+}
+
+/** Runs one command given as its words: `xargs`, `env`, `command`. */
+export async function runArguments(
+  shell: Interpreter,
+  argv: string[],
+  io: Io,
+  skipFunctions = false,
+  declarations?: ReadonlyMap<number, Assignment>,
+): Promise<number> {
+  const [name, ...args] = argv;
+  if (name === undefined) return 0;
+  const body = skipFunctions ? undefined : shell.state.functions.get(name);
+  if (body) return callFunction(shell, name, body, args, io);
+  const page = args.length === 1 && args[0] === '--help' ? helpPage(name) : undefined;
+  if (page !== undefined) {
+    io.stdout.write(page);
+    return 0;
+  }
+  const builtin = shell.services.builtins.get(name);
+  if (builtin && !(shell.isMain && ownProcess.has(name)))
+    return builtin({ name, args, io, shell, ...(declarations ? { declarations } : {}) });
+  if (builtin) {
+    const run = (own: Interpreter, inner: Io): Promise<number> => own.fork().runArguments(argv, inner, true);
+    return inForeground(shell, shell.at.command, io, run, catchesInterrupt(shell, argv));
+  }
+  const program = shell.services.programs.get(name);
+  if (program) {
+    const run = (own: Interpreter, inner: Io): Promise<number> => runProgram(own, program, args, inner);
+    return inForeground(shell, shell.at.command, io, run, catchesInterrupt(shell, argv));
+  }
+  return runFile(shell, name, args, io);
+}
+
+async function callFunction(
+  shell: Interpreter,
+  name: string,
+  called: ShellFunction,
+  args: string[],
+  io: Io,
+): Promise<number> {
+  if (shell.at.functionDepth >= MAX_FUNCTION_DEPTH) {
+    io.stderr.write(`${shell.complainer}: ${name}: maximum function nesting level exceeded (${MAX_FUNCTION_DEPTH})\n`);
+    shell.unwind({ kind: 'interrupt' });
+    return shell.setStatus(1);
+  }
+  const { state } = shell;
+  const caller = state.parameters;
+  const [source, position, loops] = [shell.at.source, shell.at.offset, shell.at.loopDepth];
+  state.parameters = args;
+  state.calls.push({ name, hidden: new Map() });
+  shell.at.source = called.source;
+  shell.at.functionDepth++;
+  shell.at.loopDepth = 0;
+  const { body } = called;
+  let status = body.type === 'CompoundList' ? await shell.runList(body.commands, io) : await shell.runCommand(body, io);
+  if (shell.unwinding?.kind === 'return') {
+    shell.unwinding = null;
+    status = state.lastStatus;
+  }
+  if (state.traps.get('RETURN')) {
+    state.lastStatus = status;
+    await runTrap(shell, 'RETURN', io);
+  }
+  shell.at.functionDepth--;
+  shell.at.loopDepth = loops;
+  for (const [hidden, variable] of state.calls.pop()!.hidden) state.restore(hidden, variable);
+  shell.at.source = source;
+  shell.at.offset = position;
+  state.parameters = caller;
+  return status;
+}
+
+async function runProgram(shell: Interpreter, program: Program, args: string[], io: Io): Promise<number> {
+  const stdout = new GuardedOutput(io.stdout);
+  const stderr = new GuardedOutput(io.stderr);
+  const { host } = shell.services;
+  const env = shell.state.environment();
+  const run: Process['run'] = (line, streams) => runFork(shell, line, [], { ...io, ...streams });
+  let isWaitedFor = false;
+  const ended = program({
+    run,
+    finishAfterInterrupt: () => {
+      isWaitedFor = true;
+    },
+    args,
+    env,
+    cwd: shell.state.cwd,
+    stdin: io.stdin,
+    stdout,
+    stderr,
+    signal: io.signal,
+    host,
+  });
+  const abort = whenAborted(io.signal);
+  const givenUp = abort.promise.then(async () => {
+    for (let turn = 0; turn < LAST_WORDS_TURNS; turn++) await null;
+    if (isWaitedFor) return ended;
+    stdout.cut();
+    stderr.cut();
+    return INTERRUPTED;
+  });
+  try {
+    return await Promise.race([ended, givenUp]);
+  } finally {
+    abort.forget();
+  }
+}
+
+/** A command that is neither built in nor installed: a script by its path, or nothing. */
+async function runFile(shell: Interpreter, name: string, args: string[], io: Io): Promise<number> {
+  if (!name.includes('/')) {
+    if (shell.state.functions.has('command_not_found_handle'))
+      return shell.runArguments(['command_not_found_handle', name, ...args], io);
+    io.stderr.write(`${shell.complainer}: ${name}: command not found\n`);
+    return NOT_FOUND;
+  }
+  const path = resolvePath(shell.state.cwd, name);
+  const installed = /^\/(usr\/)?(local\/)?s?bin\/([^/]+)$/.exec(path)?.[3];
+  if (installed && (shell.services.programs.has(installed) || shell.services.builtins.has(installed)))
+    return shell.runArguments([installed, ...args], io, true);
+  const text = shell.services.host.files.read(path);
+  if (text === null) {
+    const directory = shell.services.host.files.isDirectory(path);
+    io.stderr.write(`${shell.complainer}: ${name}: ${directory ? 'Is a directory' : 'No such file or directory'}\n`);
+    return directory ? NOT_EXECUTABLE : NOT_FOUND;
+  }
+  // Simplified: files have no permission bits, so every script may be run.
+  return shell.runArguments([/^#!.*\bsh\b/.test(text) ? 'sh' : 'bash', path, ...args], io, true);
+}

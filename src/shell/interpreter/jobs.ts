@@ -1,0 +1,227 @@
+/**
+ * Commands that the shell does not wait for: what `&` starts or Ctrl-Z stops, what `jobs` lists and `fg`, `bg`, `wait` and `kill` take.
+ * Source: bash(1), JOB CONTROL. Simplified: process numbers are the shell's own.
+ */
+import type { CancelSignal } from '../../protocol/api.ts';
+import { CancelSource, whenAborted } from '../os/cancel.ts';
+import { signalDescription, signalNumbers } from '../os/signals.ts';
+import { Gate } from '../os/suspend-gate.ts';
+
+export interface Job {
+  /** Its number in the list; 0 as long as it is in the foreground. */
+  id: number;
+  readonly pid: number;
+  /** As it was typed, without the `&`. */
+  readonly text: string;
+  /** Resolves with its exit status. */
+  readonly ended: Promise<number>;
+  readonly gate: Gate;
+  readonly source: CancelSource;
+  /** Null while it runs or is stopped. */
+  status: number | null;
+  isStopped: boolean;
+  /** Jobs stopped later have a higher one: `%+` is the one stopped last. */
+  stopOrder: number;
+  /** Number of the signal that ended it. */
+  signal: number | null;
+  /** Ctrl-C does not end it: it hears of it and ends by itself, and the line goes on. */
+  catchesInterrupt: boolean;
+}
+
+/** What the one that waits for a job learns. */
+export type JobEvent = { kind: 'ended'; status: number } | { kind: 'stopped' } | { kind: 'interrupted' };
+
+/** Of a job: takes a signal for which its shell has a trap; false if it has none. */
+export type Deliver = (signal: number) => boolean;
+
+const FIRST_PID = 2001;
+
+/** So many jobs may be alive at once: a fork bomb does not go off. */
+export const MAX_JOBS = 500;
+
+export class JobTable {
+  /** A terminal's shell says when jobs begin and end. */
+  isInteractive = false;
+  /** What Ctrl-Z stops. */
+  foreground: Job | null = null;
+  readonly #jobs: Job[] = [];
+  #stops = 0;
+  readonly #delivers = new Map<Job, Deliver>();
+  /** Called when a job is stopped. */
+  readonly #stopListeners = new Map<Job, () => void>();
+  /** Statuses of jobs that are no longer listed, for a late `wait`. */
+  readonly #remembered = new Map<number, number>();
+  /** Process numbers are taken from here; tables of one host share it. */
+  readonly pids: { next: number };
+
+  constructor(pids: { next: number } = { next: FIRST_PID }) {
+    this.pids = pids;
+  }
+
+  /** A new process number. */
+  takePid(): number {
+    return this.pids.next++;
+  }
+
+  /** Starts a job in the background; `run` gets what ends and what stops it. */
+  start(text: string, run: (signal: CancelSignal, gate: Gate) => Promise<number>, deliver?: Deliver): Job {
+    const job = this.create(text, new CancelSource(), run);
+    if (deliver) this.#delivers.set(job, deliver);
+    this.#list(job);
+    return job;
+  }
+
+  /** Starts a job that is not in the list, for the foreground. */
+  create(text: string, source: CancelSource, run: (signal: CancelSignal, gate: Gate) => Promise<number>): Job {
+    const gate = new Gate();
+    const job: Job = {
+      id: 0,
+      pid: this.takePid(),
+      text,
+      gate,
+      source,
+      status: null,
+      isStopped: false,
+      stopOrder: 0,
+      signal: null,
+      catchesInterrupt: false,
+      ended: run(source.signal, gate).then((status) => {
+        job.status = job.signal === null ? status : 128 + job.signal;
+        source.release();
+        this.#delivers.delete(job);
+        return job.status;
+      }),
+    };
+    return job;
+  }
+
+  #list(job: Job): void {
+    job.id = Math.max(0, ...this.#jobs.map(({ id }) => id)) + 1;
+    this.#jobs.push(job);
+  }
+
+  /** Oldest first. */
+  get jobs(): readonly Job[] {
+    return this.#jobs;
+  }
+
+  /** More cannot be started now. */
+  get isFull(): boolean {
+    return this.#jobs.filter(({ status }) => status === null).length >= MAX_JOBS;
+  }
+
+  /** The job that `%+` means: the one stopped last, else the one started last. */
+  get #current(): Job | undefined {
+    return newest(this.#jobs);
+  }
+
+  get #previous(): Job | undefined {
+    const current = this.#current;
+    return newest(this.#jobs.filter((job) => job !== current));
+  }
+
+  /** The job of `%1`, `%%`, `%+`, `%-`, `%name`, `%?part` or a process number. */
+  find(spec: string): Job | undefined {
+    if (!spec.startsWith('%')) return this.#jobs.find(({ pid }) => String(pid) === spec);
+    const name = spec.slice(1);
+    if (name === '' || name === '%' || name === '+') return this.#current;
+    if (name === '-') return this.#previous ?? this.#current;
+    if (/^\d+$/.test(name)) return this.#jobs.find(({ id }) => id === Number(name));
+    return name.startsWith('?')
+      ? this.#jobs.findLast(({ text }) => text.includes(name.slice(1)))
+      : this.#jobs.findLast(({ text }) => text.startsWith(name));
+  }
+
+  /** Sends a signal; 0 does nothing. */
+  kill(job: Job, signal: number): void {
+    if (signal === 0 || job.status !== null) return;
+    if (signal === signalNumbers.STOP || signal === signalNumbers.TSTP || signal === signalNumbers.TTIN)
+      return this.stop(job);
+    if (signal === signalNumbers.CONT) return this.resume(job);
+    if (signal === signalNumbers.CHLD || signal === signalNumbers.WINCH || signal === signalNumbers.URG) return;
+    if (signal !== signalNumbers.KILL && this.#delivers.get(job)?.(signal)) return;
+    job.signal = signal;
+    job.source.abort(signal === signalNumbers.TERM);
+    // What is stopped ends at once when it is killed, but keeps other signals for later.
+    if (signal === signalNumbers.KILL || job.isStopped) this.resume(job);
+  }
+
+  /** Ctrl-Z, `kill -STOP`. */
+  stop(job: Job): void {
+    if (job.status !== null || job.isStopped) return;
+    job.isStopped = true;
+    job.stopOrder = ++this.#stops;
+    job.gate.close();
+    if (job.id === 0) {
+      job.source.release();
+      this.#list(job);
+    }
+    this.#stopListeners.get(job)?.();
+  }
+
+  /** Lets a stopped job go on. */
+  resume(job: Job): void {
+    job.isStopped = false;
+    job.gate.open();
+  }
+
+  /** Ends with the job, when it is stopped, or when the signal comes. */
+  async wait(job: Job, signal: CancelSignal): Promise<JobEvent> {
+    if (job.status !== null) return { kind: 'ended', status: job.status };
+    if (signal.aborted) return { kind: 'interrupted' };
+    const aborted = whenAborted(signal);
+    const stopped = new Promise<JobEvent>((resolve) =>
+      this.#stopListeners.set(job, () => resolve({ kind: 'stopped' })),
+    );
+    const event = await Promise.race([
+      job.ended.then((status): JobEvent => ({ kind: 'ended', status })),
+      stopped,
+      aborted.promise.then((): JobEvent => ({ kind: 'interrupted' })),
+    ]);
+    this.#stopListeners.delete(job);
+    aborted.forget();
+    return event;
+  }
+
+  /** It is no longer listed. */
+  forget(job: Job): void {
+    const index = this.#jobs.indexOf(job);
+    if (index >= 0) this.#jobs.splice(index, 1);
+    if (job.status !== null) this.#remembered.set(job.pid, job.status);
+    if (this.#remembered.size > MAX_JOBS) this.#remembered.delete(this.#remembered.keys().next().value!);
+  }
+
+  /** Status of a job that is no longer listed. */
+  rememberedStatus(pid: number): number | undefined {
+    return this.#remembered.get(pid);
+  }
+
+  /** A line of `jobs`; with its process number for `-l`. */
+  line(job: Job, isLong = false): string {
+    const place = job === this.#current ? '+' : job === this.#previous ? '-' : ' ';
+    const command = job.status === null && !job.isStopped ? `${job.text} &` : job.text;
+    return `[${job.id}]${place} ${isLong ? `${job.pid} ` : ' '}${stateOf(job).padEnd(24)}${command}\n`;
+  }
+
+  /** Lines about jobs that have ended since the last time; they are then no longer listed. */
+  takeEnded(): string {
+    const ended = this.#jobs.filter(({ status }) => status !== null);
+    const lines = ended.map((job) => this.line(job)).join('');
+    for (const job of ended) this.forget(job);
+    return lines;
+  }
+}
+
+/** The one stopped last, else the one started last. */
+function newest(jobs: readonly Job[]): Job | undefined {
+  const stopped = jobs.filter(({ isStopped }) => isStopped).sort((a, b) => a.stopOrder - b.stopOrder);
+  return stopped.at(-1) ?? jobs.at(-1);
+}
+
+/** `Running`, `Stopped`, `Done` ... */
+export function stateOf({ status, signal, isStopped }: Job): string {
+  if (isStopped) return 'Stopped';
+  if (status === null) return 'Running';
+  if (signal !== null) return signalDescription(signal);
+  return status === 0 ? 'Done' : `Exit ${status}`;
+}

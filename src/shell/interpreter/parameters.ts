@@ -1,0 +1,465 @@
+/**
+ * `$x` and `${...}`: variables, arrays and positional parameters, and the operations on them. An operation on a list (`${a[@]%.*}`)
+ * is done to each of its values. Source: bash(1), Parameter Expansion.
+ */
+import type { ParameterExpansionPart, ParameterOperation, Word } from 'unbash';
+import { type GlobPattern, globPattern } from '../os/glob.ts';
+import { quoteForReading } from '../text/quoting.ts';
+import { type Fragment, separated, textOf } from './fields.ts';
+import type { ShellState } from './shell-state.ts';
+import { arrayOf, joined, parameterValue, type ShellFacts } from './special-variables.ts';
+import { createVariable, keysOf, nextIndex, type Variable, valuesOf } from './variables.ts';
+
+/** What an expansion of parameters needs: how words within it are expanded, among other things. */
+export interface ParameterScope {
+  state: ShellState;
+  facts: ShellFacts;
+  fragments(word: Word): Promise<Fragment[]>;
+  pattern(word: Word): Promise<string>;
+  arithmetic(text: string): Promise<bigint>;
+  fail(message: string): never;
+}
+
+/** `$name` or, with a part, `${...}`. */
+export interface ParameterUse {
+  name: string;
+  part?: ParameterExpansionPart;
+}
+
+/** What a parameter stands for: one value or none, or a list. */
+interface Meaning {
+  /** For messages. */
+  label: string;
+  values: string[];
+  list: '@' | '*' | null;
+  /** Where `:=` puts its value. */
+  assign: ((value: string) => Promise<boolean>) | null;
+  /** Subscripts of the values, where it is an array. */
+  keys: string[] | null;
+  /** The variable behind it, if there is one. */
+  variable: Variable | null;
+}
+
+/** Fragments of an expansion. */
+export async function expandParameter(
+  use: ParameterUse,
+  isQuoted: boolean,
+  scope: ParameterScope,
+): Promise<Fragment[]> {
+  const { part } = use;
+  if (!part) return plainFragments(use.name, isQuoted, scope);
+  const { operation } = part;
+  if (operation?.type === 'Names')
+    return listFragments(namesWith(part.parameter, scope.state), operation.operator, isQuoted, scope);
+  const index = part.index?.text;
+  if (part.prefix === '!' && (index === '@' || index === '*'))
+    return listFragments(keysAt(part.parameter, scope), index, isQuoted, scope);
+  const meaning =
+    part.prefix === '!' ? await indirect(part, scope) : await meaningOf(part.parameter, part.index, scope);
+  if (part.prefix === '#') return single(await lengthOf(meaning, scope), isQuoted);
+  if (operation?.type === 'Default') return expandDefault(meaning, operation, isQuoted, scope);
+  if (meaning.values.length === 0 && meaning.list === null && scope.state.options.nounset)
+    return scope.fail(`${meaning.label}: unbound variable`);
+  if (!operation) return fragmentsOfMeaning(meaning, meaning.values, isQuoted, scope);
+  return fragmentsOfMeaning(meaning, await operate(meaning, operation, part, scope), isQuoted, scope);
+}
+
+/** `$name`, without more ado. */
+function plainFragments(name: string, isQuoted: boolean, scope: ParameterScope): Fragment[] {
+  if (name === '@' || name === '*') return listFragments(scope.state.parameters, name, isQuoted, scope);
+  const value = parameterValue(name, scope.state, scope.facts);
+  if (value === undefined && scope.state.options.nounset)
+    return scope.fail(`${/^\d+$/.test(name) ? `$${name}` : name}: unbound variable`);
+  return single(value ?? '', isQuoted);
+}
+
+function single(text: string, isQuoted: boolean): Fragment[] {
+  return [{ kind: isQuoted ? 'quoted' : 'split', text }];
+}
+
+function listFragments(
+  values: readonly string[],
+  list: '@' | '*',
+  isQuoted: boolean,
+  { state }: ParameterScope,
+): Fragment[] {
+  if (isQuoted) return list === '@' ? separated(values, 'quoted') : [{ kind: 'quoted', text: joined(values, state) }];
+  return separated(values, 'split');
+}
+
+function fragmentsOfMeaning(
+  meaning: Meaning,
+  values: readonly string[],
+  isQuoted: boolean,
+  scope: ParameterScope,
+): Fragment[] {
+  return meaning.list ? listFragments(values, meaning.list, isQuoted, scope) : single(values[0] ?? '', isQuoted);
+}
+
+// --- what is meant ------------------------------------------------------------------------------------------------
+
+async function meaningOf(name: string, index: Word | undefined, scope: ParameterScope): Promise<Meaning> {
+  const subscript =
+    index && (index.text === '@' || index.text === '*' ? index.text : textOf(await scope.fragments(index)));
+  return meaningAt(name, subscript, scope);
+}
+
+async function meaningAt(name: string, subscript: string | undefined, scope: ParameterScope): Promise<Meaning> {
+  const { state } = scope;
+  if (name === '@' || name === '*')
+    return { label: name, values: state.parameters, list: name, assign: null, keys: null, variable: null };
+  if (subscript === undefined) {
+    const value = parameterValue(name, state, scope.facts);
+    return {
+      label: name,
+      values: value === undefined ? [] : [value],
+      list: null,
+      assign: async (text) => state.set(name, text),
+      keys: null,
+      variable: state.variable(name) ?? null,
+    };
+  }
+  const variable = arrayVariable(name, state);
+  if (subscript === '@' || subscript === '*')
+    return {
+      label: `${name}[${subscript}]`,
+      values: variable ? valuesOf(variable) : [],
+      list: subscript,
+      assign: null,
+      keys: variable ? keysOf(variable) : [],
+      variable,
+    };
+  const key = await keyFor(variable, name, subscript, scope);
+  const value = elementAt(variable, key);
+  return {
+    label: `${name}[${subscript}]`,
+    values: value === undefined ? [] : [value],
+    list: null,
+    assign: async (text) => state.setElement(name, key, text),
+    keys: null,
+    variable,
+  };
+}
+
+/** A variable as an array; the shell's own arrays among them. */
+function arrayVariable(name: string, state: ShellState): Variable | null {
+  const variable = state.variable(name);
+  if (variable) return variable;
+  const own = arrayOf(name, state);
+  if (!own) return null;
+  return { ...createVariable(), elements: new Map(own.map((value, index) => [String(index), value])) };
+}
+
+function elementAt(variable: Variable | null | undefined, key: string): string | undefined {
+  if (!variable) return undefined;
+  return variable.elements ? variable.elements.get(key) : key === '0' ? variable.value : undefined;
+}
+
+/** The subscript as a key: a text for an associative array, else a number, counted from the end if it is negative. */
+export async function keyFor(
+  variable: Variable | null | undefined,
+  name: string,
+  subscript: string,
+  scope: Pick<ParameterScope, 'arithmetic' | 'fail'>,
+): Promise<string> {
+  if (variable?.isAssociative) return subscript;
+  const index = Number(await scope.arithmetic(subscript));
+  if (index >= 0) return String(index);
+  const fromEnd = (variable ? (variable.elements ? nextIndex(variable) : 1) : 0) + index;
+  return fromEnd < 0 ? scope.fail(`${name}: bad array subscript`) : String(fromEnd);
+}
+
+/** `name[subscript]` as a reader: arithmetic, `[[ -v ]]`. */
+export async function elementOf(name: string, subscript: string, scope: ParameterScope): Promise<string | undefined> {
+  const variable = arrayVariable(name, scope.state);
+  return elementAt(variable, await keyFor(variable, name, subscript, scope));
+}
+
+/** `name[subscript]=value`; false if it is read-only. */
+export async function setElement(
+  name: string,
+  subscript: string,
+  value: string,
+  scope: ParameterScope,
+): Promise<boolean> {
+  return scope.state.setElement(name, await keyFor(scope.state.variable(name), name, subscript, scope), value);
+}
+
+/** `${!name}`: what the value names. */
+async function indirect(part: ParameterExpansionPart, scope: ParameterScope): Promise<Meaning> {
+  const reference = scope.state.variables.get(part.parameter);
+  if (reference?.isReference)
+    return {
+      label: part.parameter,
+      values: reference.value === undefined ? [] : [reference.value],
+      list: null,
+      assign: null,
+      keys: null,
+      variable: null,
+    };
+  const meaning = await meaningOf(part.parameter, part.index, scope);
+  const [name] = meaning.values;
+  if (name === undefined || name === '') return scope.fail(`${part.parameter}: invalid indirect expansion`);
+  const found = /^(\w+|[@*#?$!-])(?:\[([\s\S]+)\])?$/.exec(name);
+  if (!found) return scope.fail(`${name}: invalid variable name`);
+  return meaningAt(found[1]!, found[2], scope);
+}
+
+function keysAt(name: string, { state }: ParameterScope): string[] {
+  const variable = arrayVariable(name, state);
+  return variable ? keysOf(variable) : [];
+}
+
+function namesWith(prefix: string, state: ShellState): string[] {
+  return [...state.variables.keys()].filter((name) => name.startsWith(prefix)).sort();
+}
+
+async function lengthOf(meaning: Meaning, scope: ParameterScope): Promise<string> {
+  if (meaning.list) return String(meaning.values.length);
+  const [value] = meaning.values;
+  if (value === undefined && scope.state.options.nounset) return scope.fail(`${meaning.label}: unbound variable`);
+  return String([...(value ?? '')].length);
+}
+
+// --- operations ---------------------------------------------------------------------------------------------------
+
+async function expandDefault(
+  meaning: Meaning,
+  { operator, operand }: Extract<ParameterOperation, { type: 'Default' }>,
+  isQuoted: boolean,
+  scope: ParameterScope,
+): Promise<Fragment[]> {
+  const isMissing =
+    meaning.values.length === 0 ||
+    (operator.startsWith(':') && meaning.values.length === 1 && meaning.values[0] === '') ||
+    (operator.startsWith(':') && meaning.list === '*' && meaning.values.every((value) => value === ''));
+  const own = (): Fragment[] => fragmentsOfMeaning(meaning, meaning.values, isQuoted, scope);
+  switch (operator.at(-1)) {
+    case '+':
+      return isMissing ? single('', isQuoted) : inserted(await scope.fragments(operand), isQuoted);
+    case '-':
+      return isMissing ? inserted(await scope.fragments(operand), isQuoted) : own();
+    case '=': {
+      if (!isMissing) return own();
+      const text = textOf(await scope.fragments(operand));
+      if (!meaning.assign) return scope.fail(`$${meaning.label}: cannot assign in this way`);
+      if (!(await meaning.assign(text))) return scope.fail(`${meaning.label}: readonly variable`);
+      return single(text, isQuoted);
+    }
+    default: {
+      if (!isMissing) return own();
+      const reason = textOf(await scope.fragments(operand));
+      return scope.fail(
+        `${meaning.label}: ${reason === '' ? (operator === '?' ? 'parameter not set' : 'parameter null or not set') : reason}`,
+      );
+    }
+  }
+}
+
+/** Words given instead: within quotes they are quoted; else what was not quoted among them is split. */
+function inserted(fragments: Fragment[], isQuoted: boolean): Fragment[] {
+  if (isQuoted)
+    return fragments.map((part) =>
+      'text' in part ? { kind: 'quoted', text: part.kind === 'pattern' ? textOf([part]) : part.text } : part,
+    );
+  return fragments.map((part) => (part.kind === 'plain' ? { kind: 'split', text: part.text } : part));
+}
+
+async function operate(
+  meaning: Meaning,
+  operation: Exclude<ParameterOperation, { type: 'Default' }>,
+  part: ParameterExpansionPart,
+  scope: ParameterScope,
+): Promise<string[]> {
+  const { values } = meaning;
+  const ignoreCase = scope.state.shopt.has('nocasematch');
+  switch (operation.type) {
+    case 'Remove': {
+      const pattern = globPattern(await scope.pattern(operation.operand));
+      return values.map((value) => removeMatch(value, operation.operator, pattern));
+    }
+    case 'Replace': {
+      const source = await scope.pattern(operation.pattern);
+      const pattern = globPattern(source, ignoreCase);
+      const replacement = await scope.fragments(operation.replacement);
+      return values.map((value) =>
+        replaceMatch(value, operation.operator, source === '' ? null : pattern, replacement),
+      );
+    }
+    case 'Slice':
+      return sliceOf(meaning, operation, scope);
+    case 'CaseModification': {
+      const pattern =
+        operation.operand && operation.operand.text !== '' ? globPattern(await scope.pattern(operation.operand)) : null;
+      return values.map((value) => changeCase(value, operation.operator, pattern));
+    }
+    case 'Transform':
+      return transform(meaning, operation.operand.text, part, scope);
+    default:
+      if (operation.type === 'Unknown' && /^~~?$/.test(operation.operator))
+        return values.map((value) => changeCase(value, operation.operator, null));
+      return scope.fail(`${part.text}: bad substitution`);
+  }
+}
+
+function removeMatch(value: string, operator: string, pattern: GlobPattern): string {
+  const length = operator.length === 1 ? 'shortest' : 'longest';
+  if (operator.startsWith('#')) return value.slice(pattern.prefix(value, length) ?? 0);
+  return value.slice(0, value.length - (pattern.suffix(value, length) ?? 0));
+}
+
+/** An unquoted `&` in the replacement is what was found. */
+function replaceMatch(
+  value: string,
+  operator: string,
+  pattern: GlobPattern | null,
+  replacement: readonly Fragment[],
+): string {
+  const written = (found: string): string =>
+    textOf(
+      replacement.map((part) =>
+        (part.kind === 'plain' || part.kind === 'split') && part.text.includes('&')
+          ? { ...part, text: part.text.replace(/\\&|&/g, (match) => (match === '&' ? found : '&')) }
+          : part,
+      ),
+    );
+  if (operator === '/#') {
+    const end = pattern ? pattern.prefix(value, 'longest') : 0;
+    return end === null ? value : written(value.slice(0, end)) + value.slice(end);
+  }
+  if (operator === '/%') {
+    const length = pattern ? pattern.suffix(value, 'longest') : 0;
+    return length === null
+      ? value
+      : value.slice(0, value.length - length) + written(value.slice(value.length - length));
+  }
+  if (!pattern) return value;
+  let result = '';
+  let from = 0;
+  while (from <= value.length) {
+    const match = pattern.find(value, from);
+    if (!match || (match.index === value.length && value !== '')) break;
+    result += value.slice(from, match.index) + written(match.groups[0]!);
+    from = match.end;
+    if (match.end === match.index) result += value.slice(from, ++from);
+    if (operator === '/' || value === '') break;
+  }
+  return result + value.slice(from);
+}
+
+async function sliceOf(
+  meaning: Meaning,
+  operation: Extract<ParameterOperation, { type: 'Slice' }>,
+  scope: ParameterScope,
+): Promise<string[]> {
+  const offset = Number(await scope.arithmetic(textOf(await scope.fragments(operation.offset))));
+  const length = operation.length
+    ? Number(await scope.arithmetic(textOf(await scope.fragments(operation.length))))
+    : undefined;
+  if (meaning.list === null)
+    return meaning.values.map((value) => sliceText(value, offset, length, meaning.label, scope));
+  if (length !== undefined && length < 0) return scope.fail(`${length}: substring expression < 0`);
+  if (!meaning.keys) {
+    // Positions count from `$0` on.
+    const all = [scope.state.name, ...meaning.values];
+    const start = offset < 0 ? all.length + offset : offset;
+    return start < 0 ? [] : all.slice(start, length === undefined ? undefined : start + length);
+  }
+  if (meaning.variable?.isAssociative)
+    return meaning.values.slice(
+      Math.max(0, offset - 1),
+      length === undefined ? undefined : Math.max(0, offset - 1) + length,
+    );
+  const start = offset < 0 ? Number(meaning.keys.at(-1) ?? -1) + 1 + offset : offset;
+  if (start < 0) return [];
+  const first = meaning.keys.findIndex((key) => Number(key) >= start);
+  return first < 0 ? [] : meaning.values.slice(first, length === undefined ? undefined : first + length);
+}
+
+function sliceText(
+  value: string,
+  offset: number,
+  length: number | undefined,
+  label: string,
+  scope: ParameterScope,
+): string {
+  const chars = [...value];
+  const start = offset < 0 ? chars.length + offset : offset;
+  if (start < 0 || start > chars.length) return '';
+  const end = length === undefined ? chars.length : length < 0 ? chars.length + length : start + length;
+  if (end < start) return scope.fail(`${label}: ${length}: substring expression < 0`);
+  return chars.slice(start, end).join('');
+}
+
+function changeCase(value: string, operator: string, pattern: GlobPattern | null): string {
+  const turned = (char: string): string => (char === char.toUpperCase() ? char.toLowerCase() : char.toUpperCase());
+  const change = (char: string): string =>
+    operator.startsWith('^') ? char.toUpperCase() : operator.startsWith(',') ? char.toLowerCase() : turned(char);
+  return [...value]
+    .map((char, index) =>
+      (operator.length === 2 || index === 0) && (!pattern || pattern.matches(char)) ? change(char) : char,
+    )
+    .join('');
+}
+
+/** `${x@Q}` and its like. */
+function transform(meaning: Meaning, operator: string, part: ParameterExpansionPart, scope: ParameterScope): string[] {
+  const { values, keys, variable } = meaning;
+  switch (operator) {
+    case 'Q':
+      return values.map(quoteForReading);
+    case 'U':
+      return values.map((value) => value.toUpperCase());
+    case 'L':
+      return values.map((value) => value.toLowerCase());
+    case 'u':
+      return values.map((value) => changeCase(value, '^', null));
+    case 'E':
+    case 'P':
+      return values.map((value) => value.replaceAll('\\n', '\n').replaceAll('\\t', '\t'));
+    case 'k':
+      return keys ? keys.flatMap((key, index) => [key, values[index] ?? '']) : values.map(quoteForReading);
+    case 'K':
+      return keys
+        ? [keys.map((key, index) => `${key} "${(values[index] ?? '').replace(/["$`\\]/g, '\\$&')}"`).join(' ')]
+        : values.map(quoteForReading);
+    case 'a':
+      return [variable ? attributeLetters(variable) : ''];
+    case 'A': {
+      if (variable?.elements) return [declaration(part.parameter, variable)];
+      const letters = variable ? attributeLetters(variable) : '';
+      return values.map(
+        (value) => `${letters === '' ? '' : `declare -${letters} `}${part.parameter}=${quoteForReading(value)}`,
+      );
+    }
+    default:
+      return scope.fail(`${part.text}: bad substitution`);
+  }
+}
+
+/** Letters of `declare` for a variable's attributes. */
+export function attributeLetters(variable: Variable): string {
+  const letters: [boolean, string][] = [
+    [variable.elements !== null && !variable.isAssociative, 'a'],
+    [variable.isAssociative, 'A'],
+    [variable.integer, 'i'],
+    [variable.isReference, 'n'],
+    [variable.readonly, 'r'],
+    [variable.exported, 'x'],
+    [variable.letters === 'lower', 'l'],
+    [variable.letters === 'upper', 'u'],
+  ];
+  return letters.map(([on, letter]) => (on ? letter : '')).join('');
+}
+
+/** `declare -p`: a line that would declare the variable anew. */
+export function declaration(name: string, variable: Variable): string {
+  const quoted = (text: string): string =>
+    /[\n\t\x00-\x1f]/.test(text) ? quoteForReading(text) : `"${text.replace(/["$`\\]/g, '\\$&')}"`;
+  const letters = attributeLetters(variable) || '-';
+  if (!variable.elements)
+    return `declare -${letters} ${name}${variable.value === undefined ? '' : `=${quoted(variable.value)}`}`;
+  const key = (text: string): string => (/^[\w.,/:@%+-]+$/.test(text) ? text : quoted(text));
+  const elements = keysOf(variable).map((each) => `[${key(each)}]=${quoted(variable.elements!.get(each)!)}`);
+  return `declare -${letters} ${name}=(${elements.join(' ')}${variable.isAssociative && elements.length > 0 ? ' ' : ''})`;
+}

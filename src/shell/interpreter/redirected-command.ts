@@ -1,0 +1,47 @@
+/** Commands whose streams go elsewhere: for themselves, or with `exec` for all that follow. */
+import type { Redirection } from 'unbash';
+import { nowhere, TextInput } from '../os/streams.ts';
+import type { Interpreter } from './interpreter.ts';
+import { type Descriptor, type Io, withDescriptor } from './io.ts';
+import { openRedirections } from './redirection.ts';
+
+/** Runs something with these redirections; 1 if one cannot be opened. */
+export async function redirected(
+  shell: Interpreter,
+  redirects: readonly Redirection[],
+  io: Io,
+  run: (io: Io) => Promise<number>,
+): Promise<number> {
+  if (redirects.length === 0) return run(io);
+  const opened = await openRedirections(redirects, io, shell.scope(io));
+  if (!opened.ok) {
+    io.stderr.write(`${shell.complainer}: ${opened.error.message}\n`);
+    return 1;
+  }
+  const before = shell.processes.length;
+  const status = await run(opened.io);
+  shell.endProcesses(before);
+  // What `exec` changed within stays, but for what the redirection puts back.
+  for (const [number, descriptor] of opened.io.changed ?? [])
+    if (!opened.numbers.has(number)) keepDescriptor(io, number, descriptor);
+  return status;
+}
+
+/** `exec 3>file`: changes where all that follows reads and writes. */
+export async function redirectForGood(shell: Interpreter, redirects: readonly Redirection[], io: Io): Promise<number> {
+  const opened = await openRedirections(redirects, io, shell.scope(io));
+  if (!opened.ok) {
+    io.stderr.write(`${shell.complainer}: ${opened.error.message}\n`);
+    return 1;
+  }
+  const { stdin, stdout, stderr, others } = opened.io;
+  const now: Record<number, Descriptor> = { 0: { input: stdin }, 1: { output: stdout }, 2: { output: stderr } };
+  for (const number of opened.numbers) keepDescriptor(io, number, now[number] ?? others?.get(number) ?? {});
+  shell.processes = [];
+  return 0;
+}
+
+function keepDescriptor(io: Io, number: number, descriptor: Descriptor): void {
+  Object.assign(io, withDescriptor(io, number, descriptor, { input: new TextInput(''), output: nowhere }));
+  io.changed?.set(number, descriptor);
+}

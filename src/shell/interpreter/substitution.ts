@@ -1,0 +1,79 @@
+/** Commands in place of words: `$(...)`, `<(...)` and `>(...)`. */
+import type { ParsedScript, ProcessSubstitutionPart } from 'unbash';
+import { CancelSource } from '../os/cancel.ts';
+import { Capture, Pipe, TextInput } from '../os/streams.ts';
+import { ExpansionError } from './expansion.ts';
+import type { Interpreter } from './interpreter.ts';
+import type { Descriptor, Io } from './io.ts';
+import { mayFork } from './pace.ts';
+import { redirected } from './redirected-command.ts';
+import { toItsEnd } from './subshell.ts';
+
+/** `$(...)`: what the script prints. */
+export async function substitute(shell: Interpreter, script: ParsedScript, io: Io): Promise<string> {
+  if (script.errors?.[0]) throw new ExpansionError(`command substitution: syntax error: ${script.errors[0].message}`);
+  if (!mayFork(shell, 1)) throw new ExpansionError('fork: retry: Resource temporarily unavailable');
+  const stdout = new Capture();
+  const child = shell.fork();
+  child.at.conditionDepth = 0;
+  const only = script.commands.length === 1 ? script.commands[0]!.command : undefined;
+  const isFile =
+    only?.type === 'Command' &&
+    !only.name &&
+    only.redirects[0]?.type === 'Redirect' &&
+    only.redirects[0].operator === '<';
+  // Within `$( )` `set -e` does not apply, as in bash outside of its POSIX mode.
+  child.state.options.errexit = false;
+  shell.substitutionStatus = await toItsEnd(child, { ...io, stdout }, (own) =>
+    // `$(< file)` reads a file.
+    isFile
+      ? redirected(child, only.redirects, own, (inner) => child.runArguments(['cat'], inner))
+      : child.runScript(script, own),
+  );
+  shell.setStatus(shell.substitutionStatus);
+  return stdout.text;
+}
+
+/** `<(...)` as an argument: its output gets a path. `>(...)`: what is written to the path is its input. */
+export async function startProcess(shell: Interpreter, part: ProcessSubstitutionPart, io: Io): Promise<string> {
+  const { devices } = shell.services;
+  const script = part.script;
+  if (!script || script.errors?.[0]) throw new ExpansionError('process substitution: syntax error');
+  if (part.operator === '<') {
+    const stdout = new Capture();
+    await runProcess(shell, script, { ...io, stdin: new TextInput(''), stdout });
+    const path = devices.addText(stdout.text);
+    shell.processes.push({ end: () => devices.close(path) });
+    return path;
+  }
+  const { output } = openProcess(shell, part, io);
+  const path = devices.addOutput(output!);
+  shell.processes.push({ end: () => devices.close(path) });
+  return path;
+}
+
+/** `< <(...)` and `> >(...)`: a pipe to a subshell that runs beside. */
+export function openProcess(shell: Interpreter, part: ProcessSubstitutionPart, io: Io): Descriptor {
+  const script = part.script;
+  if (!script || script.errors?.[0]) throw new ExpansionError('process substitution: syntax error');
+  const source = new CancelSource(io.signal);
+  const pipe = new Pipe(() => source.abort());
+  const inner: Io =
+    part.operator === '<'
+      ? { ...io, stdin: new TextInput(''), stdout: pipe, signal: source.signal }
+      : { ...io, stdin: pipe, signal: source.signal };
+  const ended = runProcess(shell, script, inner).then(() => {
+    pipe.end();
+    source.release();
+  });
+  const end = part.operator === '<' ? () => pipe.closeReader() : () => pipe.end();
+  shell.processes.push({ end });
+  void ended;
+  return part.operator === '<' ? { input: pipe } : { output: pipe };
+}
+
+function runProcess(shell: Interpreter, script: ParsedScript, io: Io): Promise<number> {
+  if (!mayFork(shell, 1)) throw new ExpansionError('fork: retry: Resource temporarily unavailable');
+  const child = shell.fork();
+  return toItsEnd(child, io, (own) => child.runScript(script, own));
+}

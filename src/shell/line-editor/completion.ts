@@ -1,0 +1,189 @@
+/**
+ * Tab: what could stand at the cursor. Finds the word being typed and the command it belongs to; a command with a completer of
+ * its own (`docker`) is asked, the others get file names.
+ */
+
+import { fileNames } from '../os/complete-file-name.ts';
+import type { Completer } from '../process.ts';
+import type { Shell } from '../shell.ts';
+import { nearest } from '../text/spelling-suggestions.ts';
+
+/** The word being typed. */
+export interface CompletionContext {
+  /** Words of the command so far, without quotes; the last one is being typed. */
+  words: string[];
+  /** Index of the character at which the raw last word begins. */
+  start: number;
+  /** The quote that is open in the last word, or ''. */
+  quote: string;
+  /** The last word is the target of a redirection. */
+  isRedirection: boolean;
+}
+
+export interface Completions {
+  context: CompletionContext;
+  /** Whole words. */
+  candidates: string[];
+}
+
+/** Splits what is before the cursor. */
+export function completionContext(text: string): CompletionContext {
+  let words: string[] = [];
+  let word = '';
+  let start = 0;
+  let quote = '';
+  let inWord = false;
+  let isRedirection = false;
+  const chars = [...text];
+  const endWord = (next: number): void => {
+    if (inWord) {
+      words.push(word);
+      isRedirection = false;
+    }
+    word = '';
+    inWord = false;
+    start = next;
+  };
+  for (let i = 0; i < chars.length; i++) {
+    const char = chars[i]!;
+    if (quote !== '') {
+      if (char === quote) quote = '';
+      else if (char === '\\' && quote === '"' && i + 1 < chars.length) word += chars[++i];
+      else word += char;
+    } else if (char === '"' || char === "'") {
+      quote = char;
+      inWord = true;
+    } else if (char === '\\') {
+      word += chars[++i] ?? '';
+      inWord = true;
+    } else if (/\s/.test(char) && char !== '\n') endWord(i + 1);
+    else if (/[|;&()`\n]/.test(char)) {
+      endWord(i + 1);
+      words = [];
+    } else if (/[<>]/.test(char)) {
+      endWord(i + 1);
+      isRedirection = true;
+    } else {
+      word += char;
+      inWord = true;
+    }
+  }
+  const assignments = words.findIndex((each) => !/^[A-Za-z_]\w*=/.test(each));
+  words = words.slice(assignments < 0 ? words.length : assignments);
+  return { words: [...words, word], start, quote, isRedirection };
+}
+
+/** Everything that could stand at the cursor. */
+export async function completeLine(
+  text: string,
+  shell: Shell,
+  completers: ReadonlyMap<string, Completer>,
+): Promise<Completions> {
+  const context = completionContext(text);
+  return { context, candidates: await candidatesFor(context, shell, completers) };
+}
+
+async function candidatesFor(
+  context: CompletionContext,
+  shell: Shell,
+  completers: ReadonlyMap<string, Completer>,
+): Promise<string[]> {
+  const { words, isRedirection } = context;
+  const last = words.at(-1)!;
+  const variable = /^(.*)\$(\w*)$/.exec(last);
+  if (variable && context.quote !== "'") return variableNames(variable[1]!, variable[2]!, shell);
+  const filesHere = (): string[] => fileNames(last, shell.host.files, shell);
+  if (isRedirection) return filesHere();
+  if (words.length === 1 && !last.includes('/')) return startingWith(shell.commandNames(), last);
+  const inner = innerCommand(words);
+  if (inner > 0) return candidatesFor({ ...context, words: words.slice(inner) }, shell, completers);
+  const command = words[0]!;
+  const own = ofShell(words, shell);
+  if (own) return startingWith(own, last);
+  const completer = completers.get(command);
+  if (!completer) return filesHere();
+  const candidates = await completer(words, shell.host, shell);
+  const fitting = startingWith(candidates, last);
+  // A word that nothing begins with was mistyped: what is nearest to it takes its place.
+  return fitting.length > 0 ? fitting : nearest(last, candidates);
+}
+
+/** Words after which another command begins, and commands that run another one, with those of their options that take a value. */
+const reserved = /^(do|then|else|elif|if|while|until|!|\{)$/;
+const runners: Readonly<Record<string, RegExp>> = {
+  watch: /^-(n|-interval)$/,
+  time: /^-f$/,
+  xargs: /^-(n|I|P|L|d|a|s)$/,
+  env: /^-(u|C|S)$/,
+  command: /^$/,
+  sudo: /^-(u|g)$/,
+};
+
+/** Where the command in a command begins (`watch -n 1 docker node ls`); 0: there is none. */
+function innerCommand(words: readonly string[]): number {
+  const [first = ''] = words;
+  if (words.length < 2) return 0;
+  if (reserved.test(first)) return 1;
+  const takesValue = Object.hasOwn(runners, first) ? runners[first] : undefined;
+  if (!takesValue) return 0;
+  let at = 1;
+  while (words[at]?.startsWith('-') || (first === 'env' && words[at]?.includes('=')))
+    at += takesValue.test(words[at]!) ? 2 : 1;
+  return at < words.length ? at : 0;
+}
+
+/** What follows commands of the shell itself; null: files do. */
+function ofShell(words: readonly string[], shell: Shell): string[] | null {
+  const last = words.at(-1)!;
+  switch (words[0]) {
+    case 'cd':
+    case 'rmdir':
+      return fileNames(last, shell.host.files, shell).filter((name) => name.endsWith('/'));
+    case 'man':
+    case 'which':
+    case 'type':
+      return shell.commandNames();
+    case 'unset':
+    case 'export':
+    case 'readonly':
+      return [...shell.state.variables.keys()];
+    case 'fg':
+    case 'bg':
+    case 'wait':
+      return shell.jobs.jobs.map(({ id }) => `%${id}`);
+    case 'kill':
+      return last.startsWith('%') ? shell.jobs.jobs.map(({ id }) => `%${id}`) : null;
+    default:
+      return null;
+  }
+}
+
+function startingWith(candidates: string[], prefix: string): string[] {
+  return [...new Set(candidates.filter((candidate) => candidate.startsWith(prefix)))].sort();
+}
+
+function variableNames(before: string, prefix: string, shell: Shell): string[] {
+  return startingWith([...shell.state.variables.keys()], prefix).map((name) => `${before}$${name}`);
+}
+
+/** The longest text all candidates begin with. */
+export function commonPrefix(candidates: readonly string[]): string {
+  const [first = '', ...others] = candidates;
+  let length = first.length;
+  for (const other of others) while (!other.startsWith(first.slice(0, length))) length--;
+  return first.slice(0, length);
+}
+
+/** How a word has to be written so that the shell reads it as it is. A leading `~` and `$NAME` keep their meaning. */
+export function writeWord(word: string, context: CompletionContext, isWhole: boolean): string {
+  const { quote } = context;
+  const ending = isWhole && !/[/=,:]$|labels\.$/.test(word) ? ' ' : '';
+  if (quote !== '') return quote + word + (ending === '' ? '' : quote) + ending;
+  return word.replace(/[\s"'\\|;&()<>`*?[\]#!]/g, '\\$&') + ending;
+}
+
+/** What a list of candidates shows of each: file names without their directory. */
+export function displayNames(candidates: readonly string[], word: string): string[] {
+  const slash = word.lastIndexOf('/') + 1;
+  return candidates.map((candidate) => candidate.slice(slash));
+}

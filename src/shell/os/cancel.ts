@@ -1,0 +1,69 @@
+/**
+ * Ctrl-C and broken pipes as a value: the few lines of `AbortController` that a shell without a platform needs.
+ * A source may follow another one, as the members of a pipeline follow the terminal's interrupt.
+ */
+import type { CancelSignal } from '../../protocol/api.ts';
+
+/** Owns a `CancelSignal` and can abort it, once. */
+export class CancelSource {
+  #aborted = false;
+  #isTermination = false;
+  #listeners = new Set<() => void>();
+  #release: (() => void) | null = null;
+  readonly signal: CancelSignal;
+
+  constructor(parent?: CancelSignal) {
+    const isAborted = (): boolean => this.#aborted;
+    const isTermination = (): boolean => this.#isTermination;
+    this.signal = {
+      get aborted() {
+        return isAborted();
+      },
+      get isTermination() {
+        return isTermination();
+      },
+      addEventListener: (_type, listener) => void this.#listeners.add(listener),
+      removeEventListener: (_type, listener) => void this.#listeners.delete(listener),
+    };
+    if (parent) this.#follow(parent);
+  }
+
+  #follow(parent: CancelSignal): void {
+    if (parent.aborted) {
+      this.#aborted = true;
+      this.#isTermination = parent.isTermination ?? false;
+      return;
+    }
+    const listener = (): void => this.abort(parent.isTermination);
+    parent.addEventListener('abort', listener);
+    this.#release = () => parent.removeEventListener('abort', listener);
+  }
+
+  abort(isTermination = false): void {
+    if (this.#aborted) return;
+    this.#aborted = true;
+    this.#isTermination = isTermination;
+    this.release();
+    for (const listener of [...this.#listeners]) listener();
+    this.#listeners.clear();
+  }
+
+  /** Stops following the parent: what was started under this source has ended. */
+  release(): void {
+    this.#release?.();
+    this.#release = null;
+  }
+}
+
+/** Resolves when `signal` is aborted; `forget` takes the listener away again. */
+export function whenAborted(signal: CancelSignal): { promise: Promise<void>; forget(): void } {
+  let listener: () => void = () => {};
+  const promise = new Promise<void>((resolve) => {
+    if (signal.aborted) resolve();
+    else {
+      listener = () => resolve();
+      signal.addEventListener('abort', listener);
+    }
+  });
+  return { promise, forget: () => signal.removeEventListener('abort', listener) };
+}

@@ -1,0 +1,15 @@
+/** Names of files that begin with what is typed of one, as Tab offers them: directories end with a slash. */
+
+import type { FileSystem, ShellPlace } from '../process.ts';
+import { resolvePath } from './paths.ts';
+
+export function fileNames(prefix: string, files: FileSystem, { cwd, env }: ShellPlace): string[] {
+  const slash = prefix.lastIndexOf('/') + 1;
+  const directory = prefix.slice(0, slash);
+  const name = prefix.slice(slash);
+  const home = env.get('HOME') ?? '/';
+  const path = resolvePath(cwd, directory === '' ? '.' : directory.replace(/^~(?=\/)/, home));
+  return (files.list(path) ?? [])
+    .filter((entry) => entry.startsWith(name) && (name.startsWith('.') || !entry.startsWith('.')))
+    .map((entry) => directory + entry + (files.isDirectory(resolvePath(path, entry)) ? '/' : ''));
+}

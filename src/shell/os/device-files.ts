@@ -1,0 +1,79 @@
+/**
+ * A host's files, and before them the streams that have a path: `/dev/fd/63` of `<(...)` and `>(...)`.
+ * Simplified: what `<(...)` writes is complete before the command that reads its path begins; `< <(...)` streams.
+ */
+import type { FileSystem, OutputStream } from '../process.ts';
+
+const LAST_DESCRIPTOR = 63;
+
+export class DeviceFiles implements FileSystem {
+  readonly #files: FileSystem;
+  readonly #texts = new Map<string, string>();
+  readonly #outputs = new Map<string, { stream: OutputStream; written: string }>();
+
+  constructor(files: FileSystem) {
+    this.#files = files;
+  }
+
+  /** Gives a text a path. */
+  addText(text: string): string {
+    const path = this.#freePath();
+    this.#texts.set(path, text);
+    return path;
+  }
+
+  /** Gives a stream a path to write to. */
+  addOutput(stream: OutputStream): string {
+    const path = this.#freePath();
+    this.#outputs.set(path, { stream, written: '' });
+    return path;
+  }
+
+  close(path: string): void {
+    this.#texts.delete(path);
+    this.#outputs.delete(path);
+  }
+
+  #freePath(): string {
+    for (let number = LAST_DESCRIPTOR; ; number = number > 10 ? number - 1 : number + LAST_DESCRIPTOR * 2) {
+      const path = `/dev/fd/${number}`;
+      if (!this.#texts.has(path) && !this.#outputs.has(path)) return path;
+    }
+  }
+
+  read(path: string): string | null {
+    return this.#texts.get(path) ?? this.#outputs.get(path)?.written ?? this.#files.read(path);
+  }
+
+  write(path: string, text: string): void {
+    const output = this.#outputs.get(path);
+    if (!output) return this.#files.write(path, text);
+    // Who appends writes the whole text anew.
+    output.stream.write(text.startsWith(output.written) ? text.slice(output.written.length) : text);
+    output.written = text;
+  }
+
+  remove(path: string): boolean {
+    return this.#files.remove(path);
+  }
+
+  isDirectory(path: string): boolean {
+    return path === '/dev' || path === '/dev/fd' || this.#files.isDirectory(path);
+  }
+
+  makeDirectory(path: string): void {
+    this.#files.makeDirectory(path);
+  }
+
+  list(path: string): string[] | null {
+    return this.#files.list(path);
+  }
+
+  setModifiedAt(path: string, unixMs: number): void {
+    this.#files.setModifiedAt?.(path, unixMs);
+  }
+
+  modifiedAt(path: string): number | null {
+    return this.#files.modifiedAt?.(path) ?? null;
+  }
+}

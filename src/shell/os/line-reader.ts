@@ -1,0 +1,110 @@
+/** Lines out of a stream that comes in pieces of any size, as soon as each line is complete. */
+import type { CancelSignal } from '../../protocol/api.ts';
+import type { InputStream } from '../process.ts';
+import type { ShellInput } from './streams.ts';
+
+/** A line without its newline; only the last one of a stream may lack it (`terminated: false`). */
+export interface Line {
+  text: string;
+  terminated: boolean;
+}
+
+/** Reads one stream line by line. */
+export class LineReader {
+  #input: InputStream;
+  #signal: CancelSignal | undefined;
+  #rest = '';
+  #scanned = 0;
+  #ended = false;
+
+  readonly #pace: (() => Promise<void> | null) | null;
+
+  /** `pace` is called for each line, and waited for where it lets others have a turn. */
+  constructor(input: InputStream, signal?: CancelSignal, pace: (() => Promise<void> | null) | null = null) {
+    this.#input = input;
+    this.#signal = signal;
+    this.#pace = pace;
+  }
+
+  async next(): Promise<Line | null> {
+    const turn = this.#pace?.();
+    if (turn) await turn;
+    if (this.#signal?.aborted) return null;
+    for (;;) {
+      const newline = this.#rest.indexOf('\n', this.#scanned);
+      if (newline >= 0) {
+        const text = this.#rest.slice(0, newline);
+        this.#rest = this.#rest.slice(newline + 1);
+        this.#scanned = 0;
+        return { text, terminated: true };
+      }
+      this.#scanned = this.#rest.length;
+      if (this.#ended) return this.#last();
+      const piece = await this.#input.read(this.#signal);
+      if (piece === null) this.#ended = true;
+      else this.#rest += piece;
+    }
+  }
+
+  /** What has come, however much it is; null at the end. */
+  async piece(): Promise<string | null> {
+    const rest = this.#rest;
+    this.#rest = '';
+    this.#scanned = 0;
+    return rest === '' ? this.#input.read(this.#signal) : rest;
+  }
+
+  /** The text before the next `separator`, or the rest; null at the end. A newline at the very end belongs to nothing. */
+  async until(separator: string): Promise<string | null> {
+    for (;;) {
+      const turn = this.#pace?.();
+      if (turn) await turn;
+      const at = this.#rest.indexOf(separator);
+      if (at >= 0) {
+        const text = this.#rest.slice(0, at);
+        this.#rest = this.#rest.slice(at + separator.length);
+        this.#scanned = 0;
+        return text;
+      }
+      if (this.#ended) {
+        const text = this.#rest;
+        this.#rest = '';
+        return text === '' ? null : text.replace(/\n$/, '') === '' ? (text === '\n' ? '\n' : null) : text;
+      }
+      const piece = await this.#input.read(this.#signal);
+      if (piece === null) this.#ended = true;
+      else this.#rest += piece;
+    }
+  }
+
+  #last(): Line | null {
+    if (this.#rest === '') return null;
+    const text = this.#rest;
+    this.#rest = '';
+    this.#scanned = 0;
+    return { text, terminated: false };
+  }
+
+  /** Gives what was read beyond the last line back to the stream. */
+  giveBack(): void {
+    if (this.#rest !== '' && 'unread' in this.#input) (this.#input as ShellInput).unread(this.#rest);
+    this.#rest = '';
+    this.#scanned = 0;
+  }
+}
+
+/** The whole rest of a stream. */
+export async function readAll(input: InputStream, signal?: CancelSignal): Promise<string> {
+  const pieces: string[] = [];
+  for (;;) {
+    const piece = await input.read(signal);
+    if (piece === null) return pieces.join('');
+    pieces.push(piece);
+  }
+}
+
+/** Splits a text into lines, without an empty one after the last newline. */
+export function splitLines(text: string): string[] {
+  if (text === '') return [];
+  return (text.endsWith('\n') ? text.slice(0, -1) : text).split('\n');
+}

@@ -1,0 +1,169 @@
+/**
+ * Runs a program by trying one way after another, for what cannot be followed all at once: back references, looking ahead and
+ * behind, `!(...)`. Such a search can take forever, so it is given up after some work, as PCRE does at its limit.
+ */
+import { effort, type Found, holds, MAX_EFFORT, sameLetter, takes } from './pike-vm.ts';
+import type { Program } from './program.ts';
+
+/** Either a way to try later, or a number to put back before it. */
+type Later = { at: number; position: number } | { slot: number; was: number } | { at: number; ends: Generator<number> };
+
+interface Budget {
+  left: number;
+}
+
+/** The preferred match at `start` or, with `search`, at the first later place that has one. */
+export function tryEach(program: Program, text: string, start: number, search: boolean): Found {
+  const budget: Budget = { left: MAX_EFFORT };
+  for (let from = start; from <= text.length; from++) {
+    const slots = new Array<number>(program.slots).fill(-1);
+    const end = run(program, text, from, slots, budget);
+    if (budget.left <= 0) {
+      effort.spent += MAX_EFFORT;
+      return 'too-costly';
+    }
+    if (end !== null) {
+      slots[0] = from;
+      slots[1] = end;
+      return slots;
+    }
+    if (!search) break;
+  }
+  effort.spent += MAX_EFFORT - budget.left;
+  return null;
+}
+
+/** Where a match from `from` on ends; with `wanted` only one that ends there. */
+function run(
+  program: Program,
+  text: string,
+  from: number,
+  slots: number[],
+  budget: Budget,
+  wanted?: number,
+): number | null {
+  const { instructions, ignoreCase } = program;
+  const later: Later[] = [{ at: 0, position: from }];
+  const save = (slot: number, value: number): void => {
+    later.push({ slot, was: slots[slot] ?? -1 });
+    slots[slot] = value;
+  };
+  while (later.length > 0) {
+    const step = later.pop()!;
+    if ('slot' in step) {
+      slots[step.slot] = step.was;
+      continue;
+    }
+    let at: number;
+    let position: number;
+    if ('ends' in step) {
+      const end = step.ends.next();
+      if (end.done) continue;
+      later.push(step);
+      at = step.at;
+      position = end.value;
+    } else ({ at, position } = step);
+    for (let alive = true; alive; ) {
+      if (--budget.left <= 0) return null;
+      const instruction = instructions[at]!;
+      switch (instruction.op) {
+        case 'match':
+          if (wanted === undefined || position === wanted) return position;
+          alive = false;
+          break;
+        case 'jump':
+          at = instruction.to;
+          break;
+        case 'split':
+          later.push({ at: instruction.second, position });
+          at = instruction.first;
+          break;
+        case 'save':
+          save(instruction.slot, position);
+          at++;
+          break;
+        case 'progress':
+          alive = slots[instruction.slot] !== position;
+          at++;
+          break;
+        case 'assert':
+          alive = holds(instruction.kind, text, position);
+          at++;
+          break;
+        case 'back-reference': {
+          budget.left -= Math.max(0, slots[instruction.index * 2 + 1]! - slots[instruction.index * 2]!);
+          const end = endOfRepetition(instruction.index, slots, text, position, ignoreCase);
+          alive = end !== null;
+          position = end ?? position;
+          at++;
+          break;
+        }
+        case 'look': {
+          const found = instruction.behind
+            ? looksBehind(instruction.program, text, position, slots, budget)
+            : run(instruction.program, text, position, instruction.negative ? [...slots] : slots, budget) !== null;
+          alive = found !== instruction.negative;
+          at++;
+          break;
+        }
+        case 'atomic': {
+          const end = run(instruction.program, text, position, slots, budget);
+          alive = end !== null;
+          position = end ?? position;
+          at++;
+          break;
+        }
+        case 'except':
+          later.push({ at: at + 1, ends: otherEnds(instruction.program, text, position, slots, budget) });
+          alive = false;
+          break;
+        default: {
+          const code = text.codePointAt(position);
+          alive = code !== undefined && takes(instruction, code, ignoreCase);
+          position += code !== undefined && code > 0xffff ? 2 : 1;
+          at++;
+        }
+      }
+    }
+  }
+  return null;
+}
+
+function looksBehind(program: Program, text: string, position: number, slots: number[], budget: Budget): boolean {
+  for (let from = position; from >= 0; from--) {
+    budget.left--;
+    if (run(program, text, from, [...slots], budget, position) !== null) return true;
+    if (budget.left <= 0) return false;
+  }
+  return false;
+}
+
+/** Every end of a text that the program does not match, the farthest first. */
+function* otherEnds(
+  program: Program,
+  text: string,
+  position: number,
+  slots: number[],
+  budget: Budget,
+): Generator<number> {
+  for (let end = text.length; end >= position; end--) {
+    if (budget.left <= 0) return;
+    if (run(program, text, position, [...slots], budget, end) === null) yield end;
+  }
+}
+
+function endOfRepetition(
+  index: number,
+  slots: number[],
+  text: string,
+  position: number,
+  ignoreCase: boolean,
+): number | null {
+  const [from, to] = [slots[index * 2]!, slots[index * 2 + 1]!];
+  if (from < 0 || to < from) return null;
+  for (let i = 0; i < to - from; i++) {
+    const [wanted, is] = [text.charCodeAt(from + i), text.charCodeAt(position + i)];
+    if (Number.isNaN(is) || (wanted !== is && !(ignoreCase && sameLetter(wanted, is)))) return null;
+  }
+  return position + to - from;
+}

@@ -1,0 +1,62 @@
+/**
+ * Texts as bytes: what is written goes as UTF-8. Bytes that are no UTF-8 (`printf '\xff'`) are kept in texts as U+DC80 to U+DCFF, as
+ * nothing else uses these. Source of the idea: Python, PEP 383.
+ */
+import { utf8Bytes } from '../../lib/base64.ts';
+
+const RAW = 0xdc00;
+
+function isRaw(code: number): boolean {
+  return code >= RAW + 0x80 && code <= RAW + 0xff;
+}
+
+export function bytesOf(text: string): number[] {
+  if (!/[\udc80-\udcff]/.test(text)) return utf8Bytes(text);
+  return [...text].flatMap((char) => {
+    const code = char.codePointAt(0)!;
+    return isRaw(code) ? [code - RAW] : utf8Bytes(char);
+  });
+}
+
+/** How many bytes a text has. */
+export function byteLength(text: string): number {
+  let bytes = 0;
+  for (const char of text) {
+    const code = char.codePointAt(0)!;
+    bytes += code < 0x80 || isRaw(code) ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
+  }
+  return bytes;
+}
+
+/** The text of bytes. */
+export function textOf(bytes: readonly number[]): string {
+  const parts: string[] = [];
+  for (let at = 0; at < bytes.length; ) {
+    const length = sequenceLength(bytes, at);
+    parts.push(length === 0 ? String.fromCharCode(RAW + bytes[at]!) : String.fromCodePoint(codeAt(bytes, at, length)));
+    at += length || 1;
+  }
+  return parts.join('');
+}
+
+/** The text in which bytes that were written one by one make characters again. */
+export function joinedBytes(text: string): string {
+  return /[\udc80-\udcff]/.test(text) ? textOf(bytesOf(text)) : text;
+}
+
+/** How many bytes the character at a place has; 0 if there is none. */
+function sequenceLength(bytes: readonly number[], at: number): number {
+  const first = bytes[at]!;
+  if (first < 0x80) return 1;
+  const length = first >= 0xf5 || first < 0xc2 ? 0 : first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : 2;
+  for (let next = 1; next < length; next++) if (((bytes[at + next] ?? 0) & 0xc0) !== 0x80) return 0;
+  const code = codeAt(bytes, at, length);
+  const isOverlong = length > 2 && code < (length === 3 ? 0x800 : 0x10000);
+  return isOverlong || (code >= 0xd800 && code <= 0xdfff) || code > 0x10ffff ? 0 : length;
+}
+
+function codeAt(bytes: readonly number[], at: number, length: number): number {
+  let code = length <= 1 ? bytes[at]! : bytes[at]! & (0xff >> (length + 1));
+  for (let next = 1; next < length; next++) code = (code << 6) | (bytes[at + next]! & 0x3f);
+  return code;
+}

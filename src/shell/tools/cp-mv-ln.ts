@@ -1,0 +1,161 @@
+/** `cp`, `mv` and `ln`: files and folders under other names. Source: GNU coreutils manual, "Basic operations". */
+
+import { whyNotWritable } from '../os/memory-files.ts';
+import { nameOf, resolvePath } from '../os/paths.ts';
+import type { Process, Program } from '../process.ts';
+import { type ParsedOptions, parseOptions } from '../text/getopt.ts';
+import { fail } from './tool-input.ts';
+
+type Tool = 'cp' | 'mv';
+
+/** One call: what it copies or moves, and how. */
+interface Transfer {
+  process: Process;
+  tool: Tool;
+  options: ParsedOptions;
+  isRecursive: boolean;
+}
+
+const LONG = {
+  force: 'f',
+  interactive: 'i',
+  'no-clobber': 'n',
+  update: 'u',
+  verbose: 'v',
+  'target-directory': 't',
+  'no-target-directory': 'T',
+};
+
+export const cp: Program = async (process) => {
+  const parsed = parseOptions('cp', process.args, {
+    short: 'rRafipnuvt:TdLPHlsx',
+    long: { ...LONG, recursive: 'r', archive: 'a', preserve: 'p', 'no-dereference': 'P', dereference: 'L', link: 'l' },
+  });
+  if (!parsed.ok) return fail(process, 'cp', parsed.error.message);
+  const { options } = parsed;
+  return transfer({ process, tool: 'cp', options, isRecursive: ['r', 'R', 'a'].some((letter) => options.has(letter)) });
+};
+
+export const mv: Program = async (process) => {
+  const parsed = parseOptions('mv', process.args, { short: 'finuvt:T', long: LONG });
+  if (!parsed.ok) return fail(process, 'mv', parsed.error.message);
+  return transfer({ process, tool: 'mv', options: parsed.options, isRecursive: true });
+};
+
+function transfer(run: Transfer): number {
+  const { process, tool, options } = run;
+  const { files } = process.host;
+  const sources = [...options.operands];
+  const folder = options.value('t');
+  if (sources.length === 0) return misused(process, tool, 'missing file operand');
+  const target = folder ?? sources.pop()!;
+  if (sources.length === 0) return misused(process, tool, `missing destination file operand after '${target}'`);
+  const isFolder = files.isDirectory(resolvePath(process.cwd, target));
+  if (!isFolder && (sources.length > 1 || folder !== null)) {
+    const isThere = files.read(resolvePath(process.cwd, target)) !== null;
+    return fail(process, tool, `target '${target}': ${isThere ? 'Not a directory' : 'No such file or directory'}`);
+  }
+  let status = 0;
+  for (const source of sources) {
+    const shown = isFolder && !options.has('T') ? `${target.replace(/(?<=.)\/+$/, '')}/${nameOf(source)}` : target;
+    const problem = transferOne(run, source, shown);
+    if (problem !== null) status = fail(process, tool, problem);
+  }
+  return status;
+}
+
+function misused(process: Process, tool: string, message: string): number {
+  return fail(process, tool, `${message}\nTry '${tool} --help' for more information.`);
+}
+
+/** Copies or moves one thing; a text is the reason why not. */
+function transferOne(run: Transfer, source: string, target: string): string | null {
+  const { process, tool, options } = run;
+  const { files } = process.host;
+  const [from, to] = [resolvePath(process.cwd, source), resolvePath(process.cwd, target)];
+  const isFolder = files.isDirectory(from);
+  if (!isFolder && files.read(from) === null) return `cannot stat '${source}': No such file or directory`;
+  if (isFolder && !run.isRecursive) return `-r not specified; omitting directory '${source}'`;
+  if (from === to) return `'${source}' and '${target}' are the same file`;
+  if (`${to}/`.startsWith(`${from}/`))
+    return tool === 'cp'
+      ? `cannot copy a directory, '${source}', into itself, '${target}'`
+      : `cannot move '${source}' to a subdirectory of itself, '${target}'`;
+  if (isKept(run, from, to)) return null;
+  if (isFolder && files.read(to) !== null)
+    return `cannot overwrite non-directory '${target}' with directory '${source}'`;
+  if (!isFolder && files.isDirectory(to)) return `cannot overwrite directory '${target}' with non-directory`;
+  const reason = whyNot(run, isFolder, to, target);
+  if (reason !== null)
+    return tool === 'cp'
+      ? `cannot create regular file '${target}': ${reason}`
+      : `cannot move '${source}' to '${target}': ${reason}`;
+  if (tool === 'mv' && options.has('v')) process.stdout.write(`renamed '${source}' -> '${target}'\n`);
+  copyTree(run, { path: from, shown: source }, { path: to, shown: target });
+  if (tool === 'mv') files.remove(from);
+  return null;
+}
+
+/** Is there something at the target that shall stay? */
+function isKept({ process, options }: Transfer, from: string, to: string): boolean {
+  const { files } = process.host;
+  if (files.read(to) === null) return false;
+  const age = (path: string): number => files.modifiedAt?.(path) ?? 0;
+  return options.has('n') || (options.has('u') && age(to) >= age(from));
+}
+
+function whyNot({ process }: Transfer, isFolder: boolean, to: string, shown: string): string | null {
+  const { files } = process.host;
+  if (isFolder) return null;
+  return shown.endsWith('/') && !files.isDirectory(to) ? 'Not a directory' : whyNotWritable(files, to);
+}
+
+interface Named {
+  path: string;
+  /** As messages call it. */
+  shown: string;
+}
+
+function copyTree(run: Transfer, from: Named, to: Named): void {
+  const { process, tool, options } = run;
+  const { files } = process.host;
+  if (tool === 'cp' && options.has('v')) process.stdout.write(`'${from.shown}' -> '${to.shown}'\n`);
+  const text = files.read(from.path);
+  if (text === null) {
+    const names = files.list(from.path) ?? [];
+    files.makeDirectory(to.path);
+    const below = ({ path, shown }: Named, name: string): Named => ({
+      path: resolvePath(path, name),
+      shown: `${shown.replace(/\/+$/, '')}/${name}`,
+    });
+    for (const name of names) copyTree(run, below(from, name), below(to, name));
+  } else files.write(to.path, text);
+  const keepsTime = tool === 'mv' || options.has('p') || options.has('a');
+  if (keepsTime) files.setModifiedAt?.(to.path, files.modifiedAt?.(from.path) ?? 0);
+}
+
+/** Simplified: files have no links; the new name gets a copy of the file. */
+export const ln: Program = async (process) => {
+  const parsed = parseOptions('ln', process.args, {
+    short: 'sfnvrT',
+    long: { symbolic: 's', force: 'f', 'no-dereference': 'n', verbose: 'v', relative: 'r' },
+  });
+  if (!parsed.ok) return fail(process, 'ln', parsed.error.message);
+  const { options } = parsed;
+  const { files } = process.host;
+  const [source, given = '.'] = options.operands;
+  if (source === undefined) return misused(process, 'ln', 'missing file operand');
+  const isFolder = files.isDirectory(resolvePath(process.cwd, given));
+  const name = isFolder ? `${given.replace(/(?<=.)\/+$/, '')}/${nameOf(source)}` : given;
+  const [from, to] = [resolvePath(process.cwd, source), resolvePath(process.cwd, name)];
+  const kind = options.has('s') ? 'symbolic' : 'hard';
+  if (!options.has('s') && files.read(from) === null)
+    return fail(process, 'ln', `failed to access '${source}': No such file or directory`);
+  if (files.read(to) !== null && !options.has('f'))
+    return fail(process, 'ln', `failed to create ${kind} link '${name}': File exists`);
+  const reason = whyNotWritable(files, to);
+  if (reason !== null) return fail(process, 'ln', `failed to create ${kind} link '${name}': ${reason}`);
+  files.write(to, files.read(from) ?? '');
+  if (options.has('v')) process.stdout.write(`'${name}' ${options.has('s') ? '->' : '=>'} '${source}'\n`);
+  return 0;
+};

@@ -1,0 +1,59 @@
+/**
+ * `/etc/docker/daemon.json` as dockerd reads it when it starts: the engine's labels, and generic resources of the node.
+ * Simplified: other settings are let stand and mean nothing. Source: `moby: daemon/config/config.go`, `swarmkit: api/genericresource/parse.go`.
+ */
+
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
+import type { EngineSettings } from '../../protocol/faults.ts';
+
+export const DAEMON_JSON = '/etc/docker/daemon.json';
+
+/** What the file's text asks for; null: there is no such file. The error is the daemon's own. */
+export function readDaemonJson(text: string | null): ParseResult<EngineSettings> {
+  if (text === null || text.trim() === '') return parsed({ labels: {}, resources: [] });
+  let given: unknown;
+  try {
+    given = JSON.parse(text);
+  } catch (error) {
+    return wrong((error as Error).message);
+  }
+  if (typeof given !== 'object' || given === null || Array.isArray(given)) return wrong('it is not an object');
+  const { labels = [], 'node-generic-resources': resources = [] } = given as Record<string, unknown>;
+  if (!isTexts(labels)) return wrong('labels: a list of texts is wanted');
+  if (!isTexts(resources)) return wrong('node-generic-resources: a list of texts is wanted');
+  return readSettings(labels, resources);
+}
+
+/** `disk=ssd` and `gpu=2`, or `gpu=UUID1` for each item that has a name. */
+function readSettings(labels: readonly string[], resources: readonly string[]): ParseResult<EngineSettings> {
+  const named: Record<string, string> = {};
+  for (const label of labels) {
+    const [key, value] = split(label);
+    if (key === '' || value === null) return wrong(`bad attribute format: ${label}`);
+    if (named[key] !== undefined && named[key] !== value)
+      return wrong(`conflict labels for ${key}=${value} and ${key}=${named[key]}`);
+    named[key] = value;
+  }
+  const items: EngineSettings['resources'][number][] = [];
+  for (const resource of resources) {
+    const [kind, value] = split(resource);
+    if (kind === '' || !value) return wrong(`incorrect term ${resource}, missing '=' or malformed expression`);
+    items.push({ kind, value: /^\d+$/.test(value) ? Number(value) : value });
+  }
+  const counted = items.find(
+    ({ kind, value }) => typeof value === 'number' && items.filter((one) => one.kind === kind).length > 1,
+  );
+  if (counted) return wrong(`mixed discrete and named resources in expression '${resources.join(',')}'`);
+  return parsed({ labels: named, resources: items });
+}
+
+function split(text: string): [string, string | null] {
+  const at = text.indexOf('=');
+  return at < 0 ? [text, null] : [text.slice(0, at), text.slice(at + 1)];
+}
+
+const isTexts = (value: unknown): value is string[] =>
+  Array.isArray(value) && value.every((one) => typeof one === 'string');
+
+const wrong = (reason: string): ParseResult<never> =>
+  unparsable(`unable to configure the Docker daemon with file ${DAEMON_JSON}: ${reason}`);

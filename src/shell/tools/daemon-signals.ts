@@ -1,0 +1,45 @@
+/**
+ * `pidof`, `pkill`, `killall`: signals for docker's daemon, the one process of a host that is more than a line of `ps`.
+ * Simplified: one that is killed ends in good order, and systemd starts it again, as it does on real hosts.
+ */
+
+import { signalNumber } from '../os/signals.ts';
+import type { HostContext, Process, Program } from '../process.ts';
+import { fail } from './tool-input.ts';
+
+export const DAEMON_PID = 871;
+
+const NAMES = /^(dockerd|docker)$/;
+
+export const pidof: Program = async ({ args, host, stdout }) => {
+  const runs = args.some((word) => NAMES.test(word)) && isRunning(host);
+  if (runs) stdout.write(`${DAEMON_PID}\n`);
+  return runs ? 0 : 1;
+};
+
+export const pkill: Program = (process) => signalByName(process, 'pkill');
+export const killall: Program = (process) => signalByName(process, 'killall');
+
+async function signalByName(process: Process, tool: string): Promise<number> {
+  const option = process.args.find((word) => /^-[A-Z\d]/.test(word));
+  const name = process.args.findLast((word) => !word.startsWith('-')) ?? '';
+  const signal = option ? signalNumber(option.slice(1)) : 15;
+  if (signal === null) return fail(process, tool, `${option!.slice(1)}: unknown signal`, 2);
+  if (!NAMES.test(name) || !isRunning(process.host))
+    return tool === 'pkill' ? 1 : fail(process, name, 'no process found');
+  const why = signalDaemon(process.host, signal);
+  return why === null ? 0 : fail(process, tool, why);
+}
+
+function isRunning({ machines, name }: HostContext): boolean {
+  return machines?.find((machine) => machine.name === name)?.state().daemon === 'running';
+}
+
+/** Gives the daemon a signal by its number; says why not, or null. */
+export function signalDaemon({ machines, name }: HostContext, signal: number): string | null {
+  const machine = machines?.find((one) => one.name === name);
+  if (!machine || !isRunning({ machines, name } as HostContext)) return `(${DAEMON_PID}) - No such process`;
+  if (signal === 0) return null;
+  const kind = signal === 19 ? 'daemon-pause' : signal === 18 ? 'daemon-resume' : 'daemon-restart';
+  return machine.inject({ kind, machine: name });
+}

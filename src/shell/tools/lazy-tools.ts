@@ -1,0 +1,110 @@
+/** The names of the small tools: all that a shell has to know of them before one is run. */
+import { fetched } from '../os/lazy-import.ts';
+import type { Program } from '../process.ts';
+
+const names = [
+  'awk',
+  'base64',
+  'basename',
+  'bc',
+  'cat',
+  'chmod',
+  'chown',
+  'cksum',
+  'clear',
+  'cmp',
+  'column',
+  'comm',
+  'cp',
+  'cut',
+  'date',
+  'df',
+  'diff',
+  'dirname',
+  'du',
+  'echo',
+  'envsubst',
+  'expand',
+  'expr',
+  'factor',
+  'file',
+  'find',
+  'fmt',
+  'fold',
+  'free',
+  'getconf',
+  'grep',
+  'head',
+  'hexdump',
+  'hostname',
+  'id',
+  'install',
+  'join',
+  'jq',
+  'ln',
+  'ls',
+  'man',
+  'md5sum',
+  'mkdir',
+  'mktemp',
+  'mv',
+  'nl',
+  'nproc',
+  'numfmt',
+  'od',
+  'openssl',
+  'paste',
+  'printf',
+  'ps',
+  'readlink',
+  'realpath',
+  'rev',
+  'rm',
+  'rmdir',
+  'sed',
+  'seq',
+  'service',
+  'sha1sum',
+  'sha256sum',
+  'sha512sum',
+  'shuf',
+  'sleep',
+  'sort',
+  'split',
+  'stat',
+  'sync',
+  'systemctl',
+  'tac',
+  'tail',
+  'tar',
+  'tee',
+  'touch',
+  'tr',
+  'truncate',
+  'tsort',
+  'tty',
+  'uname',
+  'unexpand',
+  'uniq',
+  'uptime',
+  'wc',
+  'whoami',
+  'xxd',
+  'yes',
+] as const;
+
+export type ToolName = (typeof names)[number];
+
+let programs: Readonly<Record<ToolName, Program>> | null = null;
+
+/** Fetches what the tools are made of. */
+export async function fetchTools(): Promise<void> {
+  programs = (await import('./registry.ts')).tools;
+}
+
+const tool =
+  (name: ToolName): Program =>
+  (process) =>
+    programs ? programs[name](process) : fetched(process.host, fetchTools()).then(() => programs![name](process));
+
+export const tools: ReadonlyMap<string, Program> = new Map(names.map((name) => [name, tool(name)]));

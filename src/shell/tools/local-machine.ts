@@ -1,0 +1,19 @@
+/** The machine that a shell runs on, as its superuser acts on it. */
+import type { Machine, Process } from '../process.ts';
+import { fail } from './tool-input.ts';
+
+/** Null, with a complaint, where a shell stands alone. */
+export function thisMachine(process: Process, tool: string): Machine | null {
+  const { host } = process;
+  const machine = host.machines?.find(({ name }) => name === host.name);
+  if (!machine) fail(process, tool, 'Operation not permitted');
+  return machine ?? null;
+}
+
+/** The other machine with this name or address, with or without a mask length; null: none. */
+export function machineAt({ host }: Process, text: string): Machine | null {
+  const wanted = text.replace(/\/32$/, '');
+  return (
+    host.machines?.find(({ name, address, exists }) => exists() && (name === wanted || address === wanted)) ?? null
+  );
+}

@@ -1,0 +1,245 @@
+/** Tools that give texts another shape: `expand`, `unexpand`, `fold`, `fmt`, `split`, `tsort`. Source: GNU coreutils manual. */
+
+import { splitLines } from '../os/line-reader.ts';
+import { whyNotWritable } from '../os/memory-files.ts';
+import { resolvePath } from '../os/paths.ts';
+import type { Process, Program } from '../process.ts';
+import { byteLength, bytesOf, textOf } from '../text/bytes.ts';
+import { parseOptions } from '../text/getopt.ts';
+import { fail, INTERRUPTED, openInputs } from './tool-input.ts';
+
+/** Runs through the lines of all operands. */
+async function eachLine(
+  process: Process,
+  tool: string,
+  operands: readonly string[],
+  write: (text: string) => string,
+): Promise<number> {
+  let status = 0;
+  const inputs = openInputs(process, operands, (name, reason) => {
+    status = fail(process, tool, `${name}: ${reason}`);
+  });
+  for (const input of inputs)
+    for (let line = await input.lines.next(); line && !process.stdout.closed; line = await input.lines.next())
+      process.stdout.write(write(line.text) + (line.terminated ? '\n' : ''));
+  return process.signal.aborted ? INTERRUPTED : status;
+}
+
+/** Width of a tab; a text is what is wrong with it. */
+function tabSize(given: string | null): number | string {
+  if (given === null) return 8;
+  if (!/^\d+$/.test(given)) return `tab size contains invalid character(s): ‘${given}’`;
+  return Number(given) || 'tab size cannot be 0';
+}
+
+export const expand: Program = async (process) => {
+  const parsed = parseOptions('expand', process.args, { short: 't:i', long: { tabs: 't', initial: 'i' } });
+  if (!parsed.ok) return fail(process, 'expand', parsed.error.message);
+  const { options } = parsed;
+  const size = tabSize(options.value('t'));
+  if (typeof size === 'string') return fail(process, 'expand', size);
+  return eachLine(process, 'expand', options.operands, (line) => {
+    let text = '';
+    for (const char of line) {
+      const isKept = char !== '\t' || (options.has('i') && text.trim() !== '');
+      text += isKept ? char : ' '.repeat(size - (text.length % size));
+    }
+    return text;
+  });
+};
+
+export const unexpand: Program = async (process) => {
+  const parsed = parseOptions('unexpand', process.args, {
+    short: 'at:',
+    long: { all: 'a', tabs: 't', 'first-only': 'f' },
+  });
+  if (!parsed.ok) return fail(process, 'unexpand', parsed.error.message);
+  const { options } = parsed;
+  const size = tabSize(options.value('t'));
+  if (typeof size === 'string') return fail(process, 'unexpand', size);
+  const isAll = options.has('a') || options.has('t');
+  return eachLine(process, 'unexpand', options.operands, (line) => {
+    let column = 0;
+    return line.replace(/[ \t]+|[^ \t]+/g, (part, at: number) => {
+      const start = column;
+      if (!/[ \t]/.test(part)) {
+        column += part.length;
+        return part;
+      }
+      for (const char of part) column += char === '\t' ? size - (column % size) : 1;
+      const tabs = Math.floor(column / size) - Math.floor(start / size);
+      const isLone = at > 0 && column - start === 1;
+      if ((at > 0 && !isAll) || tabs === 0 || isLone) return part;
+      return '\t'.repeat(tabs) + ' '.repeat(column % size);
+    });
+  });
+};
+
+export const fold: Program = async (process) => {
+  const words = process.args.map((word) => (/^-\d+$/.test(word) ? `-w${word.slice(1)}` : word));
+  const parsed = parseOptions('fold', words, { short: 'w:sb', long: { width: 'w', spaces: 's', bytes: 'b' } });
+  if (!parsed.ok) return fail(process, 'fold', parsed.error.message);
+  const { options } = parsed;
+  const width = Number(options.value('w') ?? 80);
+  if (!(width >= 1)) return fail(process, 'fold', `invalid number of columns: ‘${options.value('w')}’`);
+  return eachLine(process, 'fold', options.operands, (line) => {
+    const pieces: string[] = [];
+    let rest = line;
+    while (rest.length > width) {
+      const blank = options.has('s') ? rest.slice(0, width).lastIndexOf(' ') : -1;
+      const end = blank >= 0 ? blank + 1 : width;
+      pieces.push(rest.slice(0, end));
+      rest = rest.slice(end);
+    }
+    return [...pieces, rest].join('\n');
+  });
+};
+
+// --- fmt ------------------------------------------------------------------------------------------------------------------
+
+/** Lines aim at this part of the width. */
+const GOAL = 0.93;
+
+export const fmt: Program = async (process) => {
+  const words = process.args.map((word) => (/^-\d+$/.test(word) ? `-w${word.slice(1)}` : word));
+  const parsed = parseOptions('fmt', words, { short: 'w:sug:', long: { width: 'w', 'split-only': 's', goal: 'g' } });
+  if (!parsed.ok) return fail(process, 'fmt', parsed.error.message);
+  const { options } = parsed;
+  const width = Number(options.value('w') ?? 75);
+  if (!(width >= 1 && width <= 2500)) return fail(process, 'fmt', `invalid width: ‘${options.value('w')}’`);
+  let status = 0;
+  const inputs = openInputs(process, options.operands, (name, reason) => {
+    status = fail(process, 'fmt', `cannot open '${name}' for reading: ${reason}`);
+  });
+  for (const input of inputs) {
+    const lines = splitLines(await input.text());
+    for (let at = 0; at < lines.length; ) {
+      const indent = /^\s*/.exec(lines[at]!)![0];
+      let end = at + 1;
+      // A paragraph ends at a blank line or another indentation.
+      if (lines[at]!.trim() !== '' && !options.has('s'))
+        while (end < lines.length && lines[end]!.trim() !== '' && /^\s*/.exec(lines[end]!)![0] === indent) end++;
+      const given = lines.slice(at, end).join(' ').trim().split(/\s+/);
+      const goal = Number(options.value('g') ?? Math.floor(width * GOAL));
+      process.stdout.write(
+        `${filled(given, width - indent.length, goal - indent.length)
+          .map((line) => indent + line)
+          .join('\n')}\n`,
+      );
+      at = end;
+    }
+  }
+  return status;
+};
+
+/** Words in lines that are as near to the goal as they can be together; the last line may be short. Source of the idea: Knuth and Plass. */
+function filled(words: readonly string[], width: number, goal: number): string[] {
+  const costs = new Array<number>(words.length + 1).fill(Number.POSITIVE_INFINITY);
+  const ends = new Array<number>(words.length + 1).fill(words.length);
+  costs[words.length] = 0;
+  for (let from = words.length - 1; from >= 0; from--) {
+    let length = -1;
+    for (let to = from + 1; to <= words.length; to++) {
+      length += words[to - 1]!.length + 1;
+      if (length > width && to > from + 1) break;
+      const cost = costs[to]! + (to === words.length ? 0 : (goal - length) ** 2);
+      if (cost < costs[from]!) [costs[from], ends[from]] = [cost, to];
+    }
+  }
+  const lines: string[] = [];
+  for (let at = 0; at < words.length; at = ends[at]!) lines.push(words.slice(at, ends[at]).join(' '));
+  return lines;
+}
+
+// --- split, tsort ---------------------------------------------------------------------------------------------------------
+
+const MAX_PARTS = 676;
+
+export const split: Program = async (process) => {
+  const parsed = parseOptions('split', process.args, {
+    short: 'l:b:da:',
+    long: { lines: 'l', bytes: 'b', 'numeric-suffixes': 'd', 'suffix-length': 'a' },
+  });
+  if (!parsed.ok) return fail(process, 'split', parsed.error.message);
+  const { options } = parsed;
+  const [name = '-', prefix = 'x'] = options.operands;
+  const [, digits = '', unit = ''] = /^(\d+)([KM]?)$/.exec(options.value('b') ?? options.value('l') ?? '1000') ?? [];
+  const size = Number(digits) * { '': 1, K: 1024, M: 1024 ** 2 }[unit as '' | 'K' | 'M'];
+  if (!(size >= 1)) {
+    const what = options.has('b') ? 'bytes' : 'lines';
+    return fail(process, 'split', `invalid number of ${what}: ‘${options.value('b') ?? options.value('l')}’`);
+  }
+  const [input] = openInputs(process, [name], (each, reason) => {
+    fail(process, 'split', `cannot open '${each}' for reading: ${reason}`);
+  });
+  if (!input) return 1;
+  const text = await input.text();
+  const parts = options.has('b') ? byBytes(text, size) : byLines(text, size);
+  if (parts.length > MAX_PARTS) return fail(process, 'split', 'output file suffixes exhausted');
+  const length = Math.max(1, Math.min(9, Number(options.value('a') ?? 2) || 2));
+  for (const [index, part] of parts.entries()) {
+    const path = resolvePath(process.cwd, prefix + suffixOf(index, length, options.has('d')));
+    const reason = whyNotWritable(process.host.files, path);
+    if (reason !== null) return fail(process, 'split', `${prefix}: ${reason}`);
+    process.host.files.write(path, part);
+  }
+  return 0;
+};
+
+function byBytes(text: string, size: number): string[] {
+  const count = Math.min(MAX_PARTS + 1, Math.ceil(byteLength(text) / size));
+  const bytes = bytesOf(text);
+  return Array.from({ length: count }, (_, index) => textOf(bytes.slice(index * size, (index + 1) * size)));
+}
+
+function byLines(text: string, size: number): string[] {
+  const lines = text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
+  return Array.from({ length: Math.ceil(lines.length / size) }, (_, index) =>
+    lines.slice(index * size, (index + 1) * size).join(''),
+  );
+}
+
+/** `aa`, `ab`, ... or `00`, `01`, ... */
+function suffixOf(index: number, length: number, isNumeric: boolean): string {
+  if (isNumeric) return String(index).padStart(length, '0');
+  let text = '';
+  for (let rest = index, i = 0; i < length; i++, rest = Math.floor(rest / 26))
+    text = String.fromCharCode(97 + (rest % 26)) + text;
+  return text;
+}
+
+/** Pairs say what comes before what; prints an order that keeps to them all. */
+export const tsort: Program = async (process) => {
+  const [input] = openInputs(process, process.args.slice(0, 1), (name, reason) => {
+    fail(process, 'tsort', `${name}: ${reason}`);
+  });
+  if (!input) return 1;
+  const words = (await input.text()).split(/\s+/).filter((word) => word !== '');
+  if (words.length % 2 === 1) return fail(process, 'tsort', `${input.name}: input contains an odd number of tokens`);
+  const followers = new Map<string, string[]>(words.map((word) => [word, []]));
+  const before = new Map<string, number>(words.map((word) => [word, 0]));
+  for (let at = 0; at < words.length; at += 2) {
+    const [first, second] = [words[at]!, words[at + 1]!];
+    if (first === second) continue;
+    followers.get(first)!.push(second);
+    before.set(second, before.get(second)! + 1);
+  }
+  const ready = [...followers.keys()].filter((word) => before.get(word) === 0);
+  let count = 0;
+  for (let word = ready.shift(); word !== undefined; word = ready.shift()) {
+    process.stdout.write(`${word}\n`);
+    count++;
+    for (const next of followers.get(word)!) {
+      before.set(next, before.get(next)! - 1);
+      if (before.get(next) === 0) ready.push(next);
+    }
+  }
+  if (count === followers.size) return 0;
+  const rest = [...followers.keys()].filter((word) => before.get(word)! > 0);
+  process.stdout.write(rest.map((word) => `${word}\n`).join(''));
+  return fail(
+    process,
+    'tsort',
+    `${input.name}: input contains a loop:\n${rest.map((word) => `tsort: ${word}`).join('\n')}`,
+  );
+};

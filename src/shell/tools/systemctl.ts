@@ -1,0 +1,53 @@
+/**
+ * `systemctl` and `service` for the one service that hosts have here, docker's. A start reads `/etc/docker/daemon.json`; one that cannot be
+ * read leaves the host without a daemon, as it does on a real one.
+ */
+
+import type { Machine, Process, Program } from '../process.ts';
+import { DAEMON_JSON, readDaemonJson } from './daemon-json.ts';
+import { fail } from './tool-input.ts';
+
+const POLL_MS = 100;
+const UNIT = /^docker(?:\.service)?$/;
+
+/** `systemctl restart docker` */
+export const systemctl: Program = async (process) => act(process, 'systemctl', process.args[0], process.args[1]);
+
+/** `service docker restart` */
+export const service: Program = async (process) => act(process, 'service', process.args[1], process.args[0]);
+
+async function act(process: Process, tool: string, verb = '', unit = ''): Promise<number> {
+  if (!['start', 'stop', 'restart', 'status', 'is-active'].includes(verb))
+    return fail(process, tool, `Unknown command verb ${verb}.`);
+  if (!UNIT.test(unit)) return fail(process, tool, `Unit ${unit}.service could not be found.`, 5);
+  const { host } = process;
+  const machine = host.machines?.find(({ name }) => name === host.name);
+  if (!machine) return fail(process, tool, 'the daemon cannot be reached from here');
+  const runs = machine.state().daemon !== 'stopped';
+  if (verb === 'status' || verb === 'is-active') {
+    process.stdout.write(`${runs ? 'active' : 'inactive'}\n`);
+    return runs ? 0 : 3;
+  }
+  if (verb === 'stop') return told(process, tool, runs ? machine.act('daemon-stop') : null);
+  if (verb === 'start' && runs) return 0;
+  const settings = readDaemonJson(host.files.read(DAEMON_JSON));
+  if (settings.ok) {
+    const why = machine.startDaemon(settings.value);
+    if (why === null) await isUp(process, machine);
+    return told(process, tool, why);
+  }
+  if (runs) machine.act('daemon-stop');
+  process.stderr.write(
+    'Job for docker.service failed because the control process exited with error code.\n' +
+      'See "systemctl status docker.service" and "journalctl -xeu docker.service" for details.\n',
+  );
+  return fail(process, 'dockerd', settings.message);
+}
+
+const told = (process: Process, tool: string, why: string | null): number =>
+  why === null ? 0 : fail(process, tool, why);
+
+/** The command ends when the daemon is up, or somebody has had enough. */
+async function isUp({ host, signal }: Process, machine: Machine): Promise<void> {
+  while (machine.state().daemon === 'starting' && !signal.aborted) await host.clock.sleep(POLL_MS, signal);
+}
