@@ -98,7 +98,7 @@ const firstWorld: Plugin = {
   name: 'first-world',
   apply: 'build',
   async transform(_, id) {
-    if (!id.endsWith('src/ui/app/first-world.ts')) return null;
+    if (!id.endsWith('src/ui/app/first-snapshot.ts')) return null;
     const bundle = await rolldown({ input: 'src/worker/first-world.ts', plugins: words(), logLevel: 'warn' });
     const { output } = await bundle.generate({ format: 'esm', codeSplitting: false });
     await bundle.close();

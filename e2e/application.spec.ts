@@ -1,6 +1,6 @@
 /** The Application view: networks as areas, real connections as arrows, and one request followed step by step. */
 import { expect, type Locator } from '@playwright/test';
-import { startNamed } from '../src/content/scenarios/starts.ts';
+import { startNamed } from '../src/content/scenarios/scenarios.ts';
 import { expectCleanLayout, laptopSizes, phoneSize } from './layout-checks.ts';
 import { type SwarmPage, test } from './swarm-page.ts';
 

@@ -2,10 +2,10 @@
 import { createHash } from 'node:crypto';
 import type { Locator, Page } from '@playwright/test';
 import type { ObjectRef } from '../src/protocol/events.ts';
-import { clusterTargets, indexTargets } from '../src/ui/views/canvas/hit-test.ts';
-import { layoutScene, type Measure } from '../src/ui/views/canvas/layout.ts';
-import type { Box } from '../src/ui/views/canvas/scene.ts';
-import { fontOf } from '../src/ui/views/canvas/stage-look.ts';
+import type { Box } from '../src/ui/state/geometry.ts';
+import { fontOf } from '../src/ui/views/canvas/map/draw/map-style.ts';
+import { clusterTargets, indexTargets } from '../src/ui/views/canvas/map/scene/hit-test.ts';
+import { layoutScene, type Measure } from '../src/ui/views/canvas/map/scene/layout.ts';
 
 /** A point on the page. */
 export interface Spot {

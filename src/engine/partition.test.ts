@@ -1,6 +1,6 @@
 /** Partitions: one fault cuts all links between an island and the rest, the picture says which, and mending takes them all back. */
 import { describe, expect, it } from 'vitest';
-import { startNamed } from '../content/scenarios/starts.ts';
+import { startNamed } from '../content/scenarios/scenarios.ts';
 import { Cluster } from './cluster.ts';
 
 const world = () => Cluster.create(startNamed('5+2')!);

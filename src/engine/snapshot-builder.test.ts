@@ -1,6 +1,6 @@
 /** A picture is built out of the one before; it must say what one built from nothing says. */
 import { expect, test } from 'vitest';
-import { startNamed } from '../content/scenarios/starts.ts';
+import { startNamed } from '../content/scenarios/scenarios.ts';
 import type { Fault } from '../protocol/faults.ts';
 import { Cluster } from './cluster.ts';
 import { seconds } from './kernel/time.ts';

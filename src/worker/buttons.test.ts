@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { startNamed } from '../content/scenarios/starts.ts';
+import { startNamed } from '../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../engine/checkpoint.ts';
 import { Cluster } from '../engine/cluster.ts';
 import type { ButtonRequest } from '../protocol/buttons.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defaultStart, startNamed } from '../content/scenarios/starts.ts';
+import { defaultStart, startNamed } from '../content/scenarios/scenarios.ts';
 import { Cluster } from '../engine/cluster.ts';
 import { unpackEvents } from '../protocol/first-world.ts';
 import { ambientOrder, DEFAULT_CLIENT_RATE } from '../protocol/network-call.ts';

@@ -3,7 +3,7 @@
  * deterministic, so the worker begins in the browser at the very moment that was drawn.
  */
 
-import { defaultStart, startNamed } from '../content/scenarios/starts.ts';
+import { defaultStart, startNamed } from '../content/scenarios/scenarios.ts';
 import { Cluster } from '../engine/cluster.ts';
 import { type FirstWorld, packEvents } from '../protocol/first-world.ts';
 import { Session } from './session.ts';

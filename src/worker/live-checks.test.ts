@@ -1,6 +1,6 @@
 /** Each check against pictures in which it holds and in which it does not; and all of them against a swarm that suffers. */
 import { describe, expect, it } from 'vitest';
-import { startNamed } from '../content/scenarios/starts.ts';
+import { startNamed } from '../content/scenarios/scenarios.ts';
 import { Cluster } from '../engine/cluster.ts';
 import type { Fault } from '../protocol/faults.ts';
 import type { MachineView, RaftView, Snapshot, TaskView } from '../protocol/snapshot.ts';

@@ -1,6 +1,6 @@
 /** What would bring a task to a machine: each answer has been tried, and the true world does the same when it is done there. */
 import { describe, expect, test } from 'vitest';
-import { startNamed } from '../content/scenarios/starts.ts';
+import { startNamed } from '../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../engine/checkpoint.ts';
 import { Cluster } from '../engine/cluster.ts';
 import { CommandRunner } from './command-runner.ts';

@@ -1,6 +1,6 @@
 /** Two worlds beside one another: one transport drives both, each goes its own course, and what is done to one is done to both. */
 import { describe, expect, test } from 'vitest';
-import { hostsNamed } from '../content/scenarios/starts.ts';
+import { hostsNamed } from '../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../engine/checkpoint.ts';
 import { Cluster } from '../engine/cluster.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';

@@ -2,7 +2,7 @@
  * The worker's entry: puts a session on the platform. The only file that knows a real clock and a real timer.
  */
 
-import { startNamed } from '../content/scenarios/starts.ts';
+import { startNamed } from '../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../engine/checkpoint.ts';
 import { Cluster } from '../engine/cluster.ts';
 import { retrying } from '../lib/retry.ts';

@@ -1,12 +1,12 @@
 /** The course: its chapters in their order. */
-import { consensus } from './consensus.ts';
+import { consensus } from './chapters/consensus.ts';
+import { microservices } from './chapters/microservices.ts';
+import { networking } from './chapters/networking.ts';
+import { runningServices } from './chapters/running-services.ts';
+import { shipping } from './chapters/shipping.ts';
+import { votingApp } from './chapters/voting-app.ts';
+import { whyASwarm } from './chapters/why-a-swarm.ts';
 import type { Chapter } from './lesson.ts';
-import { microservices } from './microservices.ts';
-import { networking } from './networking.ts';
-import { runningServices } from './running-services.ts';
-import { shipping } from './shipping.ts';
-import { votingApp } from './voting-app.ts';
-import { whyASwarm } from './why-a-swarm.ts';
 
 export const chapters: readonly Chapter[] = [
   whyASwarm,

@@ -4,7 +4,7 @@
  */
 
 import { t } from '@lingui/core/macro';
-import { type LessonWorld, lessonStart, web } from '../scenarios/lesson-start.ts';
+import { type LessonWorld, lessonStart, web } from '../scenarios/lesson-scenario.ts';
 import type { Goal, Hint, Lesson } from './lesson.ts';
 
 /** One generated exercise. */

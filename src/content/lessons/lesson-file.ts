@@ -4,7 +4,7 @@
  * that none can take for ever.
  */
 import { t } from '@lingui/core/macro';
-import { starts } from '../scenarios/starts.ts';
+import { starts } from '../scenarios/scenarios.ts';
 import type { Check } from './check.ts';
 import { type Goal, type Hint, type Lesson, moveOf, type Prediction, type Step } from './lesson.ts';
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import { proposeGoals } from './propose-goals.ts';
-import { StepWatch } from './watch.ts';
+import { StepWatch } from './step-watch.ts';
 
 const service = (change: Partial<ServiceView>) =>
   ({

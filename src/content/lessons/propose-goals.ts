@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Check } from './check.ts';
 import type { Goal } from './lesson.ts';
-import { isSo } from './watch.ts';
+import { isSo } from './step-watch.ts';
 
 /** `commands`: those run since the step began. */
 export function proposeGoals(before: Snapshot, now: Snapshot, commands: readonly string[]): Goal[] {

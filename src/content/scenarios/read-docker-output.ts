@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import { fieldsOf } from '../../protocol/untrusted.ts';
-import type { DockerObjects } from './start-from-docker.ts';
+import type { DockerObjects } from './scenario-from-docker.ts';
 
 /** Longer texts are refused. */
 export const MAX_PASTED = 20_000_000;

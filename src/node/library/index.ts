@@ -1,6 +1,6 @@
 /** The library: a simulated swarm in Node.js with the scripting interface of the page. Documented in docs/scripting.md. */
 
-import { defaultStart, startNamed } from '../../content/scenarios/starts.ts';
+import { defaultStart, startNamed } from '../../content/scenarios/scenarios.ts';
 import type { Start } from '../../protocol/start.ts';
 import { createScripting, type Scripting } from '../../scripting/scripting.ts';
 import { openLocalSession } from './local-session.ts';

@@ -1,6 +1,6 @@
 /** A session in this process, reached with the messages that the page sends to its worker. */
 
-import { startNamed } from '../../content/scenarios/starts.ts';
+import { startNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Start } from '../../protocol/start.ts';

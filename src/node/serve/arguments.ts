@@ -1,6 +1,6 @@
 /** What `npm run serve -- ...` was asked for. */
 import { isIP } from 'node:net';
-import { defaultStart, hostsNamed, maxMachines, startNamed } from '../../content/scenarios/starts.ts';
+import { defaultStart, hostsNamed, maxMachines, startNamed } from '../../content/scenarios/scenarios.ts';
 import type { Start } from '../../protocol/start.ts';
 import { MAX_SPEED, MIN_SPEED } from '../../worker/pacer.ts';
 import { isLoopbackName } from './gate.ts';

@@ -1,7 +1,7 @@
 /** Well-framed messages and requests with one wrong value somewhere inside: the simulation goes on for everyone else. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { startNamed } from '../../content/scenarios/starts.ts';
+import { startNamed } from '../../content/scenarios/scenarios.ts';
 import type { PageCall, PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { readMessage } from './read-message.ts';
 import { createSession } from './serve-cluster.ts';

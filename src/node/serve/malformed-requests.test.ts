@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { startNamed } from '../../content/scenarios/starts.ts';
+import { startNamed } from '../../content/scenarios/scenarios.ts';
 import { API_VERSION, MIN_API_VERSION } from '../../engine/dockerd/version.ts';
 import { createEngineServer } from './engine-server.ts';
 import { createGate, TOKEN_HEADER } from './gate.ts';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { startNamed } from '../../content/scenarios/starts.ts';
+import { startNamed } from '../../content/scenarios/scenarios.ts';
 import type { PageCall, PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { type ServedCluster, serveCluster } from './serve-cluster.ts';
 

@@ -1,6 +1,6 @@
 /** A served cluster: one session with the wall's clock, the page's server, and an Engine API per host. */
 import { performance } from 'node:perf_hooks';
-import { startNamed } from '../../content/scenarios/starts.ts';
+import { startNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { API_VERSION, MIN_API_VERSION } from '../../engine/dockerd/version.ts';

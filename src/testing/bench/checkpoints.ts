@@ -1,6 +1,6 @@
 /** Keeping a world and going back to it: what scrubbing and branching cost. */
 
-import { defaultStart, startNamed, startOfSize } from '../../content/scenarios/starts.ts';
+import { defaultStart, startNamed, startOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Start } from '../../protocol/start.ts';
 import { type Measurement, milliseconds, repeat, type Section } from './measurement.ts';

@@ -3,7 +3,7 @@
  * engine, shell and client together. The virtual time that passes meanwhile is named beside it: it is real time at speed 1.
  */
 
-import { startOfSize } from '../../content/scenarios/starts.ts';
+import { startOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
 import { Capture, TextInput } from '../../shell/os/streams.ts';

@@ -4,7 +4,7 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { defaultStart, startNamed } from '../../content/scenarios/starts.ts';
+import { defaultStart, startNamed } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { TRACE_CAPACITY } from '../../engine/kernel/trace.ts';
 import type { Start } from '../../protocol/start.ts';

@@ -1,6 +1,6 @@
 /** A swarm of the size that people complain about: what it takes to form it, to show it whole, and to show what has changed. */
 
-import { startOfSize } from '../../content/scenarios/starts.ts';
+import { startOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';

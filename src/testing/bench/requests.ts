@@ -1,6 +1,6 @@
 /** The network at work: requests through doors, balancers and tunnels of 50 machines, by the engine alone. */
 
-import { startOfSize } from '../../content/scenarios/starts.ts';
+import { startOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';
 import { aims } from './reference-figures.ts';

@@ -1,6 +1,6 @@
 /** Going back: how soon any moment of the last hour, and of the last day, is there. */
 
-import { defaultStart, startNamed } from '../../content/scenarios/starts.ts';
+import { defaultStart, startNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { Random, seedStream } from '../../engine/kernel/random.ts';

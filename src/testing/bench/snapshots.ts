@@ -1,6 +1,6 @@
 /** What a picture of the world costs, and how much of it is the very same objects as in the one before. */
 
-import { startOfSize } from '../../content/scenarios/starts.ts';
+import { startOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';

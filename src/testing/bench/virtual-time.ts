@@ -1,6 +1,6 @@
 /** How much faster than real time a world runs, with every invariant looked at after every event and without. */
 
-import { defaultStart, startNamed, startOfSize } from '../../content/scenarios/starts.ts';
+import { defaultStart, startNamed, startOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Start } from '../../protocol/start.ts';
 import { Invariants } from '../invariants/invariants.ts';

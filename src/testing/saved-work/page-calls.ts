@@ -1,6 +1,6 @@
 /** A session without a page or a wall clock, driven by the page's calls. */
 
-import { startNamed } from '../../content/scenarios/starts.ts';
+import { startNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { PageCall, PageCallResult } from '../../protocol/worker-messages.ts';

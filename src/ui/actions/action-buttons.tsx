@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { ObjectRef } from '../../protocol/events.ts';
 import { Button, type ButtonSize } from '../components/button.tsx';
-import { useWorld, type WorldState } from '../state/world.ts';
+import { useWorld, type WorldState } from '../state/cluster-store.ts';
 import { actionsFor, subjectOf } from './actions.ts';
 import { performAction } from './perform.ts';
 

@@ -3,8 +3,8 @@ import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { AnchoredMenu, type MenuItem } from '../components/menu.tsx';
+import { type OpenMenu, useWorld } from '../state/cluster-store.ts';
 import { useMedia } from '../state/hooks.ts';
-import { type OpenMenu, useWorld } from '../state/world.ts';
 import { type Action, actionsFor, type Subject, subjectName, subjectOf } from './actions.ts';
 import { performAction, performKey } from './perform.ts';
 

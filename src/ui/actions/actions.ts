@@ -19,7 +19,7 @@ import {
 } from '../state/rows.ts';
 import { watchedNow } from '../state/watched.ts';
 import { commandHost, type Effect } from './effects.ts';
-import { partitionActs } from './link-acts.ts';
+import { partitionActs } from './link-effects.ts';
 import { killEffect } from './quick-actions.ts';
 
 /** The object of an action, with its related rows. */

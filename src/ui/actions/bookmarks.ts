@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import type { Micros } from '../../protocol/events.ts';
 import type { Mark } from '../../protocol/kept.ts';
 import { timeText } from '../narration/time-text.ts';
-import { type Lens, useWorld } from '../state/world.ts';
+import { type Lens, useWorld } from '../state/cluster-store.ts';
 import { lookAt, showBranch } from './time-control.ts';
 
 export interface Bookmark {

@@ -3,14 +3,14 @@ import { t } from '@lingui/core/macro';
 import type { ButtonRequest, ButtonResult } from '../../protocol/buttons.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { storeUntil } from '../state/first-picture.ts';
+import { useWorld } from '../state/cluster-store.ts';
+import { storeUntil } from '../state/first-paint.ts';
 import { usePanels } from '../state/panels.ts';
 import { machineNamed } from '../state/rows.ts';
 import { ensureSession, printNote, typeCommand } from '../state/terminal-sessions.ts';
 import { useTools } from '../state/tools.ts';
 import { watchedNow } from '../state/watched.ts';
 import { call, causeFault, send } from '../state/worker-client.ts';
-import { useWorld } from '../state/world.ts';
 import { faultCommand } from './fault-command.ts';
 
 export type Effect =

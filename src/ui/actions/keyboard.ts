@@ -7,13 +7,13 @@ import { t } from '@lingui/core/macro';
 import { retrying } from '../../lib/retry.ts';
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { firstPicture } from '../state/first-picture.ts';
+import { useWorld } from '../state/cluster-store.ts';
+import { firstPicture } from '../state/first-paint.ts';
 import { usePanels } from '../state/panels.ts';
 import { clearPreview } from '../state/preview-state.ts';
 import { containerWithId, machineNamed, splitRef, taskWithId } from '../state/rows.ts';
 import { toggleTool, useTools } from '../state/tools.ts';
 import { viewIds, viewName } from '../state/views.ts';
-import { useWorld } from '../state/world.ts';
 import { addBookmark } from './bookmarks.ts';
 import { changeSpeed, lookAt, lookNow, stepToNextEvent, togglePlaying } from './time-control.ts';
 

@@ -1,6 +1,6 @@
 /** Applies an action to an object, and to the objects that are selected with it. */
 import type { ObjectRef } from '../../protocol/events.ts';
-import { useWorld } from '../state/world.ts';
+import { useWorld } from '../state/cluster-store.ts';
 import { type Action, actionForKey, actionsFor, subjectOf } from './actions.ts';
 import { carryOut } from './effects.ts';
 

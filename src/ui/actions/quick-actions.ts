@@ -4,12 +4,12 @@ import type { ButtonResult } from '../../protocol/buttons.ts';
 import { ambientOrder, DEFAULT_CLIENT_RATE } from '../../protocol/network-call.ts';
 import type { LoadView } from '../../protocol/network-view.ts';
 import type { ContainerView, MachineView, Snapshot } from '../../protocol/snapshot.ts';
-import { startLoad, stopLoad } from '../state/page-network.ts';
+import { startLoad, stopLoad } from '../state/client-requests.ts';
+import { useWorld } from '../state/cluster-store.ts';
 import { usePanels } from '../state/panels.ts';
 import { containerOfTask, containerWithId, machineNamed, taskWithId } from '../state/rows.ts';
 import { useWatched } from '../state/watched.ts';
 import { hasOwnWorker } from '../state/worker-client.ts';
-import { useWorld } from '../state/world.ts';
 import { type Effect, perform, refuse } from './effects.ts';
 
 /** Returns true if services and nodes may be changed by docker commands. A watched swarm needs `--allow-write`. */

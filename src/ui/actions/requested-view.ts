@@ -2,8 +2,9 @@
  * Reads the URL parameters that choose what the page shows: `?view=raft` (or its older name `?lens=`), `?paused`, and
  * `?embed=time,terminal`, which lists the parts of a page that is embedded in a slide or an article.
  */
+
+import { type Lens, useWorld } from '../state/cluster-store.ts';
 import { viewNamed } from '../state/views.ts';
-import { type Lens, useWorld } from '../state/world.ts';
 import { setPlaying } from './time-control.ts';
 
 /** The optional parts of an embedded page. `views` is accepted for `lenses`. */

@@ -1,9 +1,9 @@
 /** Controls virtual time for the scrubber's buttons and the keyboard. */
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { LookTarget, Pace, PaceChange } from '../../protocol/worker-messages.ts';
+import { useWorld, wantedTime } from '../state/cluster-store.ts';
 import { readSetting, writeSetting } from '../state/panels.ts';
 import { askTime, call } from '../state/worker-client.ts';
-import { useWorld, wantedTime } from '../state/world.ts';
 
 /** Slowest and fastest rate of virtual time. */
 export const minSpeed = 0.001;

@@ -2,14 +2,14 @@
 import { Suspense, useEffect } from 'react';
 import { listenToKeys } from '../actions/keyboard.ts';
 import { embeddedIn } from '../actions/requested-view.ts';
-import { part } from '../components/part.tsx';
-import { Opening } from '../features/sharing/opening.tsx';
-import { useAfterFirstPicture } from '../state/first-picture.ts';
+import { part } from '../components/lazy.tsx';
+import { Opening } from '../features/sharing/opening-progress.tsx';
+import { useWorld } from '../state/cluster-store.ts';
+import { useAfterFirstPicture } from '../state/first-paint.ts';
 import { useMedia } from '../state/hooks.ts';
 import { usePanels } from '../state/panels.ts';
-import { servedSession } from '../state/served-link.ts';
+import { servedSession } from '../state/server-connection.ts';
 import { useTour } from '../state/tour-state.ts';
-import { useWorld } from '../state/world.ts';
 import { Desktop } from './desktop.tsx';
 import {
   ActionMenu,
@@ -30,7 +30,7 @@ import {
 import { Phone } from './phone.tsx';
 
 const Embedded = part(async () => ({ default: (await import('./embedded.tsx')).Embedded }));
-const Projector = part(async () => ({ default: (await import('./projector.tsx')).Projector }));
+const Projector = part(async () => ({ default: (await import('./presentation.tsx')).Projector }));
 
 /** Null unless the page is embedded in another one. */
 const embedded = embeddedIn(location.search);

@@ -4,11 +4,11 @@
  */
 import type { KeptView } from '../../protocol/kept.ts';
 import { marksNow, useBookmarks } from '../actions/bookmarks.ts';
-import { keptSetting } from '../features/sharing/autosave/this-tab.ts';
+import { keptSetting } from '../features/sharing/autosave/clusters-to-restore.ts';
+import { useWorld } from '../state/cluster-store.ts';
 import { usePanels } from '../state/panels.ts';
 import { askForPersistentStorage } from '../state/persistent-storage.ts';
 import { call, onCommandRun, onKept, send } from '../state/worker-client.ts';
-import { useWorld } from '../state/world.ts';
 
 /** Called once, after the first picture. */
 export async function startKeeping(): Promise<void> {

@@ -6,13 +6,13 @@
 import { t } from '@lingui/core/macro';
 import type { FirstWorld } from '../../protocol/first-world.ts';
 import type { PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
-import { worldsToGoOnWith } from '../features/sharing/autosave/this-tab.ts';
-import { isBeside } from '../state/is-beside.ts';
+import { worldsToGoOnWith } from '../features/sharing/autosave/clusters-to-restore.ts';
+import { isBeside } from '../state/is-comparison-frame.ts';
+import { requestedStart } from '../state/requested-scenario.ts';
 import { sessionInAddress } from '../state/requested-session.ts';
-import { requestedStart } from '../state/requested-start.ts';
-import { connectServed, servedSession } from '../state/served-link.ts';
+import { connectServed, servedSession } from '../state/server-connection.ts';
 import type { WorldLink } from '../state/worker-client.ts';
-import { firstWorld } from './first-world.ts';
+import { firstWorld } from './first-snapshot.ts';
 
 /** The state that the page starts from. */
 interface Booted {

@@ -5,8 +5,8 @@ import { Button } from '../components/button.tsx';
 import { Dialog } from '../components/dialog.tsx';
 import { ScrollRegion } from '../components/scroll-region.tsx';
 import { timeText } from '../narration/time-text.ts';
+import { type Crash, useWorld } from '../state/cluster-store.ts';
 import { loadStart } from '../state/worker-client.ts';
-import { type Crash, useWorld } from '../state/world.ts';
 
 export default function CrashDialog({ crash }: { crash: Crash }) {
   const start = useWorld((state) => state.start);

@@ -7,14 +7,14 @@ import { useTerminalHost } from '../features/terminal/terminal-host.ts';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { watchTerminalUse } from '../features/terminal/terminal-use.ts';
 import { TimeBar } from '../features/timeline/scrubber.tsx';
+import { useWorld } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
 import { useWindowHeight } from '../state/hooks.ts';
 import { usePanels } from '../state/panels.ts';
-import { useWorld } from '../state/world.ts';
 import { ComparePanel, LessonPanel, SidePanel } from './lazy-parts.ts';
-import { StageOrStages } from './stage-view.tsx';
 import { SHORT_WINDOW, terminalHeight } from './terminal-height.ts';
 import { TopBar } from './top-bar/top-bar.tsx';
+import { StageOrStages } from './view-area.tsx';
 
 /** Views are designed for this height. Under a tall terminal the picture scrolls instead of shrinking further. */
 const pictureLimit = { '--least-picture': '330px' } as CSSProperties;

@@ -3,14 +3,14 @@ import { t } from '@lingui/core/macro';
 import { ExternalLink } from 'lucide-react';
 import { Suspense } from 'react';
 import type { EmbeddedPart } from '../actions/requested-view.ts';
-import { part } from '../components/part.tsx';
+import { part } from '../components/lazy.tsx';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { Scrubber } from '../features/timeline/scrubber.tsx';
 import { StepButtons } from '../features/timeline/transport.tsx';
-import { useAfterFirstPicture } from '../state/first-picture.ts';
+import { useAfterFirstPicture } from '../state/first-paint.ts';
 import { useMedia } from '../state/hooks.ts';
-import { StageView } from './stage-view.tsx';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
+import { StageView } from './view-area.tsx';
 
 const Inspector = part(() => import('../features/inspector/inspector.tsx'));
 

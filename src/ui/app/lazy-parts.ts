@@ -1,10 +1,10 @@
 /** The parts of the page that the first picture does not need, and their prefetching. */
 import { retrying } from '../../lib/retry.ts';
+import { part } from '../components/lazy.tsx';
 import { loadOverlays } from '../components/lazy-overlays.ts';
-import { part } from '../components/part.tsx';
 import { besideTerminals, terminalModules } from '../features/terminal/terminal-panel.tsx';
 import { loadTimeline } from '../features/timeline/scrubber.tsx';
-import { servedSession } from '../state/served-link.ts';
+import { servedSession } from '../state/server-connection.ts';
 
 const loaders = {
   application: () => import('../views/application/application-view.tsx'),
@@ -13,7 +13,7 @@ const loaders = {
   scheduler: () => import('../views/scheduler/scheduler-view.tsx'),
   sidePanel: () => import('./side-panel.tsx'),
   menu: () => import('../actions/action-menu.tsx'),
-  starts: () => import('./top-bar/starts-dialog.tsx'),
+  starts: () => import('./top-bar/new-cluster-dialog.tsx'),
   help: () => import('./top-bar/help-dialog.tsx'),
   palette: () => import('./palette/palette-dialog.tsx'),
   share: () => import('../features/sharing/share-dialog.tsx'),
@@ -22,7 +22,7 @@ const loaders = {
   crash: () => import('./crash-dialog.tsx'),
   compare: () => import('../features/comparison/compare-dialog.tsx'),
   comparison: () => import('../features/comparison/compare-panel.tsx'),
-  kept: () => import('../features/sharing/autosave/kept-notice.tsx'),
+  kept: () => import('../features/sharing/autosave/restore-notice.tsx'),
   presenter: () => import('../features/lessons/presenter/presenter.tsx'),
   tour: () => import('../features/tour/tour.tsx'),
 };
@@ -45,7 +45,7 @@ export const ComparePanel = part(loaders.comparison);
 export const KeptNotice = part(loaders.kept);
 export const Presenter = part(loaders.presenter);
 export const Tour = part(loaders.tour);
-export const CastPlayer = part(() => import('../features/sharing/cast-player.tsx'));
+export const CastPlayer = part(() => import('../features/sharing/asciicast/cast-player.tsx'));
 
 /** From now on the page reports a worker that does not answer. */
 export const watchWorker = (): Promise<void> =>
@@ -58,8 +58,8 @@ export async function loadRemainingParts({ autosave }: { autosave: boolean }): P
     [terminalModules, loadOverlays, loaders.sidePanel, loaders.menu].map((load) => retrying<unknown>(load)),
   );
   await watchWorker();
-  await retrying(() => import('../state/pulse.ts')).then(({ startPulse }) => startPulse());
-  await retrying(() => import('../features/sharing/cast.ts')).then(({ startCasts }) => startCasts());
+  await retrying(() => import('../state/activity.ts')).then(({ startPulse }) => startPulse());
+  await retrying(() => import('../features/sharing/asciicast/record-cast.ts')).then(({ startCasts }) => startCasts());
   if (autosave) await retrying(() => import('./autosave.ts')).then(({ startKeeping }) => startKeeping());
   const rest = [besideTerminals, loadTimeline, ...Object.values(loaders)];
   await Promise.all(rest.map((load) => retrying<unknown>(load)));

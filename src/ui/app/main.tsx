@@ -4,22 +4,22 @@ import { StrictMode, Suspense } from 'react';
 import { createRoot } from 'react-dom/client';
 import { i18n } from '#i18n';
 import { startPace } from '../actions/time-control.ts';
-import { isBeside } from '../state/is-beside.ts';
+import { isBeside } from '../state/is-comparison-frame.ts';
 import { App } from './app.tsx';
 import { booted } from './boot.ts';
 import '../look/page.css';
 import { applyRequestedView } from '../actions/requested-view.ts';
-import { beginLessonOfAddress, startSharing } from '../actions/shared-session.ts';
-import { part } from '../components/part.tsx';
-import { Rescue } from '../components/rescue.tsx';
+import { beginLessonOfAddress, startSharing } from '../actions/share-link.ts';
+import { Rescue } from '../components/error-boundary.tsx';
+import { part } from '../components/lazy.tsx';
 import { forgetEditors, startEditors } from '../features/terminal/editor/open-editors.ts';
 import { startFollowingLiveHost } from '../features/terminal/terminal-host.ts';
+import { useWorld } from '../state/cluster-store.ts';
 import { usePanels } from '../state/panels.ts';
 import { forgetPreviews, startPreviews } from '../state/preview-state.ts';
 import { forgetTerminals, startTerminals } from '../state/terminal-sessions.ts';
 import { startProjector, startTheme } from '../state/theme.ts';
 import { connectWorld, showFirstWorld } from '../state/worker-client.ts';
-import { useWorld } from '../state/world.ts';
 import { createSwarmscope, type Swarmscope } from './scripting.ts';
 
 declare global {
@@ -28,7 +28,7 @@ declare global {
   }
 }
 
-const BesideApp = part(() => import('./beside-app.tsx'));
+const BesideApp = part(() => import('./comparison-frame.tsx'));
 
 function begin(): void {
   const { connect, first, early, onBroken, startFailure, wasHere } = booted;

@@ -1,17 +1,17 @@
 /** The layout for a narrow window: the same tabs and buttons, the picture first, and one panel at a time below it. */
 import { t } from '@lingui/core/macro';
 import { Suspense, useEffect } from 'react';
-import { part } from '../components/part.tsx';
+import { part } from '../components/lazy.tsx';
 import { useEditorOf } from '../features/terminal/editor/open-editors.ts';
 import { useTerminalHost } from '../features/terminal/terminal-host.ts';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { TimeBar } from '../features/timeline/scrubber.tsx';
+import { useWorld } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
 import { usePanels } from '../state/panels.ts';
-import { useWorld } from '../state/world.ts';
 import { ComparePanel, LessonPanel, SidePanel } from './lazy-parts.ts';
-import { StageOrStages } from './stage-view.tsx';
 import { PhoneTopBar } from './top-bar/top-bar.tsx';
+import { StageOrStages } from './view-area.tsx';
 
 const LessonBar = part(() => import('../features/lessons/lesson-bar.tsx'));
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { startFromAddress } from '../state/requested-start.ts';
+import { startFromAddress } from '../state/requested-scenario.ts';
 
 describe('the address', () => {
   it.each([

@@ -3,15 +3,15 @@
  * docs/scripting.md.
  */
 
-import { startNamed } from '../../content/scenarios/starts.ts';
+import { startNamed } from '../../content/scenarios/scenarios.ts';
 import type { Start } from '../../protocol/start.ts';
 import { createScripting, type Scripting } from '../../scripting/scripting.ts';
-import { type Shared, shareMoment } from '../actions/shared-session.ts';
+import { type Shared, shareMoment } from '../actions/share-link.ts';
 import { clampSpeed, lookAt, showBranch, stopAt } from '../actions/time-control.ts';
-import { firstPicture, storeUntil } from '../state/first-picture.ts';
+import { useWorld, wantedTime } from '../state/cluster-store.ts';
+import { firstPicture, storeUntil } from '../state/first-paint.ts';
 import { virtualNow } from '../state/virtual-now.ts';
 import { askTime, call, causeFault, loadStart } from '../state/worker-client.ts';
-import { useWorld, wantedTime } from '../state/world.ts';
 import { painted } from '../views/canvas/painted.ts';
 
 export interface Swarmscope extends Scripting {

@@ -4,8 +4,8 @@ import { X } from 'lucide-react';
 import { Button } from '../components/button.tsx';
 import { LiveEvents } from '../features/inspector/event-list.tsx';
 import Inspector from '../features/inspector/inspector.tsx';
+import { useWorld } from '../state/cluster-store.ts';
 import { usePanels } from '../state/panels.ts';
-import { useWorld } from '../state/world.ts';
 
 export default function SidePanel() {
   if (useWorld((state) => state.isInspecting)) return <Inspector />;

@@ -2,9 +2,9 @@
 import { t } from '@lingui/core/macro';
 import { createRoot } from 'react-dom/client';
 import { Button } from '../components/button.tsx';
+import { useWorld } from '../state/cluster-store.ts';
 import { watchSilence } from '../state/silence.ts';
 import { ownWorker } from '../state/worker-client.ts';
-import { useWorld } from '../state/world.ts';
 
 let isWatching = false;
 

@@ -1,5 +1,5 @@
 /** Loads the React Aria overlays on demand. Their triggers are on the page before this code arrives. */
-import { part } from './part.tsx';
+import { part } from './lazy.tsx';
 
 export const loadOverlays = () => import('./overlays.tsx');
 

@@ -1,7 +1,7 @@
 /** Describes every kind of event in a sentence or two. The tables in `sentences/` are exhaustive by type. */
 import type { EventPayloads } from '../../protocol/event-payloads.ts';
 import type { EventKind, EventOf, TraceEvent } from '../../protocol/events.ts';
-import { type Names, type SentenceTable, subjectsOf } from './facts.ts';
+import { type Names, type SentenceTable, subjectsOf } from './event-subjects.ts';
 import type { Sentence } from './sentence.ts';
 import { inputSentences } from './sentences/inputs.ts';
 import { networkSentences } from './sentences/network.ts';

@@ -7,10 +7,10 @@ import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
+import { useWorld } from './cluster-store.ts';
 import type { Comparison, Move } from './comparison-plan.ts';
 import { splitRef } from './rows.ts';
 import { call, causeFault, hasOwnWorker, onCompare, openBeside } from './worker-client.ts';
-import { useWorld } from './world.ts';
 
 /** The interface that the iframe finds on its parent window. */
 export interface BesideWindow {

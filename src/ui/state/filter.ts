@@ -5,7 +5,7 @@
  */
 import { create } from 'zustand';
 import type { MachineView, NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
-import { useWorld } from './world.ts';
+import { useWorld } from './cluster-store.ts';
 
 export const useFilter = create<{ text: string; setText(text: string): void }>()((set) => ({
   text: '',

@@ -1,7 +1,7 @@
 /** The two typefaces, fetched after the first picture, which is there sooner in whatever typeface the machine has. */
 
 import { fontMono, fontUi } from '../look/palette.ts';
-import { firstPicture } from './first-picture.ts';
+import { firstPicture } from './first-paint.ts';
 
 /** The first of each list only: asking for those that stand in, too, fails at once on a machine that lacks one of them. */
 const wanted = [fontUi, fontMono].map((families) => `16px ${families.split(',')[0]}`);

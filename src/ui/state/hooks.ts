@@ -1,6 +1,6 @@
 /** Hooks that several panels use. */
 import { useEffect, useState, useSyncExternalStore } from 'react';
-import { isBeside } from './is-beside.ts';
+import { isBeside } from './is-comparison-frame.ts';
 import { throttled } from './throttle.ts';
 
 /** In a comparison's iframe the outer window decides, so that both sides get the same layout. */

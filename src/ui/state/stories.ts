@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import type { EventId } from '../../protocol/events.ts';
 import type { StoryView } from '../../protocol/story.ts';
-import { useWorld } from './world.ts';
+import { useWorld } from './cluster-store.ts';
 
 interface StoryState {
   stepByStep: boolean;

@@ -1,7 +1,7 @@
 /** Dark or light: the system's choice until the user makes one, which is then remembered. */
 import type { Theme } from '../look/palette.ts';
+import { useWorld } from './cluster-store.ts';
 import { readSetting, usePanels, writeSetting } from './panels.ts';
-import { useWorld } from './world.ts';
 
 const setting = 'swarmscope.theme';
 

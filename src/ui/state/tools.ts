@@ -1,7 +1,7 @@
 /** The state of the tools that act on the picture: the active drawing tool, the link panel and the map's zoom. */
 import { create } from 'zustand';
+import { useWorld } from './cluster-store.ts';
 import type { View } from './geometry.ts';
-import { useWorld } from './world.ts';
 
 /** `scissors` partitions the network; `lasso` selects several objects. */
 export type Tool = 'scissors' | 'lasso';

@@ -1,6 +1,6 @@
 /** The five views of the cluster, in the order of their tabs and number keys. Their ids are stored in saved files. */
 import { t } from '@lingui/core/macro';
-import type { Lens } from './world.ts';
+import type { Lens } from './cluster-store.ts';
 
 export const viewIds: readonly Lens[] = ['cluster', 'application', 'raft', 'network', 'orchestration'];
 

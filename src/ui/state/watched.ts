@@ -3,7 +3,7 @@
  * no hand on machines, cables, time or packets.
  */
 import type { Start } from '../../protocol/start.ts';
-import { useWorld } from './world.ts';
+import { useWorld } from './cluster-store.ts';
 
 /** What is watched; undefined: the world is simulated. */
 export const useWatched = (): Start['watched'] => useWorld((state) => state.start?.watched);

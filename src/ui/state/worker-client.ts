@@ -14,9 +14,9 @@ import type {
   PageMessage,
   WorkerMessage,
 } from '../../protocol/worker-messages.ts';
+import { type TimeWish, told, useWorld } from './cluster-store.ts';
 import { EVENT_CAP } from './event-log.ts';
 import { usePanels } from './panels.ts';
-import { type TimeWish, told, useWorld } from './world.ts';
 
 /** What the client needs of a worker; a stand-in for tests has the same. */
 export interface WorldLink {

@@ -6,7 +6,7 @@
 import type { Micros } from '../../../protocol/events.ts';
 import type { MachineView, MessageView, Snapshot, SnapshotDelta, TaskView } from '../../../protocol/snapshot.ts';
 import type { PageMessage, TimeState, WorkerMessage } from '../../../protocol/worker-messages.ts';
-import { steadySwarm } from '../../../ui/views/canvas/testing-fixture.ts';
+import { steadySwarm } from '../../fixtures/ui/snapshots.ts';
 
 /** Task states that change in a second. */
 const CHANGES = 100;

@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { startNamed } from '../../../content/scenarios/starts.ts';
+import { startNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import { type Difference, playScene, type SceneResult } from './compare-clients.ts';
 import { commandsOf } from './help-text.ts';

@@ -4,7 +4,7 @@
  * ours has left it.
  */
 
-import { startNamed } from '../../../content/scenarios/starts.ts';
+import { startNamed } from '../../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../../engine/checkpoint.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import type { ApiRequest } from '../../../protocol/api.ts';

@@ -12,7 +12,7 @@
 
 export interface Scene {
   name: string;
-  /** Name of the start (`src/content/scenarios/starts.ts`). */
+  /** Name of the start (`src/content/scenarios/scenarios.ts`). */
   start: string;
   /** In the home directory of every host. */
   files: Record<string, string>;

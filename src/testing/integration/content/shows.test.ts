@@ -1,6 +1,6 @@
 /** Each scene goes as its notes say, by the same steps that the presenter's key plays. */
 import { expect, test } from 'vitest';
-import { type ShowMove, shows } from '../../../content/scenarios/shows.ts';
+import { type ShowMove, shows } from '../../../content/scenarios/lecture-scenes.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import { CommandRunner } from '../../../worker/command-runner.ts';

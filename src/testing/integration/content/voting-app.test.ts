@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { startNamed } from '../../../content/scenarios/starts.ts';
+import { startNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 
 test('the voting app opens with every service running and no failed task', () => {

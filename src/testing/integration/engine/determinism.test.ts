@@ -3,7 +3,7 @@
  * checkpoint taken in the middle of everything. And every event has a cause that ends in an input or in the start.
  */
 import { describe, expect, it, vi } from 'vitest';
-import { hostsNamed } from '../../../content/scenarios/starts.ts';
+import { hostsNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import { Random, seedStream } from '../../../engine/kernel/random.ts';
 import type { EventId, Micros, TraceEvent } from '../../../protocol/events.ts';

@@ -1,6 +1,6 @@
 /** A swarm that is described by its own inspect output and stands up again: the same hosts, services, networks, constraints. */
 import { describe, expect, it } from 'vitest';
-import { startFromDocker } from '../../../content/scenarios/start-from-docker.ts';
+import { startFromDocker } from '../../../content/scenarios/scenario-from-docker.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';

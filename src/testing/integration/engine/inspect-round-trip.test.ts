@@ -1,12 +1,12 @@
 /** A swarm described by `docker ... inspect` is made again by the commands that the description gives: the specifications are the same. */
 import { expect, test } from 'vitest';
-import { objectCommands, quoted, wholeScript } from '../../../content/scenarios/described/swarm-commands.ts';
+import { objectCommands, quoted, wholeScript } from '../../../content/scenarios/recreate/swarm-commands.ts';
 import {
   addInspected,
   fromBase64,
   noFacts,
   type SwarmFacts,
-} from '../../../content/scenarios/described/swarm-facts.ts';
+} from '../../../content/scenarios/recreate/swarm-description.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
 async function inspected(world: ShellWorld): Promise<SwarmFacts> {

@@ -1,6 +1,6 @@
 /** The record of who talks to whom, and the trace of one request, on the voting app. */
 import { describe, expect, test } from 'vitest';
-import { startNamed } from '../../../content/scenarios/starts.ts';
+import { startNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import { seconds } from '../../../engine/kernel/time.ts';
 import { CONNECTIONS_KEPT } from '../../../engine/network/flows/connection-log.ts';

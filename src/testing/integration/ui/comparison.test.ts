@@ -1,10 +1,10 @@
 /** Differences of two pictures in words, and the settings of two starts. */
 import { describe, expect, it } from 'vitest';
-import { startNamed } from '../../../content/scenarios/starts.ts';
+import { startNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { differences, marked } from '../../../ui/features/comparison/differences.ts';
-import { comparisons, settingWords, withSetting } from '../../../ui/features/comparison/ready-made.ts';
+import { comparisons, settingWords, withSetting } from '../../../ui/features/comparison/presets.ts';
 
 const SECOND = 1_000_000;
 const start = startNamed('first-swarm')!;

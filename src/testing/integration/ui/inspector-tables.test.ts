@@ -1,6 +1,6 @@
 /** Checks the inspector's tables for a scheduling decision, an election and a rolling update against real runs. */
 import { describe, expect, test } from 'vitest';
-import { startNamed } from '../../../content/scenarios/starts.ts';
+import { startNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import { electionOf } from '../../../ui/features/inspector/elections.ts';
 import { updateOf } from '../../../ui/features/inspector/updates.ts';

@@ -1,14 +1,14 @@
 /** Checks the inspector's Why answers against the events of real runs. */
 
 import { describe, expect, test } from 'vitest';
-import { startNamed } from '../../../content/scenarios/starts.ts';
+import { startNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import { faultBehind } from '../../../ui/features/inspector/conditions.ts';
 import { type Question, questionsOf, requestQuestion } from '../../../ui/features/inspector/questions.ts';
 import { inspect, objectsOf } from '../../../ui/features/inspector/subject.ts';
 import { mergeChains, walkCauses, withDecision, withoutSmallSteps } from '../../../ui/features/inspector/why-chain.ts';
-import { namesOf } from '../../../ui/narration/facts.ts';
+import { namesOf } from '../../../ui/narration/event-subjects.ts';
 import { isKeyEvent } from '../../../ui/narration/key-events.ts';
 import { sentenceText } from '../../../ui/narration/sentences.ts';
 import { Replayer } from '../../../worker/recording.ts';

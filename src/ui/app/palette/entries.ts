@@ -1,20 +1,21 @@
 /** The entries of the search palette: objects, actions, commands, moments, breakpoints, views and scenarios. */
 import { t } from '@lingui/core/macro';
-import { starts } from '../../../content/scenarios/starts.ts';
+import { starts } from '../../../content/scenarios/scenarios.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { actionsFor, subjectOf } from '../../actions/actions.ts';
 import { addBookmark, bookmarksOf, goToBookmark, useBookmarks } from '../../actions/bookmarks.ts';
 import { carryOut, commandHost } from '../../actions/effects.ts';
-import { linkActs, mendActs, partitionActs } from '../../actions/link-acts.ts';
+import { linkActs, mendActs, partitionActs } from '../../actions/link-effects.ts';
 import { performAction } from '../../actions/perform.ts';
 import { lookAt, lookNow, setSpeed, stopAt, togglePlaying } from '../../actions/time-control.ts';
-import { comparisons } from '../../features/comparison/ready-made.ts';
+import { comparisons } from '../../features/comparison/presets.ts';
 import { suggestions } from '../../features/terminal/suggestions.ts';
-import { namesOf } from '../../narration/facts.ts';
-import { weightOf } from '../../narration/headline.ts';
+import { namesOf } from '../../narration/event-subjects.ts';
+import { weightOf } from '../../narration/event-weight.ts';
 import { sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { compare, compareBranch, endComparison, useComparison } from '../../state/comparison.ts';
 import { usePanels } from '../../state/panels.ts';
 import { splitRef, taskName } from '../../state/rows.ts';
@@ -24,7 +25,6 @@ import { toggleTool, useTools } from '../../state/tools.ts';
 import { beginTour } from '../../state/tour-state.ts';
 import { viewIds, viewName } from '../../state/views.ts';
 import { loadStart } from '../../state/worker-client.ts';
-import { useWorld } from '../../state/world.ts';
 import { type Entry, isReadOnly } from './rank.ts';
 
 /** Breakpoint conditions that name no object. They are commands to the worker, and are not translated. */

@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { type KeyboardEvent, useId, useMemo, useState } from 'react';
 import { Dialog } from '../../components/dialog.tsx';
+import { eventsShown, useWorld } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
-import { eventsShown, useWorld } from '../../state/world.ts';
 import { entriesOf, entriesOfQuery, eventSearch } from './entries.ts';
 import { type Entry, rank } from './rank.ts';
 

@@ -13,12 +13,12 @@ import {
   Sun,
 } from 'lucide-react';
 import { Menu, type MenuItem, type MenuSection } from '../../components/menu.tsx';
+import { useWorld } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
-import { servedSession } from '../../state/served-link.ts';
+import { servedSession } from '../../state/server-connection.ts';
 import { chooseTheme } from '../../state/theme.ts';
 import { beginTour } from '../../state/tour-state.ts';
 import { watchedNow } from '../../state/watched.ts';
-import { useWorld } from '../../state/world.ts';
 
 export function MoreMenu({ iconOnly }: { iconOnly: boolean }) {
   return (

@@ -3,8 +3,8 @@ import { plural, t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { type FormEvent, type JSX, useId, useState } from 'react';
 import { MAX_PASTED, readDockerOutput } from '../../../content/scenarios/read-docker-output.ts';
-import { deployCommand, startFromCompose } from '../../../content/scenarios/start-from-compose.ts';
-import { startFromDocker } from '../../../content/scenarios/start-from-docker.ts';
+import { deployCommand, startFromCompose } from '../../../content/scenarios/scenario-from-compose.ts';
+import { startFromDocker } from '../../../content/scenarios/scenario-from-docker.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { Button } from '../../components/button.tsx';
 

@@ -1,9 +1,9 @@
 /** Turns the current state of a watched swarm into a scenario and opens it in the simulator, where failures can be tried safely. */
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
-import { startFromDocker } from '../../../content/scenarios/start-from-docker.ts';
+import { startFromDocker } from '../../../content/scenarios/scenario-from-docker.ts';
 import { Button } from '../../components/button.tsx';
-import { TAKEN_HOME } from '../../state/requested-start.ts';
+import { TAKEN_HOME } from '../../state/requested-scenario.ts';
 import { call } from '../../state/worker-client.ts';
 
 export default function SimulateButton() {

@@ -1,7 +1,7 @@
 /** Creates a cluster with any number of nodes, managers and tasks. */
 import { t } from '@lingui/core/macro';
 import { type FormEvent, type JSX, useId, useState } from 'react';
-import { managersFor, maxMachines, startOfSize } from '../../../content/scenarios/starts.ts';
+import { managersFor, maxMachines, startOfSize } from '../../../content/scenarios/scenarios.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { Button } from '../../components/button.tsx';
 

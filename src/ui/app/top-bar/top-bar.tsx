@@ -3,20 +3,20 @@ import { t } from '@lingui/core/macro';
 import { BookOpen, ChevronDown, Share2 } from 'lucide-react';
 import { Suspense } from 'react';
 import { Button } from '../../components/button.tsx';
-import { Logo } from '../../components/glyphs.tsx';
-import { part } from '../../components/part.tsx';
+import { part } from '../../components/lazy.tsx';
+import { Logo } from '../../components/logo.tsx';
 import { TourOffer } from '../../features/tour/tour-offer.tsx';
 import { timeText } from '../../narration/time-text.ts';
-import { useAfterFirstPicture } from '../../state/first-picture.ts';
+import { useWorld } from '../../state/cluster-store.ts';
+import { useAfterFirstPicture } from '../../state/first-paint.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { usePanels } from '../../state/panels.ts';
 import { useWatched } from '../../state/watched.ts';
-import { useWorld } from '../../state/world.ts';
 import { MoreMenu } from './more-menu.tsx';
 import { ViewTabs } from './view-tabs.tsx';
 
 const SimulateButton = part(() => import('./simulate-button.tsx'));
-const ToolsMenu = part(() => import('../../views/canvas/tools-menu.tsx'));
+const ToolsMenu = part(() => import('../../views/canvas/tools/tools-menu.tsx'));
 
 export function TopBar() {
   const watched = useWatched();

@@ -1,8 +1,8 @@
 /** The tabs that choose the view. */
 import { t } from '@lingui/core/macro';
 import { TabList } from '../../components/tabs.tsx';
+import { useWorld } from '../../state/cluster-store.ts';
 import { viewIds, viewName } from '../../state/views.ts';
-import { useWorld } from '../../state/world.ts';
 
 export function ViewTabs() {
   const view = useWorld((state) => state.lens);

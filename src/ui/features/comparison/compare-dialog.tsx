@@ -6,11 +6,11 @@ import type { TimingProfile } from '../../../protocol/start.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { timeText } from '../../narration/time-text.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { compare, compareBranch, useComparison } from '../../state/comparison.ts';
 import type { Comparison } from '../../state/comparison-plan.ts';
 import { usePanels } from '../../state/panels.ts';
-import { useWorld } from '../../state/world.ts';
-import { comparisons, settingWords, withSetting } from './ready-made.ts';
+import { comparisons, settingWords, withSetting } from './presets.ts';
 
 export default function CompareDialog() {
   const failure = useComparison((state) => state.failure);

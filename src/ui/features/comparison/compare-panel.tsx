@@ -4,8 +4,8 @@ import { X } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
+import { useWorld } from '../../state/cluster-store.ts';
 import { endComparison, makeMove, selectBoth, setBoth, useComparison } from '../../state/comparison.ts';
-import { useWorld } from '../../state/world.ts';
 import { type Difference, differences } from './differences.ts';
 
 /** Further differences are only counted. */

@@ -1,6 +1,6 @@
 /** Draws dashed frames over the view, around the objects that differ from the other side. */
 import { useEffect, useRef } from 'react';
-import { measureIn, watchObjectBoxes } from '../../views/canvas/object-boxes.ts';
+import { measureIn, watchObjectBoxes } from '../../views/canvas/objects/object-boxes.ts';
 import type { Marked } from './differences.ts';
 import { type Mark, markBoxes } from './mark-boxes.ts';
 

@@ -1,6 +1,7 @@
 /** Finds the boxes of the objects that differ between the two sides, in the current view and in the pixels of `#stage`. */
-import { measureIn, objectBoxes } from '../../views/canvas/object-boxes.ts';
-import type { Box } from '../../views/canvas/scene.ts';
+
+import type { Box } from '../../state/geometry.ts';
+import { measureIn, objectBoxes } from '../../views/canvas/objects/object-boxes.ts';
 import type { Marked } from './differences.ts';
 
 export interface Mark {

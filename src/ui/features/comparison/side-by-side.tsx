@@ -1,9 +1,9 @@
 /** Shows the views of both clusters side by side. The right one is a page of its own in an iframe. A narrow screen shows one at a time. */
 import { t } from '@lingui/core/macro';
 import { type ReactNode, useMemo } from 'react';
+import { useWorld } from '../../state/cluster-store.ts';
 import { useComparison } from '../../state/comparison.ts';
 import { useMedia } from '../../state/hooks.ts';
-import { useWorld } from '../../state/world.ts';
 import { DifferenceMarks } from './difference-marks.tsx';
 import { differences, marked } from './differences.ts';
 

@@ -4,12 +4,12 @@ import { useState } from 'react';
 import type { EventId, TraceEvent } from '../../../protocol/events.ts';
 import { lookAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
-import { namesOf } from '../../narration/facts.ts';
+import { namesOf } from '../../narration/event-subjects.ts';
 import { isKeyEvent } from '../../narration/key-events.ts';
 import { sentenceOf } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { useWatched } from '../../state/watched.ts';
-import { useWorld } from '../../state/world.ts';
 import { withoutSmallSteps } from './why-chain.ts';
 
 export function Chain({ chain, ends }: { chain: readonly TraceEvent[]; ends: ReadonlySet<EventId> }) {

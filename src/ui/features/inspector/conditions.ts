@@ -5,7 +5,7 @@
 import type { EventId, EventOf, TraceEvent } from '../../../protocol/events.ts';
 import type { Fault, FaultKind } from '../../../protocol/faults.ts';
 import type { DropDetail } from '../../../protocol/hop-rules.ts';
-import { objectId } from '../../narration/facts.ts';
+import { objectId } from '../../narration/event-subjects.ts';
 
 type Events = readonly TraceEvent[];
 

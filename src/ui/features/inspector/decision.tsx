@@ -1,12 +1,12 @@
 /** One decision of the scheduler: the nodes that its filters rejected, and the ranking of the rest. */
 import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../../protocol/events.ts';
-import { objectId } from '../../narration/facts.ts';
+import { objectId } from '../../narration/event-subjects.ts';
 import { type DecisionText, readDecision } from '../../narration/read-decision.ts';
 import { filterName } from '../../narration/reasons.ts';
 import { listed } from '../../narration/sentence.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { serviceWithId } from '../../state/rows.ts';
-import { useWorld } from '../../state/world.ts';
 import { Evidence, Table } from './evidence.tsx';
 import { ObjectLink } from './object-link.tsx';
 import { WhyNot } from './why-not.tsx';

@@ -5,16 +5,16 @@ import { i18n } from '#i18n';
 import type { EventLane } from '../../../protocol/events.ts';
 import { Menu } from '../../components/menu.tsx';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
-import { namesOf } from '../../narration/facts.ts';
+import { namesOf } from '../../narration/event-subjects.ts';
 import { laneNames } from '../../narration/lane-names.ts';
 import { say } from '../../narration/sentence.ts';
 import { endpointNewsText } from '../../narration/sentences/network.ts';
 import { sentenceOf, sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
+import { eventsShown, subscribeToEvents, useWorld } from '../../state/cluster-store.ts';
 import { EVENT_CAP } from '../../state/event-log.ts';
 import { useMedia, useThrottled } from '../../state/hooks.ts';
 import { usePanels } from '../../state/panels.ts';
-import { eventsShown, subscribeToEvents, useWorld } from '../../state/world.ts';
 import { type EventFilter, type EventRow, filterEvents, MOST_ROWS } from './filter-events.ts';
 
 const REFRESH_MS = 250;

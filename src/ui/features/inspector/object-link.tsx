@@ -1,7 +1,7 @@
 /** The name of an object as a link: a click selects it, and hover or focus highlights it in the view. */
 import type { ReactNode } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import { useWorld } from '../../state/world.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 
 export function ObjectLink({ to, children }: { to: ObjectRef; children: ReactNode }) {
   const hover = (ref: ObjectRef | null) => () => useWorld.getState().setHover(ref);

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
-import { eventsShown, useWorld } from '../../state/world.ts';
+import { eventsShown, useWorld } from '../../state/cluster-store.ts';
 import { routeOf } from '../../views/network/route.ts';
 import { requestTitle, routeText } from '../../views/network/route-text.ts';
 import { flowRef } from '../../views/network/shown-request.ts';

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { MachineView, NodeView, QuorumView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { nodeStateText, shortContainerName, shortId, taskStateText } from '../../narration/docker-terms.ts';
-import { namesOf } from '../../narration/facts.ts';
+import { namesOf } from '../../narration/event-subjects.ts';
 import { sentenceOf } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { machineNamed, splitRef, taskName } from '../../state/rows.ts';

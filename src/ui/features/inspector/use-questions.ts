@@ -3,9 +3,9 @@ import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import { isKeyEvent } from '../../narration/key-events.ts';
 import { laneOf } from '../../narration/lanes.ts';
+import { eventsShown, subscribeToEvents, useWorld } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { fetchEvents } from '../../state/worker-client.ts';
-import { eventsShown, subscribeToEvents, useWorld } from '../../state/world.ts';
 import { type Question, questionsOf } from './questions.ts';
 import { type Inspected, objectsOf } from './subject.ts';
 

@@ -1,7 +1,7 @@
 /** Gives the inspector the snapshot a few times a second, which is enough for text. */
 import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
-import { useWorld } from '../../state/world.ts';
 
 const REFRESH_MS = 200;
 const read = (): Snapshot | null => useWorld.getState().snapshot;

@@ -6,9 +6,9 @@ import { perform } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { dockerErrorText, rejectionText } from '../../narration/reasons.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { taskWithId } from '../../state/rows.ts';
 import { call } from '../../state/worker-client.ts';
-import { useWorld } from '../../state/world.ts';
 
 export function WhyNot({ task }: { task: string }) {
   /** The result, or a status message. */

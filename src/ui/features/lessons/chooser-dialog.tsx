@@ -7,8 +7,8 @@ import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { usePanels } from '../../state/panels.ts';
 import { beginIncident, beginLesson, useLesson } from './lesson-state.ts';
-import { OwnLessons } from './own-section.tsx';
 import { startPresenting } from './presenter/presenter-state.ts';
+import { OwnLessons } from './user-lesson-list.tsx';
 
 export default function ChooserDialog() {
   const { done, steps, points } = useLesson((state) => state.progress);

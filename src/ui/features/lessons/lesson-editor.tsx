@@ -19,7 +19,7 @@ import {
   tryLesson,
   useRecorder,
 } from './lesson-recorder.ts';
-import { useOwnLessons, whatLacks } from './own-lessons.ts';
+import { useOwnLessons, whatLacks } from './user-lessons.ts';
 
 export function LessonEditor() {
   const { lesson, stepIndex, isRecording, notice } = useRecorder();

@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
 import { BadLesson, MAX_LESSON, readLesson, writeLesson } from '../../../content/lessons/lesson-file.ts';
 import { downloadText } from '../../components/download.ts';
-import { keepOwn, newId, tidied, useOwnLessons } from './own-lessons.ts';
+import { keepOwn, newId, tidied, useOwnLessons } from './user-lessons.ts';
 
 export function saveAsFile(lesson: Lesson): void {
   const whole = tidied(lesson);

@@ -17,7 +17,7 @@ import {
   useLesson,
 } from './lesson-state.ts';
 import { type EvidenceProps, LessonStep } from './lesson-step.tsx';
-import { isOwn } from './own-lessons.ts';
+import { isOwn } from './user-lessons.ts';
 
 export default function LessonPanel({ Evidence }: EvidenceProps): JSX.Element | null {
   const lesson = useLesson((state) => state.lesson);

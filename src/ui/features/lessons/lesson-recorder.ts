@@ -10,19 +10,19 @@ import { inLesson, readFault, writeFault } from '../../../content/lessons/fault-
 import { type Goal, joinTokens, type Lesson, type Step } from '../../../content/lessons/lesson.ts';
 import { MAX_LESSON } from '../../../content/lessons/lesson-file.ts';
 import { proposeGoals } from '../../../content/lessons/propose-goals.ts';
-import { starts } from '../../../content/scenarios/starts.ts';
+import { starts } from '../../../content/scenarios/scenarios.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { marksNow } from '../../actions/bookmarks.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { eventsAfter } from '../../state/event-log.ts';
 import { usePanels } from '../../state/panels.ts';
 import { throttled } from '../../state/throttle.ts';
 import { call, loadStart, onCommandRun, onFaultCaused } from '../../state/worker-client.ts';
-import { useWorld } from '../../state/world.ts';
 import { beginLesson, leaveLesson, promptOf, tokensNow } from './lesson-state.ts';
-import { keepOwn, newId, tidied, useOwnLessons } from './own-lessons.ts';
 import { prolonged, type Wait, waitedSeconds } from './recorded-wait.ts';
+import { keepOwn, newId, tidied, useOwnLessons } from './user-lessons.ts';
 
 interface RecorderState {
   /** Null while no lesson is being edited. */

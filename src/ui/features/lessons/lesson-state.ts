@@ -14,17 +14,18 @@ import {
   pointsFor,
 } from '../../../content/lessons/incidents.ts';
 import { joinTokens, type Lesson, type Move, moveOf, type Step, solutionOf } from '../../../content/lessons/lesson.ts';
-import { missingFor, withoutPlaces } from '../../../content/lessons/missing.ts';
-import { type StepState, StepWatch } from '../../../content/lessons/watch.ts';
+import { type StepState, StepWatch } from '../../../content/lessons/step-watch.ts';
+import { missingFor, withoutPlaces } from '../../../content/lessons/unmet-goals.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
-import { openSession } from '../../actions/shared-session.ts';
+import { openSession } from '../../actions/share-link.ts';
 import { lookAt, setPlaying } from '../../actions/time-control.ts';
-import { chooseEvent } from '../../narration/headline.ts';
+import { chooseEvent } from '../../narration/event-weight.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { eventsAfter } from '../../state/event-log.ts';
 import { usePanels } from '../../state/panels.ts';
-import { setMissing } from '../../state/still-missing.ts';
 import { dismissRecaps } from '../../state/stories.ts';
 import { printNote, typeCommand } from '../../state/terminal-sessions.ts';
+import { setMissing } from '../../state/unmet-goals.ts';
 import {
   call,
   causeFault,
@@ -33,9 +34,8 @@ import {
   onTerminalOutput,
   tellWithheld,
 } from '../../state/worker-client.ts';
-import { useWorld } from '../../state/world.ts';
-import { tidied, useOwnLessons, whatLacks } from './own-lessons.ts';
 import { type Progress, readProgress, writeProgress } from './progress.ts';
+import { tidied, useOwnLessons, whatLacks } from './user-lessons.ts';
 
 export interface LessonState {
   lesson: Lesson | null;

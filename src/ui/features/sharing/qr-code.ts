@@ -1,14 +1,17 @@
 /** Encodes a link as a QR code. */
 import { encode } from 'uqr';
 
-/** The capacity in bytes of the largest code (version 40, error correction level L). */
-const MAX_BYTES = 2953;
+/** The capacities in bytes of the largest code (version 40) at each level of error correction. */
+const MAX_BYTES = { L: 2953, M: 2331 };
 
 /**
- * Returns the rows of modules (true is dark) of the smallest code that holds `text`, without a quiet zone. Space that is
- * left over goes to error correction. Returns null if the text is too long for any code.
+ * Returns the rows of modules (true is dark) of the smallest code that holds `text`, without a quiet zone. Error
+ * correction is at level M if that needs no larger code, and at L otherwise. Returns null if the text is too long.
  */
 export function qrCode(text: string): boolean[][] | null {
   const bytes = [...new TextEncoder().encode(text)];
-  return bytes.length > MAX_BYTES ? null : encode(bytes, { ecc: 'L', boostEcc: true, border: 0 }).data;
+  if (bytes.length > MAX_BYTES.L) return null;
+  const low = encode(bytes, { ecc: 'L', border: 0 });
+  const medium = bytes.length > MAX_BYTES.M ? null : encode(bytes, { ecc: 'M', border: 0 });
+  return (medium?.version === low.version ? medium : low).data;
 }

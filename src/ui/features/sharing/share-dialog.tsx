@@ -3,16 +3,16 @@ import { plural, t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { Check, Copy, Download } from 'lucide-react';
 import { type ChangeEvent, useEffect, useState } from 'react';
-import { longestLink, openSession, type Shared, shareMoment } from '../../actions/shared-session.ts';
+import { longestLink, openSession, type Shared, shareMoment } from '../../actions/share-link.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { downloadText } from '../../components/download.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { usePanels } from '../../state/panels.ts';
-import { Exports } from './exports.tsx';
-import { qrSvg } from './handout.ts';
+import { readCast } from './asciicast/read-cast.ts';
+import { Exports } from './exports/exports.tsx';
+import { qrSvg } from './exports/handout.ts';
 import { qrCode } from './qr-code.ts';
-import { readCast } from './read-cast.ts';
 import { RescuedFiles } from './rescued-files.tsx';
 
 export default function ShareDialog() {
@@ -180,7 +180,7 @@ function OpenFile({ onOpened }: { onOpened: () => void }) {
     const text = await file.text();
     target.value = '';
     const cast = readCast(text);
-    if (cast) (await import('./cast-player.tsx')).playCast(cast);
+    if (cast) (await import('./asciicast/cast-player.tsx')).playCast(cast);
     else if (await openSession({ file: text })) onOpened();
   };
   return (

@@ -2,8 +2,8 @@
 import type { IDecoration, Terminal } from '@xterm/xterm';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { palettes } from '../../look/palette.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { nodeWithId, splitRef } from '../../state/rows.ts';
-import { useWorld } from '../../state/world.ts';
 import { refInLine } from './find-in-line.ts';
 import { promptPattern } from './names-in-line.ts';
 

@@ -5,8 +5,8 @@
 import type { IDecoration, ILink, Terminal } from '@xterm/xterm';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { palettes } from '../../look/palette.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
-import { useWorld } from '../../state/world.ts';
 import { type NameInLine, namesInLine } from './names-in-line.ts';
 
 /** Output comes in bursts, so the marks are refreshed at most this often. */

@@ -2,9 +2,9 @@
 import { t } from '@lingui/core/macro';
 import { useRef } from 'react';
 import { useWidth } from '../../components/use-width.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
-import { useWorld } from '../../state/world.ts';
 import { suggestions } from './suggestions.ts';
 
 /** The width of a character of the 12 px monospaced font, and a chip's padding, border and gap. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { steadySwarm, withMachine } from '../../views/canvas/testing-fixture.ts';
+import { steadySwarm, withMachine } from '../../../testing/fixtures/ui/snapshots.ts';
 import { suggestions } from './suggestions.ts';
 import { liveHost } from './terminal-host.ts';
 

@@ -1,9 +1,9 @@
 /** Holds one xterm per host, and shows that of the chosen host. */
 import { useEffect, useRef } from 'react';
 import { retrying } from '../../../lib/retry.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
 import { takeFocusWish } from '../../state/terminal-sessions.ts';
-import { useWorld } from '../../state/world.ts';
 import type { TerminalView } from './xterm-view.ts';
 
 export default function TerminalBody({ host }: { host: string }) {

@@ -1,9 +1,9 @@
 /** Decides which host's terminal is shown, and moves it off a node that has died. */
 import { t } from '@lingui/core/macro';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import { isPast, useWorld } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
 import { moveTerminal } from '../../state/terminal-sessions.ts';
-import { isPast, useWorld } from '../../state/world.ts';
 
 /** Returns the chosen host while it exists, otherwise the first one. */
 export function useTerminalHost(): string | null {

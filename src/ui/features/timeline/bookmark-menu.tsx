@@ -14,7 +14,7 @@ import {
 import { Button } from '../../components/button.tsx';
 import { Popover } from '../../components/popover.tsx';
 import { timeText } from '../../narration/time-text.ts';
-import { useWorld } from '../../state/world.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 
 export function BookmarkMenu() {
   const worldNumber = useWorld((state) => state.worldNumber);

@@ -6,8 +6,8 @@ import { showBranch } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { Popover } from '../../components/popover.tsx';
 import { timeText } from '../../narration/time-text.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { compareBranch } from '../../state/comparison.ts';
-import { useWorld } from '../../state/world.ts';
 
 const WIDTH = 200;
 const ROW = 30;

@@ -6,14 +6,14 @@
 import type { EventId, Micros, TraceEvent } from '../../../protocol/events.ts';
 import { serviceIdentity } from '../../look/identity.ts';
 import { fontMono, fontUi, palettes, type Theme } from '../../look/palette.ts';
-import { weightOf } from '../../narration/headline.ts';
+import { weightOf } from '../../narration/event-weight.ts';
 import { type DockLane, dockLaneOf, dockLanes } from '../../narration/lanes.ts';
 import { timeText } from '../../narration/time-text.ts';
+import type { Pulse } from '../../state/activity.ts';
 import { firstEventAt } from '../../state/event-log.ts';
-import type { Pulse } from '../../state/pulse.ts';
 import { axisStep } from '../../views/canvas/time-axis.ts';
-import { drawBeats, drawTraffic } from './draw-pulse.ts';
-import { axisHeight, endX, laneNameWidth, laneStep, laneY, type Place, startOf, timeToX } from './lane-places.ts';
+import { drawBeats, drawTraffic } from './draw-activity.ts';
+import { axisHeight, endX, laneNameWidth, laneStep, laneY, type Place, startOf, timeToX } from './lane-geometry.ts';
 import { isLoss, type Losses, lossesIn, lossText, placeLossLabels } from './losses.ts';
 import type { TimeScale } from './time-scale.ts';
 

@@ -5,24 +5,24 @@ import { type MouseEvent, type PointerEvent, type Ref, useEffect, useRef, useSta
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import { type Bookmark, bookmarksOf, goToBookmark, useBookmarks } from '../../actions/bookmarks.ts';
 import { lookAt, scrubTo } from '../../actions/time-control.ts';
-import { namesOf } from '../../narration/facts.ts';
+import { namesOf } from '../../narration/event-subjects.ts';
 import { laneNames } from '../../narration/lane-names.ts';
 import { dockLanes } from '../../narration/lanes.ts';
 import { sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
-import { onBeat } from '../../state/frames.ts';
-import { pulse } from '../../state/pulse.ts';
+import { pulse } from '../../state/activity.ts';
+import { isPast, useWorld } from '../../state/cluster-store.ts';
 import { serviceWithId, splitRef, taskWithId } from '../../state/rows.ts';
+import { onBeat } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
-import { isPast, useWorld } from '../../state/world.ts';
 import { spanFor } from '../../views/canvas/time-axis.ts';
-import { aboutSelection } from './about.ts';
 import { drawLanes, eventAtPoint, forgetWidths, type LanesView } from './draw-lanes.ts';
-import { axisHeight, endX, laneNameWidth, timeToX, xToTime } from './lane-places.ts';
+import { axisHeight, endX, laneNameWidth, timeToX, xToTime } from './lane-geometry.ts';
+import { aboutSelection } from './selection-events.ts';
 import { shortLabel } from './short-label.ts';
 import { foldedScale, plainScale, type TimeScale } from './time-scale.ts';
+import { moved, shownWindow, spanOf, type TimeWindow, useTimeline, usualWindow, zoomed } from './time-window.ts';
 import { Clock } from './transport.tsx';
-import { moved, shownWindow, spanOf, type TimeWindow, useTimeline, usualWindow, zoomed } from './window.ts';
 
 interface Hint {
   x: number;

@@ -4,11 +4,11 @@ import { ChartNoAxesGantt, ChevronsRight, List, OctagonPause, X } from 'lucide-r
 import { type ReactNode, Suspense, useRef, useState } from 'react';
 import { lookNow, stopAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
+import { part } from '../../components/lazy.tsx';
 import { Menu } from '../../components/menu.tsx';
-import { part } from '../../components/part.tsx';
+import { isPast, useWorld, type WorldState } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
 import { useWatched } from '../../state/watched.ts';
-import { isPast, useWorld, type WorldState } from '../../state/world.ts';
 import { SpeedMenu } from './speed-menu.tsx';
 import { Track } from './track.tsx';
 import { Clock, PlayButton } from './transport.tsx';

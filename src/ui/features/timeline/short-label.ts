@@ -1,6 +1,6 @@
 /** The few words that stand beside an event on the timeline; the sentence is in the hint and in the inspector. */
 import type { TraceEvent } from '../../../protocol/events.ts';
-import type { Names } from '../../narration/facts.ts';
+import type { Names } from '../../narration/event-subjects.ts';
 import { sentenceOf } from '../../narration/sentences.ts';
 
 const longest = 38;

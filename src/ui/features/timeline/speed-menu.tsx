@@ -4,7 +4,7 @@ import type { PaceChange } from '../../../protocol/worker-messages.ts';
 import { setPace, setSpeed } from '../../actions/time-control.ts';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
 import { rateText } from '../../narration/time-text.ts';
-import { useWorld, wantedTime } from '../../state/world.ts';
+import { useWorld, wantedTime } from '../../state/cluster-store.ts';
 
 const speeds = [0.001, 0.01, 0.1, 0.5, 1, 2, 10, 100, 1000];
 

@@ -5,8 +5,8 @@ import { Button } from '../../components/button.tsx';
 import { BookmarkMenu } from './bookmark-menu.tsx';
 import { BranchPicker } from './branches.tsx';
 import { Lanes } from './lanes.tsx';
+import { useTimeline } from './time-window.ts';
 import { StepButtons } from './transport.tsx';
-import { useTimeline } from './window.ts';
 
 export default function TimelinePanel() {
   const folded = useTimeline((state) => state.folded);

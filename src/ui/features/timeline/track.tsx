@@ -5,9 +5,9 @@ import type { Micros } from '../../../protocol/events.ts';
 import { lookAt, lookNow, scrubTo } from '../../actions/time-control.ts';
 import { useWidth } from '../../components/use-width.ts';
 import { timeText } from '../../narration/time-text.ts';
-import { onBeat } from '../../state/frames.ts';
+import { subscribeToEvents, useWorld, type WorldState } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
-import { subscribeToEvents, useWorld, type WorldState } from '../../state/world.ts';
+import { onBeat } from '../../state/ui-tick.ts';
 import { type Milestone, milestonesOf, placeMilestones } from './milestones.ts';
 
 const SECOND: Micros = 1_000_000;

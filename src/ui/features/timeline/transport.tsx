@@ -5,10 +5,10 @@ import { useEffect, useRef } from 'react';
 import { lookAt, stepToNextEvent, togglePlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { decimalsFor, timeText } from '../../narration/time-text.ts';
-import { onBeat } from '../../state/frames.ts';
+import { useWorld, wantedTime } from '../../state/cluster-store.ts';
+import { onBeat } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { useWatched } from '../../state/watched.ts';
-import { useWorld, wantedTime } from '../../state/world.ts';
 
 export function PlayButton() {
   const playing = useWorld((state) => wantedTime(state).playing);

@@ -5,7 +5,7 @@ import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { usePanels } from '../../state/panels.ts';
 import { endTour, useTour } from '../../state/tour-state.ts';
-import { placeOfCard, type Rectangle } from './place.ts';
+import { placeOfCard, type Rectangle } from './card-position.ts';
 
 interface Stop {
   /** The selector of the element to frame. */

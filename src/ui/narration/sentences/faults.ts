@@ -1,7 +1,7 @@
 /** Sentences for the faults that the user injects. */
 import { plural, t } from '@lingui/core/macro';
 import type { Fault } from '../../../protocol/faults.ts';
-import type { Names } from '../facts.ts';
+import type { Names } from '../event-subjects.ts';
 import { listed, type Sentence, say } from '../sentence.ts';
 import { spanText } from '../time-text.ts';
 

@@ -1,7 +1,7 @@
 /** Sentences for commands, faults and client connections, and for the connection to a watched swarm. */
 import { plural, t } from '@lingui/core/macro';
 import type { InputPayloads } from '../../../protocol/event-payloads.ts';
-import type { SentenceTable } from '../facts.ts';
+import type { SentenceTable } from '../event-subjects.ts';
 import { dockerErrorText } from '../reasons.ts';
 import { say } from '../sentence.ts';
 import { faultSentence } from './faults.ts';

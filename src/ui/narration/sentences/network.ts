@@ -2,7 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import type { NetworkPayloads } from '../../../protocol/event-payloads.ts';
 import { shortContainerName, withoutPrefixLength } from '../docker-terms.ts';
-import type { SentenceTable } from '../facts.ts';
+import type { SentenceTable } from '../event-subjects.ts';
 import { messageName } from '../message-names.ts';
 import { linkFailureText } from '../reasons.ts';
 import { listed, say } from '../sentence.ts';

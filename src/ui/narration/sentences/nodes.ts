@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { NodePayloads } from '../../../protocol/event-payloads.ts';
 import { nodeStateText } from '../docker-terms.ts';
-import type { SentenceTable } from '../facts.ts';
+import type { SentenceTable } from '../event-subjects.ts';
 import { sessionEndText } from '../reasons.ts';
 import { say } from '../sentence.ts';
 import { spanText } from '../time-text.ts';

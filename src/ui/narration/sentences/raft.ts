@@ -2,7 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import type { RaftPayloads } from '../../../protocol/event-payloads.ts';
 import { shortId } from '../docker-terms.ts';
-import type { Names, SentenceTable } from '../facts.ts';
+import type { Names, SentenceTable } from '../event-subjects.ts';
 import { dockerErrorText, voteRefusalText } from '../reasons.ts';
 import { listed, say } from '../sentence.ts';
 import { spanText } from '../time-text.ts';

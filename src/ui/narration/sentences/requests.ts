@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { InputPayloads } from '../../../protocol/event-payloads.ts';
 import { shortId } from '../docker-terms.ts';
-import type { Names, Subjects } from '../facts.ts';
+import type { Names, Subjects } from '../event-subjects.ts';
 
 /** `id` is the first group of the route's pattern. */
 type Wording = (host: string, id: string, names: Names) => string;

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { RuntimePayloads } from '../../../protocol/event-payloads.ts';
 import { shortContainerName, shortImageName } from '../docker-terms.ts';
-import type { SentenceTable } from '../facts.ts';
+import type { SentenceTable } from '../event-subjects.ts';
 import { say } from '../sentence.ts';
 
 export const runtimeSentences: SentenceTable<RuntimePayloads> = {

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { ServicePayloads, SpecChanges } from '../../../protocol/event-payloads.ts';
 import { shortImageName, withoutPrefixLength } from '../docker-terms.ts';
-import type { SentenceTable } from '../facts.ts';
+import type { SentenceTable } from '../event-subjects.ts';
 import { imageChange } from '../image-change.ts';
 import { listed, say } from '../sentence.ts';
 

@@ -2,7 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import type { SwarmCredential, SwarmPayloads } from '../../../protocol/event-payloads.ts';
 import { settingChanges } from '../cluster-settings.ts';
-import type { SentenceTable } from '../facts.ts';
+import type { SentenceTable } from '../event-subjects.ts';
 import { say } from '../sentence.ts';
 
 const rotations: Record<SwarmCredential, string> = {

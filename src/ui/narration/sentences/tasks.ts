@@ -2,7 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import type { TaskPayloads } from '../../../protocol/event-payloads.ts';
 import { taskStateText, withoutPrefixLength } from '../docker-terms.ts';
-import type { SentenceTable } from '../facts.ts';
+import type { SentenceTable } from '../event-subjects.ts';
 import { allocationFailureText, dockerErrorText, taskReasonText } from '../reasons.ts';
 import { listed, say } from '../sentence.ts';
 

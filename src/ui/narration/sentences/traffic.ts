@@ -1,7 +1,7 @@
 /** Sentences for traced requests and load generators. */
 import { plural, t } from '@lingui/core/macro';
 import type { TrafficPayloads } from '../../../protocol/event-payloads.ts';
-import type { SentenceTable } from '../facts.ts';
+import type { SentenceTable } from '../event-subjects.ts';
 import { hopRuleText } from '../hop-rule.ts';
 import { dropDetailText, dropReasonText } from '../reasons.ts';
 import { listed, say } from '../sentence.ts';

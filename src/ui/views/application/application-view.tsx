@@ -1,11 +1,11 @@
 /** The Application view: services as boxes, networks as areas, and arrows for the connections that containers really opened. */
 import { type JSX, useEffect, useMemo, useState } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { useFilter } from '../../state/filter.ts';
 import { useThrottled } from '../../state/hooks.ts';
-import { useWorld } from '../../state/world.ts';
+import { DiagramPicture } from './application-diagram.tsx';
 import { carries, diagramOf, type Link, linksOf } from './diagram.ts';
-import { DiagramPicture } from './diagram-picture.tsx';
 import { stopFollowing, useFollowing } from './follow-request.ts';
 import { InfoBar } from './info-bar.tsx';
 import type { Emphasis } from './link-arrows.tsx';

@@ -4,10 +4,10 @@ import { create } from 'zustand';
 import type { ConnectCall } from '../../../protocol/network-call.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { shownTerminal } from '../../actions/effects.ts';
-import { openRequest } from '../../state/page-network.ts';
+import { openRequest } from '../../state/client-requests.ts';
+import { useWorld, wantedTime } from '../../state/cluster-store.ts';
 import { printNote } from '../../state/terminal-sessions.ts';
 import { call } from '../../state/worker-client.ts';
-import { useWorld, wantedTime } from '../../state/world.ts';
 import { takesVotes, type WorkloadInfo } from './workloads.ts';
 
 /** A published TCP port. */

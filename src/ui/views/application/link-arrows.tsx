@@ -4,7 +4,7 @@ import { X } from 'lucide-react';
 import type { JSX } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { networkColour } from '../../look/network-colour.ts';
-import { useWorld } from '../../state/world.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { carries, type Group, type Link, worstPort } from './diagram.ts';
 import { explainLink } from './explain-link.ts';
 import { showStep } from './follow-request.ts';

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { networkColour } from '../../look/network-colour.ts';
-import { useWorld } from '../../state/world.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { fitText, textWidth } from './fit-text.ts';
 import { DETAIL_FONT, NAME_FONT } from './graph.ts';
 import { LABEL_HEIGHT } from './layout/metrics.ts';

@@ -2,7 +2,7 @@
  * Moves a dot along an arrow whenever its connection has carried a request. Dots are a sample, slowed down to be seen. They are
  * animated by the browser, outside React, and stand still while time does.
  */
-import { useWorld } from '../../state/world.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import type { Point } from './layout/types.ts';
 import { distancesAlong } from './line-geometry.ts';
 

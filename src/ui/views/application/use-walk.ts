@@ -1,7 +1,7 @@
 /** The followed request as the view shows it. While time plays, its steps follow each other at a reading pace. */
 import { useEffect } from 'react';
 import type { RequestHop } from '../../../protocol/connection-view.ts';
-import { useWorld } from '../../state/world.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { showStep, useFollowing } from './follow-request.ts';
 
 export interface Walk {

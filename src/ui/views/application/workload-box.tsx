@@ -4,7 +4,7 @@ import { Database, FolderOpen } from 'lucide-react';
 import type { JSX } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
-import { useWorld } from '../../state/world.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { type Font, firstThatFits, fitText, onTwoLines, textWidth } from './fit-text.ts';
 import { metricsOf } from './layout/metrics.ts';
 import type { Density, Rect } from './layout/types.ts';

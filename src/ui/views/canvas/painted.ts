@@ -1,11 +1,12 @@
 /** Waits until the page shows everything that the engine has reported. */
-import { nextFrame, storeUntil } from '../../state/first-picture.ts';
+
+import { isPast, useWorld } from '../../state/cluster-store.ts';
+import { nextFrame, storeUntil } from '../../state/first-paint.ts';
 import { fontsThere } from '../../state/fonts.ts';
-import { beatNow } from '../../state/frames.ts';
 import { flushThrottled } from '../../state/throttle.ts';
+import { beatNow } from '../../state/ui-tick.ts';
 import { call } from '../../state/worker-client.ts';
-import { isPast, useWorld } from '../../state/world.ts';
-import { finishTransitions } from './view-shapes.ts';
+import { finishTransitions } from './objects/view-shapes.ts';
 
 /** Waits until everything that the store holds now has been painted. */
 async function frame(): Promise<void> {

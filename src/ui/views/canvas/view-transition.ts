@@ -4,10 +4,10 @@
  */
 import { interpolateRgb } from 'd3-interpolate';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import { type Lens, useWorld } from '../../state/world.ts';
-import { elementShapes } from './element-shapes.ts';
-import { type Brush, fontOf } from './stage-look.ts';
-import { type ObjectShape, paintedShapes, transitions } from './view-shapes.ts';
+import { type Lens, useWorld } from '../../state/cluster-store.ts';
+import { type Brush, fontOf } from './map/draw/map-style.ts';
+import { elementShapes } from './objects/element-shapes.ts';
+import { type ObjectShape, paintedShapes, transitions } from './objects/view-shapes.ts';
 
 const SWITCH_MS = 400;
 /** How long to wait for a view whose code is loading, and for a loaded one to show a node or task. */

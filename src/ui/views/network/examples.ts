@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { useWorld } from '../../state/world.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 
 /** A command for a node's terminal, or a fault. */
 export type ExampleStep = { readonly text: string } & (

@@ -5,7 +5,7 @@ import { type JSX, useState } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { copyText } from '../../components/copy-text.ts';
-import { useWorld } from '../../state/world.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { Candidates } from './candidates.tsx';
 import { hopTitle, inspectCommands, ruleText } from './hop-text.ts';
 import { addressOf } from './names.ts';

@@ -8,9 +8,9 @@ import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snaps
 import { Popover } from '../../components/popover.tsx';
 import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
 import { dropReasonText } from '../../narration/reasons.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { serviceWithId } from '../../state/rows.ts';
-import { useWorld } from '../../state/world.ts';
 import { Candidates } from './candidates.tsx';
 import { gapsOf } from './gossip-gap.ts';
 import { gapSentences, membershipSentences } from './gossip-text.ts';

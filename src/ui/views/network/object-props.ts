@@ -1,7 +1,7 @@
 /** Makes an element stand for an object of the cluster: a click selects it, hovering highlights it, a right-click opens its menu. */
 import type { MouseEvent } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import { useWorld } from '../../state/world.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 
 export function objectProps(ref: ObjectRef) {
   const { select, setHover, openMenu } = useWorld.getState();

@@ -7,7 +7,7 @@ import type { MachineView } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
 import { timeText } from '../../narration/time-text.ts';
-import { useWorld } from '../../state/world.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { examplesFor, useExample } from './examples.ts';
 import type { PublishedPort } from './published-ports.ts';
 import { routeOf } from './route.ts';

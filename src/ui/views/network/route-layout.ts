@@ -2,8 +2,7 @@
  * Places the client, the nodes and their tasks, and draws the request's path through them. Nodes stand in a row, or in a column where the
  * view is narrow. Nodes and tasks that do not fit are counted; those on the route are always shown.
  */
-import type { Point } from '../../state/geometry.ts';
-import type { Box } from '../canvas/scene.ts';
+import type { Box, Point } from '../../state/geometry.ts';
 import type { Route } from './route.ts';
 import type { PictureNode, PictureTask, RouteModel } from './route-model.ts';
 

@@ -5,7 +5,7 @@ import type { JSX, ReactNode } from 'react';
 import type { Hop, Room } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
-import { useWorld } from '../../state/world.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { Candidates } from './candidates.tsx';
 import { gapsOf } from './gossip-gap.ts';
 import { addressOf, portOf } from './names.ts';

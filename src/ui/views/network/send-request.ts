@@ -1,7 +1,7 @@
 /** Sends an HTTP request from a client outside the cluster, for the Network view to show. */
 import { create } from 'zustand';
-import { openRequest } from '../../state/page-network.ts';
-import { useWorld } from '../../state/world.ts';
+import { openRequest } from '../../state/client-requests.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 
 /** Long enough for two TCP retransmissions, short enough to wait for. */
 const TIMEOUT_MS = 4000;

@@ -5,7 +5,7 @@
 import { create } from 'zustand';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { FlowView, Hop, NetworkView } from '../../../protocol/network-view.ts';
-import { useWorld } from '../../state/world.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 
 export type Depth = 'route' | 'steps' | 'hops';
 

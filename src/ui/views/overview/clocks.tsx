@@ -3,10 +3,10 @@ import { t } from '@lingui/core/macro';
 import { type JSX, useLayoutEffect, useRef } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import { Tooltip } from '../../components/tooltip.tsx';
-import { onBeat } from '../../state/frames.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
+import { onBeat } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
-import { useWorld } from '../../state/world.ts';
 import { type Countdown, countdownText } from './node-status.ts';
 
 /** The ring empties in this many steps; finer ones would cost repaints that nobody sees. */

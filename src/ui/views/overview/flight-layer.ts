@@ -3,9 +3,10 @@
  * only a message in slow motion, which follows the virtual clock, is moved frame by frame. With reduced motion nothing flies: a message
  * stands in the middle of its arc, and a request shows its route with numbered steps.
  */
-import { onBeat } from '../../state/frames.ts';
+
+import { useWorld, type WorldState } from '../../state/cluster-store.ts';
+import { onBeat } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
-import { useWorld, type WorldState } from '../../state/world.ts';
 import { type Flight, Flights, hasArrived, isStillUnderWay } from './flights.ts';
 import { type Box, lengthOf, type Measure, overlaps, type Point, pathOf, pointAlong } from './geometry.ts';
 import type { Layout } from './layout.ts';

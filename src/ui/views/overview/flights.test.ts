@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { RequestView } from '../../../protocol/network-view.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
-import { messageOf } from '../canvas/testing-fixture.ts';
+import { layoutOf, testCluster, web } from '../../../testing/fixtures/ui/overview.ts';
+import { messageOf } from '../../../testing/fixtures/ui/snapshots.ts';
 import { Flights, hasArrived } from './flights.ts';
-import { layoutOf, testCluster, web } from './testing-cluster.ts';
 
 const cluster = testCluster(3, 2, web(5));
 const layout = layoutOf(cluster)!;

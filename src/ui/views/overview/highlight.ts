@@ -1,7 +1,7 @@
 /** Tells each object in the picture how selection and hover bear on it. */
 import type { ObjectRef } from '../../../protocol/events.ts';
+import { useWorld, type WorldState } from '../../state/cluster-store.ts';
 import { nodeWithId, splitRef } from '../../state/rows.ts';
-import { useWorld, type WorldState } from '../../state/world.ts';
 import type { Tile } from './tiles.ts';
 
 export type Highlight = 'selected' | 'hovered' | 'related' | undefined;

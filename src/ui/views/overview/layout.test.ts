@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { taskOf } from '../canvas/testing-fixture.ts';
+import { layoutOf, testCluster, web } from '../../../testing/fixtures/ui/overview.ts';
+import { taskOf } from '../../../testing/fixtures/ui/snapshots.ts';
 import { type Box, overlaps } from './geometry.ts';
 import type { Layout } from './layout.ts';
 import { wireOf } from './routes.ts';
-import { layoutOf, testCluster, web } from './testing-cluster.ts';
 
 const voting = [
   { name: 'vote_vote', replicas: 2, networks: ['vote_frontend', 'ingress'] },

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { taskOf, withMachine, withNode } from '../canvas/testing-fixture.ts';
+import { modelOf, testCluster, web } from '../../../testing/fixtures/ui/overview.ts';
+import { taskOf, withMachine, withNode } from '../../../testing/fixtures/ui/snapshots.ts';
 import { overviewModel } from './model.ts';
-import { modelOf, testCluster, web } from './testing-cluster.ts';
 
 const steady = testCluster(3, 2, web(5));
 const nodeOf = (snapshot: Snapshot, name: string) => modelOf(snapshot).nodes.find((node) => node.name === name)!;

@@ -7,7 +7,7 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
 import { machineNamed, nodeWithId, serviceWithId, taskWithId } from '../../state/rows.ts';
-import { hasEnded, isVisible, isWantedDown } from '../canvas/task-facts.ts';
+import { hasEnded, isVisible, isWantedDown } from '../canvas/map/scene/task-look.ts';
 import { cutsOf, type OddLink } from '../canvas/tools/cuts.ts';
 import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
 import { containerTile, slotOf, type Tile, taskTile } from './tiles.ts';

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { networkColour } from '../../look/network-colour.ts';
-import { useWorld } from '../../state/world.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { type Measure, pathOf } from './geometry.ts';
 import { useHighlight } from './highlight.ts';
 import type { Card, Layout } from './layout.ts';

@@ -1,8 +1,8 @@
 /** Handles selection, hover and the context menu for every element with a `data-ref`, at the picture's root. */
 import type { DOMAttributes, MouseEvent } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
-import { useWorld } from '../../state/world.ts';
 
 /** Tooltips are portals, whose events bubble through React although they lie outside the picture. */
 function targetOf({ target, currentTarget }: MouseEvent): Element | null {

@@ -1,6 +1,6 @@
 /** Animates tiles from one layout to the next, so that a replacement is seen to come from the task that it replaces. */
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import { useWorld } from '../../state/world.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import type { PlacedTile } from './card-layout.ts';
 import type { Layout } from './layout.ts';
 

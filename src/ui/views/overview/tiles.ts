@@ -7,7 +7,7 @@ import type { ObjectRef } from '../../../protocol/events.ts';
 import type { ContainerView, MachineView, ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
 import { taskName } from '../../state/rows.ts';
-import { hasEnded, isWantedDown, type PreviewedTask } from '../canvas/task-facts.ts';
+import { hasEnded, isWantedDown, type PreviewedTask } from '../canvas/map/scene/task-look.ts';
 
 /** `ailing` runs but is unhealthy, paused or given up by the managers. `comes` and `goes` belong to the preview of a command. */
 export type TileLook = 'running' | 'ailing' | 'starting' | 'pending' | 'failed' | 'ended' | 'comes' | 'goes';

@@ -1,10 +1,10 @@
 /** Keeps the Overview's model up to date, and renders React again only when something that it shows has changed. */
 import { useEffect, useState } from 'react';
+import { useWorld } from '../../state/cluster-store.ts';
 import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { usePreview } from '../../state/preview-state.ts';
 import { throttled } from '../../state/throttle.ts';
-import { useWorld } from '../../state/world.ts';
-import { withPreview } from '../canvas/with-preview.ts';
+import { withPreview } from '../canvas/map/scene/with-preview.ts';
 import { type OverviewModel, overviewModel } from './model.ts';
 
 /** No window has room for cards beyond this size, so no model is built. */

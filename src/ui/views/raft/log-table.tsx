@@ -6,7 +6,7 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { RaftView } from '../../../protocol/snapshot.ts';
 import { termIdentity } from '../../look/identity.ts';
 import { spanText } from '../../narration/time-text.ts';
-import { useWorld } from '../../state/world.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { statusLabel } from './labels.ts';
 import { type EntryState, entryState, entryText } from './log-entries.ts';
 import { isRunning, type Manager, newestWithRole, SILENCE } from './managers.ts';

@@ -4,7 +4,7 @@
  * Simplified: a snapshot carries only the newest hundred messages, so at high speed the log is a sample.
  */
 import type { MessageView } from '../../../protocol/snapshot.ts';
-import { isPast, useWorld } from '../../state/world.ts';
+import { isPast, useWorld } from '../../state/cluster-store.ts';
 
 const messageTypes = [
   'vote-request',

@@ -1,10 +1,10 @@
 /** Animates the messages on the ring. It moves its own elements, so React does not render for each frame. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useRef } from 'react';
+import { useWorld } from '../../state/cluster-store.ts';
 import type { Box, Point } from '../../state/geometry.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
-import { useWorld } from '../../state/world.ts';
 import { type Flight, type FlightPosition, Flights, isHeartbeat } from './flights.ts';
 import { messageLabel } from './labels.ts';
 import { isReply } from './message-log.ts';

@@ -1,11 +1,11 @@
 /** The ring of managers, with the network links between them and the messages on those links. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useMemo } from 'react';
-import { linkBetween } from '../../actions/link-acts.ts';
+import { linkBetween } from '../../actions/link-effects.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import type { Point } from '../../state/geometry.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { useTools } from '../../state/tools.ts';
-import { useWorld } from '../../state/world.ts';
 import type { Manager } from './managers.ts';
 import { layoutRing, pointOnLink } from './ring-layout.ts';
 import { RingMessages } from './ring-messages.tsx';

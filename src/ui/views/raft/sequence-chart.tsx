@@ -1,8 +1,8 @@
 /** The message sequence chart: one lifeline per manager, with time running downwards. */
 import { t } from '@lingui/core/macro';
 import { type JSX, memo, useCallback, useLayoutEffect, useRef } from 'react';
+import { eventsShown, useWorld } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
-import { eventsShown, useWorld } from '../../state/world.ts';
 import { loggedMessages } from './message-log.ts';
 import { type Row, sequenceRows } from './sequence.ts';
 import { Lifelines, SequenceRow } from './sequence-row.tsx';

@@ -2,9 +2,9 @@
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import { type JSX, useEffect } from 'react';
-import { pulse, startPulse } from '../../state/pulse.ts';
-import { useWorld } from '../../state/world.ts';
-import { objectProps } from '../canvas/object-props.ts';
+import { pulse, startPulse } from '../../state/activity.ts';
+import { useWorld } from '../../state/cluster-store.ts';
+import { objectProps } from '../canvas/objects/object-props.ts';
 import { heartbeatRows, statusText } from './heartbeats.ts';
 import { TimeChart } from './time-chart.tsx';
 import { useTimeWindow } from './time-window.ts';

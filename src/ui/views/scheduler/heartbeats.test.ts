@@ -1,7 +1,7 @@
 /** The ladder of heartbeats: which rows there are, and what a silent one says. */
 import { expect, it } from 'vitest';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import type { Beat } from '../../state/pulse.ts';
+import type { Beat } from '../../state/activity.ts';
 import { heartbeatRows, statusText } from './heartbeats.ts';
 
 const SECOND = 1_000_000;

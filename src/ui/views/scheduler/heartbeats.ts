@@ -5,7 +5,7 @@
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import type { Beat } from '../../state/pulse.ts';
+import type { Beat } from '../../state/activity.ts';
 
 /** In a cluster with more nodes than this, only those that miss heartbeats are shown. */
 const MOST = 7;

@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { Check, X } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Identity } from '../../look/identity.ts';
-import { objectProps } from '../canvas/object-props.ts';
+import { objectProps } from '../canvas/objects/object-props.ts';
 import type { Criterion, Placement, RankedNode } from './placement.ts';
 
 interface Props {

@@ -7,9 +7,9 @@ import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
 import { timeText } from '../../narration/time-text.ts';
+import { eventsShown, subscribeToEvents, useWorld } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { useWatched } from '../../state/watched.ts';
-import { eventsShown, subscribeToEvents, useWorld } from '../../state/world.ts';
 import { NodeTable } from './node-table.tsx';
 import { decisionsOf, filterText, type Placement, placementOf, rankText } from './placement.ts';
 

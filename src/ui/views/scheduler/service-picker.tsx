@@ -5,9 +5,9 @@ import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
+import { useWorld } from '../../state/cluster-store.ts';
 import { countText } from '../../state/service-count.ts';
-import { useWorld } from '../../state/world.ts';
-import { objectProps } from '../canvas/object-props.ts';
+import { objectProps } from '../canvas/objects/object-props.ts';
 
 interface Props {
   services: readonly ServiceView[];

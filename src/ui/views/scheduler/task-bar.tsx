@@ -5,7 +5,7 @@ import type { CSSProperties, JSX } from 'react';
 import type { TaskStateName } from '../../../protocol/snapshot.ts';
 import type { Identity } from '../../look/identity.ts';
 import { taskStateText } from '../../narration/docker-terms.ts';
-import { objectProps, useEmphasis } from '../canvas/object-props.ts';
+import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
 import type { Bar, Lane, Phase, Stretch } from './slot-lanes.ts';
 import { textWidth } from './time-chart.tsx';
 import type { TimeWindow } from './time-window.ts';

@@ -2,9 +2,9 @@
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import { useEffect, useState } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
-import { onBeat } from '../../state/frames.ts';
+import { useWorld } from '../../state/cluster-store.ts';
+import { onBeat } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
-import { useWorld } from '../../state/world.ts';
 
 export interface TimeWindow {
   from: Micros;

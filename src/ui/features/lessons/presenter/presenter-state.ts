@@ -1,11 +1,11 @@
 /** The presenter's state: the current scene and step, the blank screen and the spotlight. The clicker keys and the notes window share it. */
 import { create } from 'zustand';
-import { type Show, type ShowMove, shows } from '../../../../content/scenarios/shows.ts';
+import { type Show, type ShowMove, shows } from '../../../../content/scenarios/lecture-scenes.ts';
 import { lookAt } from '../../../actions/time-control.ts';
+import { useWorld, wantedTime } from '../../../state/cluster-store.ts';
 import { usePanels } from '../../../state/panels.ts';
 import { typeCommand } from '../../../state/terminal-sessions.ts';
 import { call, causeFault } from '../../../state/worker-client.ts';
-import { useWorld, wantedTime } from '../../../state/world.ts';
 
 export interface PresenterState {
   on: boolean;

@@ -3,13 +3,13 @@ import { t } from '@lingui/core/macro';
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { shows } from '../../../../content/scenarios/shows.ts';
+import { shows } from '../../../../content/scenarios/lecture-scenes.ts';
 import { Button } from '../../../components/button.tsx';
 import { Menu } from '../../../components/menu.tsx';
+import { useWorld } from '../../../state/cluster-store.ts';
 import { ownSize } from '../../../state/element-scale.ts';
-import { useWorld } from '../../../state/world.ts';
-import { type ObjectBoxes, watchObjectBoxes } from '../../../views/canvas/object-boxes.ts';
-import type { Box } from '../../../views/canvas/scene.ts';
+import type { Box } from '../../../state/geometry.ts';
+import { type ObjectBoxes, watchObjectBoxes } from '../../../views/canvas/objects/object-boxes.ts';
 import { beginShow, nextStep, stepBack, stopPresenting, usePresenter } from './presenter-state.ts';
 
 export default function Presenter() {

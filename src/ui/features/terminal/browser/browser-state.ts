@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { CallResult, ConnectCall } from '../../../../protocol/network-call.ts';
-import { type OpenRequest, openRequest } from '../../../state/page-network.ts';
-import { useWorld } from '../../../state/world.ts';
+import { type OpenRequest, openRequest } from '../../../state/client-requests.ts';
+import { useWorld } from '../../../state/cluster-store.ts';
 import { addressOf, cookieFrom, follow, headerOf, type Place, placeOf } from './address.ts';
 
 /** The submission of a form, or null for a plain GET. */

@@ -6,8 +6,8 @@ import type { CallFailure, CallResult } from '../../../../protocol/network-call.
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { Button } from '../../../components/button.tsx';
 import { dropReasonText } from '../../../narration/reasons.ts';
+import { useWorld } from '../../../state/cluster-store.ts';
 import { taskName } from '../../../state/rows.ts';
-import { useWorld } from '../../../state/world.ts';
 import { routeOf } from '../../../views/network/route.ts';
 import { dropText } from '../../../views/network/route-text.ts';
 import { useNetworkView } from '../../../views/network/shown-request.ts';

@@ -6,8 +6,8 @@
 import { t } from '@lingui/core/macro';
 import { createElement, type FormEvent, type ReactNode, useEffect, useMemo } from 'react';
 import { serviceIdentity } from '../../../look/identity.ts';
+import { useWorld } from '../../../state/cluster-store.ts';
 import { serviceWithId, taskName } from '../../../state/rows.ts';
-import { useWorld } from '../../../state/world.ts';
 import { follow, headerOf } from './address.ts';
 import { type ShownPage, useBrowser } from './browser-state.ts';
 

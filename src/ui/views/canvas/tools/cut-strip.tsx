@@ -2,12 +2,12 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { carryOut } from '../../../actions/effects.ts';
-import { mendActs } from '../../../actions/link-acts.ts';
+import { mendActs } from '../../../actions/link-effects.ts';
 import { Button } from '../../../components/button.tsx';
-import { useWorld } from '../../../state/world.ts';
+import { useWorld } from '../../../state/cluster-store.ts';
 import { cutsOf } from './cuts.ts';
 import { Tag } from './node-tags.tsx';
-import { namesText } from './reach.ts';
+import { namesText } from './partitions.ts';
 
 /** Further entries are only counted. */
 export const MAX_ENTRIES = 4;

@@ -1,7 +1,7 @@
 /** Summarises the links that are cut or degraded: as partitions where they split the cluster, otherwise one by one. */
 import { t } from '@lingui/core/macro';
 import type { LinkView, Snapshot } from '../../../../protocol/snapshot.ts';
-import { type Island, islandsOf, linkText } from './reach.ts';
+import { type Island, islandsOf, linkText } from './partitions.ts';
 
 export interface Cuts {
   /** More than one means that the cluster is partitioned. Disconnected nodes are left out, because they say so themselves. */

@@ -6,9 +6,9 @@ import { Button } from '../../../components/button.tsx';
 import type { Point } from '../../../state/geometry.ts';
 import { type Tool, useTools } from '../../../state/tools.ts';
 import type { Gesture } from './gesture.ts';
-import { floatingBar } from './look.ts';
 import { NodeTags, Tag } from './node-tags.tsx';
-import { namesText } from './reach.ts';
+import { floatingBar } from './panel-classes.ts';
+import { namesText } from './partitions.ts';
 import { wholeStroke } from './stroke.ts';
 
 const pointsOf = (path: readonly Point[]): string => path.map(({ x, y }) => `${x},${y}`).join(' ');

@@ -2,12 +2,12 @@
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { carryOut } from '../../../actions/effects.ts';
-import { partitionActs } from '../../../actions/link-acts.ts';
+import { partitionActs } from '../../../actions/link-effects.ts';
+import { useWorld } from '../../../state/cluster-store.ts';
 import type { Point } from '../../../state/geometry.ts';
 import type { Tool } from '../../../state/tools.ts';
-import { useWorld } from '../../../state/world.ts';
-import type { ObjectBoxes } from '../object-boxes.ts';
-import { type Island, islandsOf } from './reach.ts';
+import type { ObjectBoxes } from '../objects/object-boxes.ts';
+import { type Island, islandsOf } from './partitions.ts';
 import { centreOf, isInside, sideOf, wholeStroke } from './stroke.ts';
 
 export type Gesture = { path: readonly Point[]; boxes: ObjectBoxes } & (

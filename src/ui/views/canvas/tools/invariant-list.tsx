@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { Check, Ellipsis, type LucideIcon, Minus, X } from 'lucide-react';
 import type { JSX } from 'react';
 import type { CheckView } from '../../../../protocol/snapshot.ts';
-import { useWorld } from '../../../state/world.ts';
+import { useWorld } from '../../../state/cluster-store.ts';
 
 const states: Record<CheckView['state'], { icon: LucideIcon; label: string; className: string }> = {
   holds: { icon: Check, label: t`Holds`, className: '' },

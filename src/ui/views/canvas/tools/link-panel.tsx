@@ -12,11 +12,11 @@ import {
   type QualityField,
   qualityActs,
   qualityOf,
-} from '../../../actions/link-acts.ts';
+} from '../../../actions/link-effects.ts';
 import { Button } from '../../../components/button.tsx';
+import { useWorld } from '../../../state/cluster-store.ts';
 import { type LinkChoice, useTools } from '../../../state/tools.ts';
-import { useWorld } from '../../../state/world.ts';
-import { floatingPanel } from './look.ts';
+import { floatingPanel } from './panel-classes.ts';
 
 interface Scale {
   field: QualityField;

@@ -1,6 +1,6 @@
 /** Marks nodes with the letter of their partition and the numbers of their degraded links. */
 import type { JSX } from 'react';
-import type { ObjectBoxes } from '../object-boxes.ts';
+import type { ObjectBoxes } from '../objects/object-boxes.ts';
 
 /** A smaller node would disappear under its tag. */
 const MIN_WIDTH = 36;

@@ -5,14 +5,14 @@ import type { JSX } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { ActionButtons } from '../../../actions/action-buttons.tsx';
 import { carryOut } from '../../../actions/effects.ts';
-import { partitionActs } from '../../../actions/link-acts.ts';
+import { partitionActs } from '../../../actions/link-effects.ts';
 import { useCanFault } from '../../../actions/quick-actions.ts';
 import { Button } from '../../../components/button.tsx';
+import { useWorld } from '../../../state/cluster-store.ts';
 import { refName, splitRef } from '../../../state/rows.ts';
 import { useTools } from '../../../state/tools.ts';
-import { useWorld } from '../../../state/world.ts';
-import { floatingBar } from './look.ts';
-import { namesText } from './reach.ts';
+import { floatingBar } from './panel-classes.ts';
+import { namesText } from './partitions.ts';
 
 export function SelectionBar({ picked }: { picked: readonly ObjectRef[] }): JSX.Element {
   const names = useWorld(({ snapshot }) => namesText(picked.map((ref) => refName(snapshot, ref))));

@@ -1,6 +1,5 @@
 /** The geometry of what the user draws: a stroke that divides the view in two, and a lasso. */
-import type { Point } from '../../../state/geometry.ts';
-import type { Box } from '../scene.ts';
+import type { Box, Point } from '../../../state/geometry.ts';
 
 /** A stroke whose ends come this close is a loop. */
 const CLOSING_DISTANCE = 28;

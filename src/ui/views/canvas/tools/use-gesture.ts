@@ -4,12 +4,12 @@
  */
 import { useEffect, useState } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
+import { useWorld } from '../../../state/cluster-store.ts';
 import { ownPoint } from '../../../state/element-scale.ts';
 import type { Point } from '../../../state/geometry.ts';
 import { type Tool, useTools } from '../../../state/tools.ts';
 import { watchedNow } from '../../../state/watched.ts';
-import { useWorld } from '../../../state/world.ts';
-import { objectBoxes } from '../object-boxes.ts';
+import { objectBoxes } from '../objects/object-boxes.ts';
 import { finishGesture, type Gesture, gestureOf } from './gesture.ts';
 
 /** A shorter movement is a click. */

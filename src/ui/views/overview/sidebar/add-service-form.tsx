@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type FormEvent, Fragment, type JSX, useId, useState } from 'react';
 import { addService } from '../../../actions/quick-actions.ts';
 import { Button } from '../../../components/button.tsx';
-import { useWorld } from '../../../state/world.ts';
+import { useWorld } from '../../../state/cluster-store.ts';
 import { createCommand, type DraftErrors, presetsFor, type ServiceDraft, validate } from './service-draft.ts';
 
 const servicesNow = () => useWorld.getState().snapshot?.services ?? [];

@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, memo } from 'react';
 import { useCanFault } from '../../../actions/quick-actions.ts';
-import { useWorld } from '../../../state/world.ts';
-import { ClientRateMenu } from '../../canvas/client-rate-menu.tsx';
+import { useWorld } from '../../../state/cluster-store.ts';
+import { ClientRateMenu } from '../../canvas/controls/client-rate-menu.tsx';
 
 export const ClientsBox = memo(function ClientsBox(): JSX.Element | null {
   if (!useCanFault()) return null;

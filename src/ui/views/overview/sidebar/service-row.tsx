@@ -8,8 +8,8 @@ import { scaleService, useCanChange } from '../../../actions/quick-actions.ts';
 import { Button } from '../../../components/button.tsx';
 import { Tooltip } from '../../../components/tooltip.tsx';
 import { serviceIdentity } from '../../../look/identity.ts';
+import { useWorld } from '../../../state/cluster-store.ts';
 import { reallyRunning } from '../../../state/running-count.ts';
-import { useWorld } from '../../../state/world.ts';
 import { serviceStatus } from './service-status.ts';
 
 interface Props {

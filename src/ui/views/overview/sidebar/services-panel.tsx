@@ -4,13 +4,13 @@ import { Plus } from 'lucide-react';
 import { type JSX, memo } from 'react';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { addNode, useCanChange, useCanFault } from '../../../actions/quick-actions.ts';
+import { part } from '../../../components/lazy.tsx';
 import { Menu, type MenuSection } from '../../../components/menu.tsx';
-import { part } from '../../../components/part.tsx';
 import { Popover } from '../../../components/popover.tsx';
+import { useWorld } from '../../../state/cluster-store.ts';
 import { useFiltered } from '../../../state/filter.ts';
 import { useMedia } from '../../../state/hooks.ts';
-import { useWorld } from '../../../state/world.ts';
-import { FilterControl } from '../../canvas/filter-control.tsx';
+import { FilterControl } from '../../canvas/controls/filter-control.tsx';
 import { ServiceRow } from './service-row.tsx';
 
 const AddServiceForm = part(() => import('./add-service-form.tsx'));

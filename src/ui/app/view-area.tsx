@@ -1,0 +1,124 @@
+/** The current view, with the caption above it. */
+import { t } from '@lingui/core/macro';
+import { Suspense, useEffect, useRef } from 'react';
+import { retrying } from '../../lib/retry.ts';
+import { part } from '../components/lazy.tsx';
+import { Caption } from '../features/caption/caption.tsx';
+import { useWorld } from '../state/cluster-store.ts';
+import { useComparison } from '../state/comparison.ts';
+import { noteStage, useAfterFirstPicture } from '../state/first-paint.ts';
+import { useMissing } from '../state/unmet-goals.ts';
+import { useWatched } from '../state/watched.ts';
+import { Overview } from '../views/overview/overview-view.tsx';
+import { ApplicationView, NetworkView, RaftView, SchedulerView } from './lazy-parts.ts';
+
+/** Loaded on demand. */
+const SideBySide = part(() => import('../features/comparison/side-by-side.tsx'));
+const CutStrip = part(() => import('../views/canvas/tools/cut-strip.tsx'));
+const ViewOverlays = part(() => import('../views/canvas/tools/view-overlays.tsx'));
+const GoalGhosts = part(() => import('../views/canvas/goals/goal-ghosts.tsx'));
+
+/** Shows one cluster, or two side by side during a comparison. */
+export function StageOrStages() {
+  const isComparing = useComparison((state) => state.active !== null);
+  if (!isComparing) return <StageView />;
+  return (
+    <Suspense fallback={null}>
+      <SideBySide>
+        <StageView />
+      </SideBySide>
+    </Suspense>
+  );
+}
+
+export function StageView() {
+  const afterPicture = useAfterFirstPicture();
+  const lacks = useMissing((state) => state.missing.length > 0);
+  const hasCuts = useWorld((state) => (state.snapshot?.links?.length ?? 0) > 0);
+  const content = useRef<HTMLDivElement>(null);
+  const over = useRef<HTMLCanvasElement>(null);
+  useEffect(() => {
+    if (!afterPicture) return;
+    let leave = (): void => {};
+    let gone = false;
+    const fetched = retrying(() => import('../views/canvas/view-transition.ts')).then(({ ViewTransition }) => {
+      if (gone || !over.current || !content.current) return;
+      const transition = new ViewTransition(over.current, content.current);
+      leave = () => transition.dispose();
+    });
+    // The transition is optional: without it, views switch at once.
+    fetched.catch(() => {});
+    return () => {
+      gone = true;
+      leave();
+    };
+  }, [afterPicture]);
+  useEffect(() => {
+    // The Raft view's sequence chart also shows the messages from before it was opened.
+    if (afterPicture) void retrying(() => import('../views/raft/message-log.ts')).then((log) => log.startMessageLog());
+  }, [afterPicture]);
+  useEffect(noteStage, []);
+  return (
+    <div className="relative flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
+      <Caption />
+      <Suspense fallback={null}>{hasCuts && <CutStrip />}</Suspense>
+      <div className="min-h-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none]">
+        <div
+          id="stage"
+          role="tabpanel"
+          aria-label={t`The swarm`}
+          className={`relative isolate h-full ${hasCuts ? 'min-h-[calc(var(--least-picture)-28px)]' : 'min-h-(--least-picture)'}`}
+        >
+          <div ref={content} className="h-full">
+            <Suspense fallback={<div aria-busy="true" />}>
+              <CurrentView />
+            </Suspense>
+          </div>
+          <Suspense fallback={null}>{lacks && <GoalGhosts />}</Suspense>
+          <Suspense fallback={null}>{afterPicture && <ViewOverlays />}</Suspense>
+          <canvas ref={over} className="pointer-events-none absolute inset-0 h-full w-full" width={0} />
+        </div>
+      </div>
+    </div>
+  );
+}
+
+function CurrentView() {
+  const view = useWorld((state) => state.lens);
+  const watched = useWatched();
+  if (watched && (view === 'raft' || view === 'network')) return <Unavailable view={view} />;
+  switch (view) {
+    case 'cluster':
+      return <Overview />;
+    case 'application':
+      return <ApplicationView />;
+    case 'raft':
+      return <RaftView />;
+    case 'network':
+      return <NetworkView />;
+    case 'orchestration':
+      return <SchedulerView />;
+  }
+}
+
+/** Explains why a view cannot show a real swarm. */
+function Unavailable({ view }: { view: 'raft' | 'network' }) {
+  const { reason, alternative } = unavailable[view];
+  return (
+    <div className="grid h-full place-content-center gap-2 px-6 text-center">
+      <p className="text-large font-semibold text-balance">{reason}</p>
+      <p className="max-w-[52ch] text-t2">{alternative}</p>
+    </div>
+  );
+}
+
+const unavailable = {
+  raft: {
+    reason: t`A real swarm does not expose its Raft messages.`,
+    alternative: t`The Engine API reports no terms, votes or log entries. The Overview shows the leader and which managers are reachable.`,
+  },
+  network: {
+    reason: t`A real swarm does not expose its traffic.`,
+    alternative: t`The Engine API reports networks and published ports, but no packets. A simulated swarm shows every hop.`,
+  },
+} as const;

@@ -1,0 +1,37 @@
+/** The level of detail of captions, step-by-step mode, and the rule behind the current caption with its source. */
+import { t } from '@lingui/core/macro';
+import { RuleLine } from '../../narration/rule-line.tsx';
+import { useWorld } from '../../state/cluster-store.ts';
+import { eventWithId } from '../../state/event-log.ts';
+import { useShownStory, useStories } from '../../state/stories.ts';
+import { useWatched } from '../../state/watched.ts';
+import { LevelChoice } from './level-choice.tsx';
+import { setStepByStep } from './story-controls.tsx';
+
+export default function CaptionOptions() {
+  const stepByStep = useStories((state) => state.stepByStep);
+  const story = useShownStory();
+  const isWatched = useWatched() !== undefined;
+  const event = story && eventWithId(useWorld.getState().events.list, story.cause);
+  return (
+    <div className="w-[320px] max-w-full text-body">
+      <LevelChoice />
+      {!isWatched && (
+        <label className="mt-2 flex min-h-6 items-center gap-2 max-[720px]:min-h-11">
+          <input
+            type="checkbox"
+            checked={stepByStep}
+            onChange={({ target }) => setStepByStep(target.checked)}
+            className="accent-accent"
+          />
+          {t`Pause at each step of a story`}
+        </label>
+      )}
+      {event ? (
+        <RuleLine event={event} />
+      ) : (
+        <p className="mt-3 text-small text-t2">{t`During a story, the rule behind each step appears here with its source.`}</p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,142 @@
+/**
+ * The caption above the view says what matters most now and what comes next: the current phase of a story, or else the state of the
+ * cluster. Its height depends only on its width, so the picture below never jumps.
+ */
+import { t } from '@lingui/core/macro';
+import { SlidersHorizontal } from 'lucide-react';
+import { useEffect, useMemo, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { retrying } from '../../../lib/retry.ts';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import type { StoryView } from '../../../protocol/story.ts';
+import { killLeader, useCanFault } from '../../actions/quick-actions.ts';
+import { Button } from '../../components/button.tsx';
+import { part } from '../../components/lazy.tsx';
+import { Popover } from '../../components/popover.tsx';
+import { useWorld } from '../../state/cluster-store.ts';
+import { eventWithId } from '../../state/event-log.ts';
+import { firstPicture } from '../../state/first-paint.ts';
+import { usePanels } from '../../state/panels.ts';
+import { useShownStory } from '../../state/stories.ts';
+import { FittedText } from './fitted-text.tsx';
+import { type Cluster, describeCluster } from './idle-caption.ts';
+import { type CaptionText, say } from './wording.ts';
+
+type StoryParts = typeof import('./story-parts.ts');
+
+const CaptionOptions = part(() => import('./caption-options.tsx'));
+
+export function Caption() {
+  const parts = useStoryParts();
+  const shown = useShownStory();
+  const story = parts && shown;
+  const resting = useRestingText(story === null);
+  const text = useStoryText(story, parts) ?? resting;
+  const isSimulated = useCanFault();
+  // A recap is long. In a narrow caption it takes the room of the step bar.
+  const isRecap = story?.phase.is === 'recap';
+  const rows = !story ? 'row-end-3' : isRecap ? '@max-[1240px]:row-end-3' : '';
+  return (
+    <div className="@container flex-none">
+      <div className="grid h-[72px] grid-cols-[minmax(0,1fr)_auto] grid-rows-[42px_24px] gap-x-4 px-5 pt-1 @max-[640px]:h-auto @max-[640px]:grid-rows-[60px_22px_auto] @max-[640px]:gap-x-0 @max-[640px]:px-3 @max-[640px]:pb-1">
+        <FittedText text={text} className={`col-start-1 row-start-1 @max-[640px]:col-end-3 ${rows}`} />
+        {story && (
+          <parts.StepBar
+            story={story}
+            className={`col-start-1 row-start-2 flex @max-[640px]:col-end-3 ${isRecap ? '@max-[1240px]:hidden' : ''}`}
+          />
+        )}
+        <div className="col-start-2 row-start-1 flex items-center justify-end gap-2 @max-[640px]:row-start-3 @max-[640px]:gap-1">
+          {story && <parts.StoryButtons story={story} />}
+          {isSimulated && <KillLeaderButton isPrimary={story === null} />}
+        </div>
+        <div className="col-start-2 row-start-2 flex items-center justify-end gap-1 @max-[640px]:col-start-1 @max-[640px]:row-start-3 @max-[640px]:justify-start @max-[640px]:gap-0">
+          {text.why && <WhyButton subject={text.why} />}
+          {parts && isSimulated && <parts.StepByStepToggle className="@max-[720px]:hidden" />}
+          <Popover
+            variant="quiet"
+            size="small"
+            icon={SlidersHorizontal}
+            aria-label={t`Caption options`}
+            title={t`Caption options`}
+            placement="bottom end"
+            content={() => <CaptionOptions />}
+          />
+        </div>
+      </div>
+    </div>
+  );
+}
+
+/** It keeps its place, and the keyboard focus, while the managers elect a new leader. */
+function KillLeaderButton({ isPrimary }: { isPrimary: boolean }) {
+  const hasSwarm = useWorld(({ snapshot }) => snapshot?.machines.some(({ role }) => role === 'manager') ?? false);
+  const leader = useWorld(({ snapshot }) => snapshot?.quorum?.leader ?? null);
+  const isGuided = useIsGuided();
+  if (!hasSwarm) return null;
+  return (
+    <Button
+      variant={isPrimary && leader && !isGuided ? 'primary' : 'default'}
+      size="large"
+      aria-disabled={!leader}
+      tooltip={leader ? `docker-machine kill ${leader}` : t`There is no leader to kill.`}
+      className="min-w-[148px] font-semibold aria-disabled:opacity-45 @max-[640px]:min-w-0 @max-[640px]:px-2.5!"
+      onClick={() => leader && killLeader()}
+    >
+      {t`Kill the leader`}
+    </Button>
+  );
+}
+
+function WhyButton({ subject }: { subject: ObjectRef }) {
+  const open = (): void => {
+    usePanels.getState().set({ inspectorTab: 'why' });
+    useWorld.getState().select(subject);
+  };
+  return (
+    <Button variant="quiet" size="small" className="font-semibold text-accent!" onClick={open}>
+      {t`Why?`}
+    </Button>
+  );
+}
+
+/** A lesson or a presenter says what to do next. */
+const useIsGuided = (): boolean => usePanels(({ lesson, presenting }) => lesson !== null || presenting);
+
+/** Until the parts have arrived, and if they never do, the caption describes the cluster instead. */
+function useStoryParts(): StoryParts | null {
+  const [parts, setParts] = useState<StoryParts | null>(null);
+  useEffect(() => {
+    firstPicture
+      .then(() => retrying(() => import('./story-parts.ts')))
+      .then(setParts, (error: unknown) => console.warn('Stories could not be loaded.', error));
+  }, []);
+  return parts;
+}
+
+function useStoryText(story: StoryView | null, parts: StoryParts | null): CaptionText | null {
+  const level = usePanels((state) => state.narratorLevel);
+  const skips = useWorld(({ time }) => time.autoSlow && time.pace.waiting);
+  if (!story || !parts) return null;
+  return parts.describeStory(story, eventWithId(useWorld.getState().events.list, story.cause), level, skips);
+}
+
+function useRestingText(isShown: boolean): CaptionText {
+  const view = useWorld((state) => state.lens);
+  const isWithheld = useWorld((state) => state.withheld !== null);
+  const isGuided = useIsGuided();
+  const cluster = useWorld(
+    useShallow(({ snapshot }): Cluster | null => {
+      if (!snapshot || !isShown) return null;
+      const { machines, nodes, services, tasks, quorum, links = noLinks, stale = null } = snapshot;
+      return { machines, nodes, services, tasks, quorum, links, stale };
+    }),
+  );
+  return useMemo(() => {
+    if (isWithheld)
+      return say(t`Something has happened to this cluster.`, t`Find the cause with the terminal and the views.`);
+    return cluster ? describeCluster(cluster, view, !isGuided) : say(t`The cluster is starting.`);
+  }, [cluster, view, isWithheld, isGuided]);
+}
+
+const noLinks: NonNullable<Cluster['links']> = [];

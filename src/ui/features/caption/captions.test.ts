@@ -1,0 +1,90 @@
+import { describe, expect, test } from 'vitest';
+import { startNamed } from '../../../content/scenarios/scenarios.ts';
+import { Cluster } from '../../../engine/cluster.ts';
+import { ambientOrder } from '../../../protocol/network-call.ts';
+import { waitedFor } from '../../../worker/waiting.ts';
+import { describeCluster } from './idle-caption.ts';
+import { describePhase } from './phase-text.ts';
+import { describeRecap } from './recap-text.ts';
+
+const read = ({ lead, rest }) => `${lead} ${rest}`.trim().replaceAll('\u00a0', ' ');
+
+/** The default cluster some seconds after these nodes were powered off. */
+function snapshotAfter(seconds, ...killed) {
+  const cluster = Cluster.create(startNamed('first-swarm'));
+  cluster.startLoad(ambientOrder(2));
+  for (const machine of killed) cluster.fault({ kind: 'power-off', machine });
+  cluster.advance(cluster.now + seconds * 1e6);
+  return cluster.snapshot();
+}
+
+describe('at rest', () => {
+  const healthy = snapshotAfter(0);
+
+  test.each([
+    [
+      'cluster',
+      'A swarm of 5 nodes runs the web service. The leader keeps 6 tasks (containers) running. What happens when it fails?',
+    ],
+    ['raft', /^node1 is the leader in term 2\. .* 2 of the 3 managers .* tolerates one manager failure\.$/],
+    ['network', /^Every node accepts port 80\./],
+    ['orchestration', /^6 tasks are running, and none is pending\./],
+    ['application', /^The application has one service\./],
+  ])('the caption suits the view %s', (view, text) => {
+    expect(read(describeCluster(healthy, view, true))).toMatch(text);
+  });
+
+  test('an empty node is explained', () => {
+    const added = { ...healthy.nodes[4], id: 'new', machine: 'node6' };
+    const { rest } = describeCluster({ ...healthy, nodes: [...healthy.nodes, added] }, 'cluster', true);
+    expect(rest).toMatch(/^node6 is empty: Swarm does not rebalance/);
+  });
+
+  test('a lesson gets no invitation', () => {
+    expect(describeCluster(healthy, 'cluster', false).rest).toBe('');
+  });
+
+  test.each([
+    [
+      1,
+      ['node1'],
+      'The swarm has no leader. It accepts no changes until the managers elect one. 4 containers keep running.',
+    ],
+    [1, ['node4'], 'node4 is silent, but not marked Down yet. 5 tasks are running, but the managers still count 6.'],
+    [1, ['node2', 'node3'], /^The swarm has no quorum\. .*1 of 3.* 4 containers keep running\.$/],
+    [90, ['node1'], /^node1 is Down\. .* One more manager failure would cost the quorum\.$/],
+  ])('%d s after losing %j', (seconds, killed, text) => {
+    expect(read(describeCluster(snapshotAfter(seconds, ...killed), 'cluster', true))).toMatch(text);
+  });
+
+  test('a wait is skipped despite the background clients, but not without a leader', () => {
+    expect(waitedFor(snapshotAfter(1, 'node4'))).toBe('The leader waits before it gives up on node4.');
+    expect(waitedFor(snapshotAfter(1, 'node2', 'node3'))).toBeNull();
+    expect(waitedFor(healthy)).toBeNull();
+  });
+});
+
+test('a wait is called skipped only if it is', () => {
+  const phase = { is: 'heartbeats', node: 'node1', seconds: 20, running: 4, counted: 6 };
+  const belief = '4 tasks are running, but the managers still count 6.';
+  expect(read(describePhase(phase, true))).toBe(
+    `Skipping a wait of 20 s: the leader waits before it gives up on node1. ${belief}`,
+  );
+  expect(read(describePhase(phase, false))).toBe(`The leader waits before it gives up on node1. ${belief}`);
+});
+
+test('long lists are counted', () => {
+  const tasks = Array.from({ length: 40 }, (_, index) => `web.${index + 1}`);
+  expect(describePhase({ is: 'created', tasks }, true).lead).toBe(
+    'The orchestrator creates web.1, web.2, web.3 and 37 more.',
+  );
+});
+
+test('a recap keeps the whole of a long error', () => {
+  const error = `no suitable node (${'scheduling constraints not satisfied on 3 nodes; '.repeat(4)}insufficient resources on 2 nodes)`;
+  const problem = { reason: 'unschedulable', task: 'db.1', count: 1, error };
+  const outcome = { is: 'service', services: [{ name: 'db', from: null, to: 1 }], started: 0, nodes: 0, problem };
+  expect(describeRecap({ is: 'recap', outcome, seconds: 2, requests: null }).lead).toBe(
+    `db.1 stays Pending: ${error}.`,
+  );
+});

@@ -1,0 +1,97 @@
+/** The controls of a story: Next in step-by-step mode, and Replay and Dismiss for its recap. */
+import { t } from '@lingui/core/macro';
+import { Footprints, RotateCcw, StepForward, X } from 'lucide-react';
+import { useEffect } from 'react';
+import type { StoryView } from '../../../protocol/story.ts';
+import { lookAt, lookNow, setPlaying } from '../../actions/time-control.ts';
+import { Button } from '../../components/button.tsx';
+import { isPast, useWorld, wantedTime } from '../../state/cluster-store.ts';
+import { usePanels } from '../../state/panels.ts';
+import { dismissRecaps, useStories } from '../../state/stories.ts';
+import { send } from '../../state/worker-client.ts';
+
+export function setStepByStep(stepByStep: boolean): void {
+  useStories.setState({ stepByStep });
+  send({ type: 'time', stepByStep });
+}
+
+/** Plays the story again from just before its trigger, then returns to the newest moment. Looking back changes nothing. */
+async function replay({ trigger }: StoryView): Promise<void> {
+  const { worldNumber, branch } = useWorld.getState();
+  await lookAt({ before: trigger });
+  setPlaying(true);
+  let hasBegun = false;
+  const stop = useWorld.subscribe((state) => {
+    const story = state.snapshot?.story;
+    const isOwn = story?.trigger === trigger;
+    const isOver = hasBegun && isOwn && story.phase.is === 'recap';
+    const isLeft =
+      state.worldNumber !== worldNumber || state.branch !== branch || (hasBegun && !(isOwn && isPast(state)));
+    hasBegun ||= isOwn && story.phase.is !== 'recap';
+    if (isOver || isLeft) stop();
+    // A user who has paused and moved the playhead to the recap wants to stay there.
+    if (isOver && !isLeft && state.time.playing) void lookNow();
+  });
+}
+
+export function StoryButtons({ story }: { story: StoryView }) {
+  const stepByStep = useStories((state) => state.stepByStep);
+  if (story.phase.is !== 'recap') return stepByStep && <NextButton />;
+  return (
+    <>
+      <Button icon={RotateCcw} onClick={() => void replay(story)}>
+        {t`Replay`}
+      </Button>
+      <Button variant="quiet" icon={X} aria-label={t`Dismiss the recap`} onClick={() => dismissRecaps(story.trigger)} />
+    </>
+  );
+}
+
+/** It stays enabled while a step plays, so that it keeps the keyboard focus. */
+function NextButton() {
+  const isPlaying = useWorld((state) => wantedTime(state).playing);
+  useEffect(() => {
+    if (isPlaying) return;
+    const onKey = (event: KeyboardEvent): void => {
+      const isTaken =
+        usePanels.getState().presenting || document.querySelector('dialog[open], [role=dialog], [role=menu]');
+      if (event.key !== 'PageDown' || isTaken) return;
+      // The terminal would otherwise take the clicker's key.
+      event.preventDefault();
+      event.stopPropagation();
+      setPlaying(true);
+    };
+    addEventListener('keydown', onKey, true);
+    return () => removeEventListener('keydown', onKey, true);
+  }, [isPlaying]);
+  return (
+    <Button
+      variant={isPlaying ? 'default' : 'primary'}
+      icon={StepForward}
+      shortcut="PageDown"
+      tooltip={t`Play the next step`}
+      aria-disabled={isPlaying}
+      className="aria-disabled:opacity-45"
+      onClick={() => setPlaying(true)}
+    >
+      {t`Next`}
+    </Button>
+  );
+}
+
+export function StepByStepToggle({ className }: { className: string }) {
+  const stepByStep = useStories((state) => state.stepByStep);
+  return (
+    <Button
+      variant="quiet"
+      size="small"
+      icon={Footprints}
+      aria-pressed={stepByStep}
+      tooltip={t`Pause at each step of a story until you press Next`}
+      className={className}
+      onClick={() => setStepByStep(!stepByStep)}
+    >
+      {t`Step by step`}
+    </Button>
+  );
+}

@@ -1,0 +1,165 @@
+/** Preset comparisons: two scenarios that differ in one respect, and the actions that reveal it. They are data, so that a test can run each. */
+
+import { plural, t } from '@lingui/core/macro';
+import { hostsNamed } from '../../../content/scenarios/scenarios.ts';
+import type { Fault } from '../../../protocol/faults.ts';
+import type { Start, StartService } from '../../../protocol/start.ts';
+import type { Comparison, Move } from '../../state/comparison-plan.ts';
+
+/** Both clusters run this long before they are shown. */
+export const SETTLE_SECONDS = 12;
+
+const web: StartService = { name: 'web', image: 'nginx:1.26', replicas: 4, mode: 'replicated' };
+
+function swarm(title: string, managers: number, services: StartService[] = []): Start {
+  return {
+    name: 'compared',
+    title,
+    seed: 41,
+    profile: 'docker',
+    hosts: hostsNamed(5),
+    managers,
+    workers: 5 - managers,
+    services,
+  };
+}
+
+const power = (kind: 'power-off' | 'power-on', machine: string): Move => ({
+  label: kind === 'power-off' ? t`Kill ${machine}` : t`Start ${machine}`,
+  faults: [{ kind, machine }],
+});
+
+/** Both directions between two groups of nodes. */
+function links(kind: 'link-cut' | 'link-mend', some: readonly string[], others: readonly string[]): Fault[] {
+  return some.flatMap((a) =>
+    others.flatMap((b): Fault[] => [
+      { kind, from: a, to: b },
+      { kind, from: b, to: a },
+    ]),
+  );
+}
+
+const everyNode = ['node1', 'node2', 'node3', 'node4', 'node5'].map((host) => ({ host, port: 80 }));
+const traffic = (perSecond: number): Move => ({
+  label: t`Send ${perSecond} requests per second`,
+  load: { targets: everyNode, path: '/', perSecond, timeoutMs: 2000 },
+});
+
+const [pair, rest] = [
+  ['node1', 'node2'],
+  ['node3', 'node4', 'node5'],
+];
+
+const managers: Comparison = {
+  id: 'managers',
+  title: t`3 vs. 4 managers`,
+  about: t`A fourth manager raises the quorum without adding safety: both swarms tolerate one manager failure.`,
+  left: t`3 managers`,
+  right: t`4 managers`,
+  with: {
+    left: { start: swarm(t`3 managers`, 3, [web]) },
+    right: { start: swarm(t`4 managers`, 4, [web]) },
+    settleSeconds: SETTLE_SECONDS,
+  },
+  moves: [
+    power('power-off', 'node1'),
+    power('power-off', 'node2'),
+    power('power-on', 'node1'),
+    power('power-on', 'node2'),
+    { label: t`Partition node1 and node2 from the rest`, faults: links('link-cut', pair!, rest!) },
+    { label: t`Heal the partition`, faults: links('link-mend', pair!, rest!) },
+    { label: t`Scale web to 8`, command: { host: 'node3', command: 'docker service scale -d web=8' } },
+  ],
+};
+
+const orderOf = (order: string) => ({
+  start: swarm(order, 3),
+  commands: [
+    {
+      host: 'node1',
+      command: `docker service create -d --name web --replicas 2 --update-order ${order} --update-parallelism 2 --update-monitor 2s --publish 80:80 nginx:1.26`,
+    },
+  ],
+});
+
+const order: Comparison = {
+  id: 'update-order',
+  title: t`stop-first vs. start-first`,
+  about: t`stop-first stops the old tasks before the new ones run. start-first starts the new tasks first.`,
+  left: 'stop-first',
+  right: 'start-first',
+  with: { left: orderOf('stop-first'), right: orderOf('start-first'), settleSeconds: SETTLE_SECONDS },
+  moves: [
+    traffic(10),
+    {
+      label: t`Update web to nginx:1.27`,
+      command: { host: 'node1', command: 'docker service update -d --image nginx:1.27 web' },
+    },
+    { label: t`Roll back`, command: { host: 'node1', command: 'docker service rollback -d web' } },
+  ],
+};
+
+const publishedAs = (title: string, publish: string) => ({
+  start: swarm(title, 3),
+  commands: [
+    {
+      host: 'node1',
+      command: `docker service create -d --name web --replicas 3 --publish ${publish} nginx:1.26`,
+    },
+  ],
+});
+
+const publish: Comparison = {
+  id: 'publish',
+  title: t`Ingress vs. host mode`,
+  about: t`With ingress, every node accepts the port. In host mode only nodes with a task do, and each node can run only one.`,
+  left: 'ingress',
+  right: 'mode=host',
+  with: {
+    left: publishedAs('ingress', 'published=80,target=80'),
+    right: publishedAs('mode=host', 'mode=host,published=80,target=80'),
+    settleSeconds: SETTLE_SECONDS,
+  },
+  moves: [
+    traffic(10),
+    { label: t`Scale web to 5`, command: { host: 'node1', command: 'docker service scale -d web=5' } },
+    { label: t`Scale web to 6`, command: { host: 'node1', command: 'docker service scale -d web=6' } },
+    power('power-off', 'node5'),
+  ],
+};
+
+/** In the order in which they are offered. */
+export const comparisons: readonly Comparison[] = [managers, order, publish];
+
+/** The settings that can differ between two copies of a scenario. */
+export interface Setting {
+  seed?: number;
+  managers?: number;
+  profile?: Start['profile'];
+  preVote?: boolean;
+}
+
+/** Returns the scenario with the settings changed; its nodes and services stay. */
+export function withSetting(start: Start, { seed, managers: wanted, profile, preVote }: Setting): Start {
+  const members = start.managers + start.workers;
+  const count = wanted === undefined ? start.managers : Math.max(1, Math.min(members, wanted));
+  return {
+    ...start,
+    seed: seed ?? start.seed,
+    managers: members === 0 ? 0 : count,
+    workers: members === 0 ? 0 : members - count,
+    profile: profile ?? start.profile,
+    preVote: preVote ?? start.preVote ?? false,
+  };
+}
+
+/** Names the settings in which `start` differs from `other`. */
+export function settingWords(start: Start, other: Start): string {
+  const words: string[] = [];
+  const { seed, managers: count } = start;
+  if (seed !== other.seed) words.push(t`seed ${seed}`);
+  if (start.managers !== other.managers) words.push(plural(count, { one: '# manager', other: '# managers' }));
+  if (start.profile !== other.profile) words.push(start.profile === 'paper' ? t`Raft paper timing` : t`Swarm timing`);
+  if ((start.preVote ?? false) !== (other.preVote ?? false)) words.push(start.preVote ? t`pre-vote` : t`no pre-vote`);
+  return words.join(', ') || t`same settings`;
+}

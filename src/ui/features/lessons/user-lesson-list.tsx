@@ -1,0 +1,133 @@
+/** Lists the user's own lessons, with controls to record a new one or open one from a file. */
+import { t } from '@lingui/core/macro';
+import { Download, Pencil, Trash2 } from 'lucide-react';
+import { type ChangeEvent, type FormEvent, useId, useState } from 'react';
+import type { Lesson } from '../../../content/lessons/lesson.ts';
+import { starts } from '../../../content/scenarios/scenarios.ts';
+import { Button } from '../../components/button.tsx';
+import { openLessonFile, saveAsFile } from './lesson-files.ts';
+import { editOwn, recordLesson } from './lesson-recorder.ts';
+import { beginLesson } from './lesson-state.ts';
+import { dropOwn, keepOwn, tidied, useOwnLessons, whatLacks } from './user-lessons.ts';
+
+export function OwnLessons() {
+  const lessons = useOwnLessons((state) => state.lessons);
+  const [failure, setFailure] = useState('');
+  const [removed, setRemoved] = useState<Lesson | null>(null);
+  const title = removed ? tidied(removed).title : '';
+  return (
+    <section aria-labelledby="own-lessons" className="mt-4">
+      <h3 id="own-lessons" tabIndex={-1} className="mb-1 font-[650] outline-none">
+        {t`Your lessons`}
+      </h3>
+      {lessons.length > 0 && (
+        <ul className="mb-3 border-t border-line">
+          {lessons.map((lesson) => (
+            <OwnLesson key={lesson.id} lesson={lesson} onRemoved={setRemoved} />
+          ))}
+        </ul>
+      )}
+      {removed && (
+        <p role="status" className="mb-3">
+          {t`Removed ${title}.`}{' '}
+          <Button
+            onClick={() => {
+              keepOwn(removed);
+              setRemoved(null);
+            }}
+          >
+            {t`Undo`}
+          </Button>
+        </p>
+      )}
+      <RecordForm onFailure={setFailure} />
+      <OpenFile onFailure={setFailure} />
+      {failure && (
+        <p role="alert" className="mt-3 border-l-2 border-danger pl-3 font-semibold text-danger">
+          {failure}
+        </p>
+      )}
+    </section>
+  );
+}
+
+function OwnLesson({ lesson, onRemoved }: { lesson: Lesson; onRemoved: (lesson: Lesson) => void }) {
+  const { title } = tidied(lesson);
+  const remove = () => {
+    dropOwn(lesson.id);
+    onRemoved(lesson);
+  };
+  return (
+    <li className="flex items-center gap-1 border-b border-line">
+      <button
+        type="button"
+        onClick={() => (whatLacks(lesson) === null ? void beginLesson(tidied(lesson)) : editOwn(lesson.id))}
+        className="min-w-0 flex-1 px-3 py-[7px] text-left hover:bg-raise max-[720px]:min-h-11"
+      >
+        <span className="block font-semibold">{title}</span>
+        <span className="block text-small text-t2">{lesson.about}</span>
+      </button>
+      <Button variant="quiet" icon={Pencil} aria-label={t`Edit ${title}`} onClick={() => editOwn(lesson.id)} />
+      <Button
+        variant="quiet"
+        icon={Download}
+        aria-label={t`Save ${title} as a file`}
+        onClick={() => saveAsFile(lesson)}
+      />
+      <Button variant="quiet" icon={Trash2} aria-label={t`Remove ${title}`} onClick={remove} />
+    </li>
+  );
+}
+
+const here = 'here';
+
+function RecordForm({ onFailure }: { onFailure: (words: string) => void }) {
+  const [from, setFrom] = useState(here);
+  const id = useId();
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    recordLesson(starts.find(({ name }) => name === from) ?? null).catch((error: Error) => onFailure(error.message));
+  };
+  return (
+    <form onSubmit={submit} className="flex flex-wrap items-center gap-2">
+      <Button type="submit">{t`Make a lesson`}</Button>
+      <label htmlFor={id} className="flex h-9 items-center text-t2 max-[720px]:h-11">
+        {t`Starting from:`}
+      </label>
+      <select
+        id={id}
+        value={from}
+        onChange={(event) => setFrom(event.target.value)}
+        className="h-8 min-w-0 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
+      >
+        <option value={here}>{t`The current cluster`}</option>
+        {starts.map(({ name, title }) => (
+          <option key={name} value={name}>
+            {title}
+          </option>
+        ))}
+      </select>
+    </form>
+  );
+}
+
+function OpenFile({ onFailure }: { onFailure: (words: string) => void }) {
+  const open = async ({ target }: ChangeEvent<HTMLInputElement>) => {
+    const file = target.files?.[0];
+    if (!file) return;
+    const failure = await openLessonFile(file);
+    target.value = '';
+    onFailure(failure ?? '');
+  };
+  return (
+    <label className="mt-3 block">
+      <span className="mb-1 block text-t2">{t`Open a lesson that came as a file`}</span>
+      <input
+        type="file"
+        accept="application/json,.json"
+        onChange={(event) => void open(event)}
+        className="block w-full text-small text-t2 file:mr-3 file:h-8 file:rounded-control file:border file:border-solid file:border-line2 file:bg-transparent file:px-3 file:text-t1 max-[720px]:file:h-11"
+      />
+    </label>
+  );
+}

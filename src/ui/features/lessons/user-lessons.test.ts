@@ -1,0 +1,48 @@
+/** Lessons that were kept in the browser are believed as far as they are lessons. */
+import { describe, expect, it } from 'vitest';
+import type { Lesson } from '../../../content/lessons/lesson.ts';
+import { writeLesson } from '../../../content/lessons/lesson-file.ts';
+import { starts } from '../../../content/scenarios/scenarios.ts';
+import { readKept, tidied, unreadable, whatLacks } from './user-lessons.ts';
+
+const lesson: Lesson = {
+  id: 'own-a',
+  title: 'Mine',
+  about: '',
+  start: starts[0]!,
+  steps: [{ title: 'One', text: ['', '[node1: docker node ls]'] }],
+};
+
+describe('kept lessons', () => {
+  it('come back; what is none stays out', () => {
+    const kept = { 'own-a': writeLesson(lesson), 'own-b': '{}', 'split-brain': writeLesson(lesson), 'own-c': 7 };
+    expect(readKept(JSON.stringify(kept))).toEqual([lesson]);
+    for (const text of [null, 'null', '{"own-a', '[1]']) expect(readKept(text)).toEqual([]);
+  });
+
+  it('stay in the storage when this version cannot read them', () => {
+    const newer = '{"swarmscopeLesson":99}';
+    expect(unreadable(JSON.stringify({ 'own-a': writeLesson(lesson), 'own-b': newer }))).toEqual({ 'own-b': newer });
+  });
+});
+
+describe('a lesson that is being written', () => {
+  it('can be taken when it has something in it and all its buttons do something', () => {
+    expect(whatLacks(lesson)).toBeNull();
+    expect(whatLacks({ ...lesson, steps: [{ title: '', text: ['', ' '] }] })).toBe('The lesson is still empty.');
+    expect(whatLacks({ ...lesson, steps: [{ title: 'a', text: ['[node 1 off]'] }] })).toContain(
+      '[node 1 off] is not a valid button',
+    );
+  });
+
+  it('is read without empty lines and steps', () => {
+    const steps = [...lesson.steps, { title: '', text: [''] }, { title: ' ', text: ['x'] }];
+    expect(tidied({ ...lesson, title: ' ', steps })).toMatchObject({
+      title: 'Untitled lesson',
+      steps: [
+        { title: 'One', text: ['[node1: docker node ls]'] },
+        { title: 'Step 2', text: ['x'] },
+      ],
+    });
+  });
+});

@@ -1,0 +1,141 @@
+/** Plays a terminal recording, from this page or from an asciicast file. */
+
+import { t } from '@lingui/core/macro';
+import { Terminal } from '@xterm/xterm';
+import { Pause, Play } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { create } from 'zustand';
+import { Button } from '../../../components/button.tsx';
+import { Dialog } from '../../../components/dialog.tsx';
+import { fontMono } from '../../../look/palette.ts';
+import { themeOf } from '../../../look/terminal-theme.ts';
+import { timeText } from '../../../narration/time-text.ts';
+import { useWorld } from '../../../state/cluster-store.ts';
+import { usePanels } from '../../../state/panels.ts';
+import type { Cast } from './read-cast.ts';
+
+export const useCast = create<{ cast: Cast | null }>()(() => ({ cast: null }));
+
+export function playCast(cast: Cast): void {
+  useCast.setState({ cast });
+  usePanels.getState().set({ dialog: 'cast' });
+}
+
+/** The ratio of a character's width to its height. */
+const NARROW = 0.6;
+/** The horizontal padding plus the scrollbar. */
+const PADDING = 34;
+
+export default function CastPlayer() {
+  const cast = useCast((state) => state.cast);
+  const host = cast?.title;
+  const close = () => usePanels.getState().set({ dialog: null });
+  return (
+    <Dialog title={host ? t`Terminal of ${host}` : t`Terminal`} onClose={close} width="w-[1000px]">
+      {cast && <Player cast={cast} />}
+    </Dialog>
+  );
+}
+
+function Player({ cast }: { cast: Cast }) {
+  const { written } = cast;
+  const end = written.at(-1)?.at ?? 0;
+  const place = useRef<HTMLDivElement>(null);
+  const terminal = useRef<Terminal | null>(null);
+  /** The number of entries written to the terminal so far. */
+  const shown = useRef(0);
+  const [at, setAt] = useState(0);
+  const [isPlaying, setPlaying] = useState(true);
+  const [speed, setSpeed] = useState(1);
+  useEffect(() => {
+    const parent = place.current!;
+    const made = new Terminal({
+      cols: cast.columns,
+      rows: cast.rows,
+      fontFamily: fontMono,
+      theme: themeOf(useWorld.getState().theme),
+      disableStdin: true,
+      cursorInactiveStyle: 'outline',
+      minimumContrastRatio: 4.5,
+      screenReaderMode: true,
+    });
+    made.open(parent);
+    // The dialog's width is known only once it is open.
+    const fit = new ResizeObserver(() => {
+      const wanted = (parent.clientWidth - PADDING) / cast.columns / NARROW;
+      made.options.fontSize = Math.max(7, Math.min(15, Math.floor(wanted * 2) / 2));
+    });
+    fit.observe(parent);
+    terminal.current = made;
+    shown.current = 0;
+    return () => {
+      fit.disconnect();
+      made.dispose();
+    };
+  }, [cast]);
+  useEffect(() => {
+    if (!isPlaying) return;
+    let last = performance.now();
+    const timer = setInterval(() => {
+      const now = performance.now();
+      const passed = ((now - last) / 1000) * speed;
+      last = now;
+      setAt((before) => Math.min(end, before + passed));
+    }, 50);
+    return () => clearInterval(timer);
+  }, [isPlaying, speed, end]);
+  useEffect(() => {
+    if (at >= end) setPlaying(false);
+    const count = written.findLastIndex((one) => one.at <= at) + 1;
+    // Seeking backwards replays the recording from its start.
+    if (count < shown.current) {
+      terminal.current?.reset();
+      shown.current = 0;
+    }
+    for (const { text } of written.slice(shown.current, count)) terminal.current?.write(text);
+    shown.current = count;
+  }, [at, end, written]);
+  const toggle = () => {
+    if (!isPlaying && at >= end) setAt(0);
+    setPlaying(!isPlaying);
+  };
+  return (
+    <>
+      <div ref={place} className="overflow-x-auto border border-line bg-stage p-2" />
+      <div className="mt-3 flex items-center gap-3">
+        <Button
+          variant="quiet"
+          icon={isPlaying ? Pause : Play}
+          aria-label={isPlaying ? t`Pause` : t`Play`}
+          onClick={toggle}
+        />
+        <input
+          type="range"
+          aria-label={t`Position`}
+          aria-valuetext={timeText(at * 1e6, 1)}
+          min={0}
+          max={end}
+          step={0.1}
+          value={at}
+          onChange={(event) => setAt(Number(event.target.value))}
+          className="min-w-0 flex-1 accent-(--t1)"
+        />
+        <span className="flex-none font-mono text-small text-t2">
+          {timeText(at * 1e6, 0)} / {timeText(end * 1e6, 0)}
+        </span>
+        <select
+          aria-label={t`Speed`}
+          value={speed}
+          onChange={(event) => setSpeed(Number(event.target.value))}
+          className="h-9 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
+        >
+          {[0.5, 1, 2, 4].map((one) => (
+            <option key={one} value={one}>
+              ×{one}
+            </option>
+          ))}
+        </select>
+      </div>
+    </>
+  );
+}

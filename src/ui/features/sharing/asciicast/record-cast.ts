@@ -1,0 +1,64 @@
+/**
+ * Records terminal output as an asciicast (version 2: a header line, then `[seconds, "o", text]`). Timestamps are virtual time; players shorten
+ * long waits to `idle_time_limit`.
+ */
+
+import { useWorld } from '../../../state/cluster-store.ts';
+import { terminalHistories } from '../../../state/terminal-sessions.ts';
+import { virtualNow } from '../../../state/virtual-now.ts';
+import { onTerminalOutput } from '../../../state/worker-client.ts';
+
+interface Written {
+  at: number;
+  text: string;
+}
+
+/** The limit per terminal; the oldest output is dropped. */
+const MAX_CHARACTERS = 2_000_000;
+
+const casts = new Map<string, { written: Written[]; size: number }>();
+
+/** Starts recording. Call it once; earlier output becomes the first entry. */
+export function startCasts(): void {
+  useWorld.subscribe((state, before) => {
+    if (state.worldNumber !== before.worldNumber) casts.clear();
+  });
+  const note = (host: string, text: string): void => {
+    const cast = casts.get(host) ?? { written: [], size: 0 };
+    casts.set(host, cast);
+    cast.written.push({ at: virtualNow() / 1e6, text });
+    cast.size += text.length;
+    while (cast.size > MAX_CHARACTERS) cast.size -= cast.written.shift()!.text.length;
+  };
+  for (const [host, text] of terminalHistories()) if (text !== '') note(host, text);
+  onTerminalOutput(note);
+}
+
+/** Hosts whose terminals have shown something. */
+export function castHosts(): string[] {
+  return [...casts.keys()].sort();
+}
+
+/** The cast of a host's terminal. */
+export function castOf(host: string, columns: number, rows: number): string {
+  return castText(casts.get(host)?.written ?? [], host, columns, rows);
+}
+
+export function castText(written: readonly Written[], host: string, columns: number, rows: number): string {
+  const from = written[0]?.at ?? 0;
+  const header = {
+    version: 2,
+    width: columns,
+    height: rows,
+    idle_time_limit: 2,
+    title: host,
+    env: { TERM: 'xterm-256color' },
+  };
+  let last = 0;
+  const lines = written.map(({ at, text }) => {
+    // Virtual time can be rewound, but a recording's timestamps must not decrease.
+    last = Math.max(last, Math.round((at - from) * 1000) / 1000);
+    return JSON.stringify([last, 'o', text]);
+  });
+  return `${[JSON.stringify(header), ...lines].join('\n')}\n`;
+}

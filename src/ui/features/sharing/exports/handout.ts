@@ -1,0 +1,86 @@
+/** Builds the handout: a standalone page with a picture and a caption for each bookmark. */
+import { t } from '@lingui/core/macro';
+import { i18n } from '#i18n';
+import { bookmarksOf, goToBookmark, useBookmarks, usualName } from '../../../actions/bookmarks.ts';
+import { shareMoment } from '../../../actions/share-link.ts';
+import { lookAt, setPlaying, showBranch } from '../../../actions/time-control.ts';
+import { timeText } from '../../../narration/time-text.ts';
+import { isPast, useWorld } from '../../../state/cluster-store.ts';
+import { painted } from '../../../views/canvas/painted.ts';
+import { qrCode } from '../qr-code.ts';
+import { viewPicture } from './view-export.ts';
+
+export interface Figure {
+  at: number;
+  caption: string;
+  /** PNG, as a data URL. */
+  picture: string;
+}
+
+/** Visits each bookmark to take its picture, then returns to the moment shown. The resulting page has no scripts. */
+export async function handout(): Promise<string> {
+  const before = useWorld.getState();
+  const { address } = await shareMoment();
+  const figures: Figure[] = [];
+  for (const bookmark of bookmarksOf(useBookmarks.getState(), before.worldNumber)) {
+    await goToBookmark(bookmark);
+    before.setLens(bookmark.lens ?? before.lens);
+    await painted();
+    // A bookmark without a name of its own gets the page's caption.
+    const pageCaption = document.querySelector('main [role="status"]')?.textContent?.trim() ?? '';
+    const caption = bookmark.name === usualName(bookmark.at) ? pageCaption : bookmark.name;
+    figures.push({ at: bookmark.at, caption, picture: (await viewPicture(1.5)).toDataURL('image/png') });
+  }
+  if (useWorld.getState().branch !== before.branch) await showBranch(before.branch);
+  await lookAt(isPast(before) ? { at: before.snapshot?.now ?? 0 } : 'now');
+  before.setLens(before.lens);
+  setPlaying(before.time.playing);
+  const code = qrCode(address);
+  return handoutPage(before.start?.title ?? 'Swarmscope', figures, code ? qrSvg(code) : null);
+}
+
+export function handoutPage(title: string, marks: readonly Figure[], code: string | null): string {
+  const figures = marks.map(
+    ({ at, caption, picture }, index) =>
+      `<figure><img src="${escaped(picture)}" alt=""><figcaption><b>${index + 1}. ${timeText(at, 1)}</b> ${escaped(caption)}</figcaption></figure>`,
+  );
+  return `<!doctype html>
+<html lang="${i18n.locale}">
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src data:; style-src 'unsafe-inline'">
+<title>${escaped(title)}</title>
+<style>
+  body { font: 14px/1.45 system-ui, sans-serif; color: #111; background: #fff; margin: 24px auto; max-width: 1000px; padding: 0 16px; }
+  h1 { font-size: 22px; }
+  main { display: grid; grid-template-columns: repeat(auto-fill, minmax(420px, 1fr)); gap: 20px; }
+  figure { margin: 0; break-inside: avoid; }
+  img { width: 100%; border: 1px solid #bbb; }
+  figcaption { margin-top: 4px; }
+  footer { margin-top: 24px; display: flex; gap: 16px; align-items: center; break-inside: avoid; }
+  footer svg { width: 160px; height: 160px; flex: none; }
+  @page { margin: 12mm; }
+</style>
+<h1>${escaped(title)}</h1>
+<main>
+${figures.join('\n')}
+</main>
+${code ? `<footer>${code}<p>${escaped(t`Scan the code to open this cluster in a browser and continue from here.`)}</p></footer>` : ''}
+</html>
+`;
+}
+
+/** Draws the code as one path, with the quiet zone of four modules that scanners need. */
+export function qrSvg(rows: readonly (readonly boolean[])[]): string {
+  const size = rows.length + 8;
+  const path = rows
+    .flatMap((row, y) => row.flatMap((dark, x) => (dark ? [`M${x + 4} ${y + 4}h1v1h-1z`] : [])))
+    .join('');
+  return (
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${size} ${size}" shape-rendering="crispEdges" role="img" aria-label="${escaped(t`QR code of the link`)}">` +
+    `<rect width="${size}" height="${size}" fill="#fff"/><path fill="#000" d="${path}"/></svg>`
+  );
+}
+
+function escaped(text: string): string {
+  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');
+}

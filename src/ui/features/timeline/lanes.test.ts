@@ -1,0 +1,237 @@
+import { describe, expect, it } from 'vitest';
+import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import type { NetworkView } from '../../../protocol/network-view.ts';
+import type { MessageView, Snapshot } from '../../../protocol/snapshot.ts';
+import { Pulse } from '../../state/activity.ts';
+import { axisStep, spanFor } from '../../views/canvas/time-axis.ts';
+import { trafficColumns } from './draw-activity.ts';
+import { eventAtPoint, foldText } from './draw-lanes.ts';
+import { endX, timeToX, xToTime } from './lane-geometry.ts';
+import { lossesIn, lossText, placeLossLabels } from './losses.ts';
+import { aboutSelection } from './selection-events.ts';
+import { shortLabel } from './short-label.ts';
+import { foldedScale } from './time-scale.ts';
+
+const view = { width: 1440, height: 132, now: 60e6, end: 60e6, span: 30e6 };
+const event = (id: number, at: number, kind: string, data = {}): TraceEvent => ({
+  id,
+  at,
+  kind,
+  cause: 0,
+  objects: [],
+  data,
+});
+const names = { task: () => undefined, service: () => undefined, node: () => undefined };
+
+describe('the time axis', () => {
+  it.each([
+    [30e6, 1250, 5e6, 0],
+    [1e6, 1250, 0.1e6, 1],
+    [0.24e6, 1250, 20_000, 2],
+    [3600e6, 1250, 300e6, 0],
+  ])('a span of %d µs on %d px has a number every %d µs', (span, width, step, decimals) => {
+    expect(axisStep(span, width)).toEqual({ step, decimals });
+  });
+  it('puts now at the playhead and the span at the left edge', () => {
+    expect(timeToX(view.now, view)).toBe(endX(view));
+    expect(timeToX(view.now - view.span, view)).toBe(112);
+  });
+  it('shows less time when time is slow', () => {
+    expect(spanFor(1)).toBe(30e6);
+    expect(spanFor(0.01)).toBeLessThan(2e6);
+    expect(spanFor(1000)).toBeGreaterThan(1800e6);
+  });
+});
+
+describe('the event under the pointer', () => {
+  const events = [event(1, 50e6, 'raft.append'), event(2, 50.05e6, 'raft.leader'), event(3, 50e6, 'net.dropped')];
+  const x = timeToX(50e6, view);
+  it.each([
+    ['in its lane', 56, 1],
+    ['in another lane', 102, 3],
+    ['on the axis', 8, null],
+  ])('%s', (_, y, id) => {
+    expect(
+      eventAtPoint(
+        events.filter((row) => row.id !== 2),
+        view,
+        x,
+        y,
+      )?.id ?? null,
+    ).toBe(id);
+  });
+  it('is none beside the marks', () => {
+    expect(eventAtPoint(events, view, x + 60, 56)).toBeNull();
+  });
+});
+
+describe('labels', () => {
+  it.each([
+    [event(1, 0, 'input.fault', { kind: 'power-off', machine: 'node1' }), 'You powered off node1'],
+    [event(1, 0, 'node.state', { state: 'down', hostname: 'node6' }), 'The leader marked node6 as Down'],
+    [
+      event(1, 0, 'input.fault', { kind: 'daemon-restart', machine: 'node1' }),
+      'You restarted the Docker daemon on no…',
+    ],
+  ])('%#: %s', (told, label) => {
+    expect(shortLabel(told, names)).toBe(label);
+  });
+});
+
+describe('what is about the selected thing', () => {
+  const snapshot = {
+    machines: [{ name: 'node1', nodeId: 'n1', containers: [] }],
+    nodes: [{ id: 'n1', machine: 'node1' }],
+    tasks: [{ id: 't1', serviceId: 's1', containerId: 'c1' }],
+    services: [{ id: 's1' }],
+  } as unknown as Snapshot;
+  const about = (selection: ObjectRef, ...objects: ObjectRef[]) =>
+    aboutSelection(snapshot, selection)?.({ ...event(1, 0, 'x'), objects });
+  it.each<[ObjectRef, ObjectRef, boolean]>([
+    ['machine:node1', 'machine:node1', true],
+    ['machine:node1', 'node:n1', true],
+    ['node:n1', 'machine:node1', true],
+    ['machine:node1', 'machine:node2', false],
+    ['task:t1', 'container:c1', true],
+    ['service:s1', 'task:t1', true],
+    ['service:s2', 'task:t1', false],
+  ])('%s: an event of %s: %s', (selection, object, expected) => {
+    expect(about(selection, object)).toBe(expected);
+  });
+  it('is not asked when nothing, or an event, is selected', () => {
+    expect(aboutSelection(snapshot, null)).toBeNull();
+    expect(aboutSelection(snapshot, 'event:5')).toBeNull();
+  });
+});
+
+describe('folded time', () => {
+  const events = [event(1, 1e6, 'node.state'), event(2, 2e6, 'task.created'), event(3, 90e6, 'node.state')];
+  const scale = foldedScale(events, 200e6, 30e6);
+
+  it('leaves out the stretches without events, but for a little at their edges', () => {
+    expect(scale.folds.map(({ from, to }) => [from / 1e6, to / 1e6])).toEqual([
+      [2.75, 89.25],
+      [90.75, 199.25],
+    ]);
+    expect(scale.squeeze(200e6)).toBeLessThan(10e6);
+  });
+
+  it('is not broken by messages that are lost all the while', () => {
+    const lost = Array.from({ length: 80 }, (_, second) => event(second + 10, (second + 5) * 1e6, 'net.dropped'));
+    const all = [...events, ...lost].sort((a, b) => a.at - b.at);
+    expect(foldedScale(all, 200e6, 30e6).folds).toEqual(scale.folds);
+  });
+
+  it.each([0, 1e6, 2.75e6, 40e6, 89.25e6, 90e6, 150e6, 200e6])('has a way back: %d', (at) => {
+    expect(scale.stretch(scale.squeeze(at))).toBeCloseTo(at, 0);
+  });
+
+  it('keeps the order of moments', () => {
+    const moments = Array.from({ length: 400 }, (_, half) => half * 5e5).map(scale.squeeze);
+    expect(moments).toEqual([...moments].sort((a, b) => a - b));
+  });
+
+  it('puts an event and the pointer over it at one place', () => {
+    const folded = { ...view, now: 200e6, end: 200e6, scale };
+    for (const { at } of events) expect(xToTime(timeToX(at, folded), folded)).toBeCloseTo(at, 0);
+    expect(timeToX(1e6, folded)).toBeGreaterThan(700);
+    expect(eventAtPoint(events, folded, timeToX(1e6, folded), 24 + 3 * 12 + 6)?.id).toBe(1);
+  });
+
+  it.each([
+    [12.4e6, '12 s'],
+    [300e3, '300 ms'],
+    [185e6, '3 min'],
+    [7300e6, '2 h'],
+  ])('says how long %d is', (span, words) => {
+    expect(foldText(span)).toBe(words);
+  });
+});
+
+describe('the pulse', () => {
+  const message = (id: number, departs: number, kind: string, dropped?: string) => ({
+    id,
+    from: 'node1',
+    to: 'node2',
+    departs,
+    arrives: departs + 300,
+    kind,
+    ...(dropped && { dropped: { at: departs + 10, reason: dropped } }),
+  });
+  const picture = (now: number, messages: MessageView[], loads: { answered: number; failed: number }[] = []) => ({
+    now,
+    messages,
+    network: { loads } as unknown as NetworkView,
+  });
+
+  it('has each heartbeat once, and what became of it', () => {
+    const pulse = new Pulse();
+    pulse.take(picture(10, [message(1, 5, 'raft.heartbeat'), message(2, 6, 'raft.append')]));
+    pulse.take(
+      picture(20, [message(1, 5, 'raft.heartbeat', 'node2 has no power'), message(3, 15, 'dispatcher.heartbeat')]),
+    );
+    expect(pulse.beats.map(({ at, isRaft, lost }) => [at, isRaft, lost])).toEqual([
+      [5, true, 'node2 has no power'],
+      [15, false, null],
+    ]);
+  });
+
+  it('spreads what was counted over the time between two pictures', () => {
+    const pulse = new Pulse();
+    pulse.take(picture(30e6, [], [{ answered: 0, failed: 0 }]));
+    pulse.take(picture(45e6, [], [{ answered: 100, failed: 0 }]));
+    pulse.take(picture(60e6, [], [{ answered: 100, failed: 50 }]));
+    const columns = [...trafficColumns(pulse.counts, { ...view, theme: 'dark' }).values()];
+    expect(columns.reduce((sum, { answered }) => sum + answered, 0)).toBeCloseTo(100);
+    expect(columns.reduce((sum, { failed }) => sum + failed, 0)).toBeCloseTo(50);
+    expect(columns.length).toBeGreaterThan(200);
+  });
+});
+
+describe('lost messages', () => {
+  const lost = (seconds: number, reasonCode) => event(seconds, seconds * 1e6, 'net.dropped', { reasonCode });
+  const dead = { code: 'powered-off', node: 'node1' };
+  const told = (events: TraceEvent[], from: number, now: number) =>
+    lossesIn(events, from, now * 1e6, 30e6).map((losses) => [lossText(losses), losses.first / 1e6, losses.last / 1e6]);
+
+  it('are one stretch while they are lost for one reason, one soon after the other', () => {
+    const events = [
+      lost(1, dead),
+      lost(2, dead),
+      event(3, 2.5e6, 'node.state'),
+      lost(3, { code: 'packet-loss' }),
+      lost(4, dead),
+      lost(20, dead),
+    ];
+    expect(told(events, 0, 21)).toEqual([
+      ['node1 is powered off. Messages lost: 3.', 1, 4],
+      ['The link loses packets. Messages lost: 1.', 3, 3],
+      ['node1 is powered off. Messages lost: 1.', 20, 20],
+    ]);
+  });
+  it('are counted from before what is shown', () => {
+    const events = Array.from({ length: 60 }, (_, second) => lost(second, dead));
+    expect(told(events, 30, 59)).toEqual([['node1 is powered off. Messages lost: 60.', 0, 59]]);
+    expect(told(events, 60, 120)).toEqual([]);
+  });
+});
+
+describe('words of lost messages', () => {
+  it('stand at the end of their stretch, and clear of each other', () => {
+    expect(placeLossLabels([{ left: 0, right: 400, width: 100 }])).toEqual([385]);
+    const [early, late] = placeLossLabels([
+      { left: 0, right: 500, width: 120 },
+      { left: 100, right: 540, width: 120 },
+    ]);
+    expect(late).toBe(485);
+    expect(early! + 8).toBeLessThanOrEqual(late! - 120);
+  });
+
+  it('are left out where there is no room', () => {
+    const wishes = [
+      { left: 300, right: 440, width: 120 },
+      { left: 300, right: 480, width: 120 },
+    ];
+    expect(placeLossLabels(wishes).filter((end) => end !== null)).toHaveLength(0);
+  });
+});

@@ -1,0 +1,97 @@
+/**
+ * What goes on without pause and is no event of its own: heartbeats as they are sent, and requests of load generators as they are counted.
+ * Taken from the pictures as they come, for the lanes at the foot of the timeline; what was before the page looked is not there.
+ */
+import type { Micros } from '../../protocol/events.ts';
+import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
+import { useWorld } from './cluster-store.ts';
+
+/** A heartbeat that was sent. */
+export interface Beat {
+  at: Micros;
+  from: string;
+  to: string;
+  /** Of the Raft leader to its followers; else of an agent to its manager. */
+  isRaft: boolean;
+  /** Why it never arrives; null when it does. */
+  lost: string | null;
+}
+
+/** Requests counted so far. */
+export interface Count {
+  at: Micros;
+  answered: number;
+  failed: number;
+}
+
+const MOST_BEATS = 12_000;
+const MOST_COUNTS = 6_000;
+const DROP = 2_000;
+
+export class Pulse {
+  readonly beats: Beat[] = [];
+  readonly counts: Count[] = [];
+  /** Beats that may still be lost on their way. */
+  readonly #open = new Map<number, Beat>();
+  #lastMessage = -1;
+
+  clear(): void {
+    this.beats.length = 0;
+    this.counts.length = 0;
+    this.#open.clear();
+    this.#lastMessage = -1;
+  }
+
+  take({ messages, network, now }: Pick<Snapshot, 'messages' | 'network' | 'now'>): void {
+    let last = this.#lastMessage;
+    for (const message of messages) {
+      const known = this.#open.get(message.id);
+      if (known && message.dropped) known.lost = message.dropped.reason;
+      if (message.id <= this.#lastMessage || !isHeartbeat(message)) continue;
+      last = Math.max(last, message.id);
+      this.#note(message);
+    }
+    this.#lastMessage = last;
+    const loads = network?.loads ?? [];
+    if (loads.length > 0) this.#count(now, loads);
+    if (this.beats.length > MOST_BEATS) this.beats.splice(0, DROP);
+    if (this.counts.length > MOST_COUNTS) this.counts.splice(0, DROP);
+  }
+
+  #note({ id, departs, from, to, kind, dropped }: MessageView): void {
+    if (departs < (this.beats.at(-1)?.at ?? 0)) return;
+    const beat = { at: departs, from, to, isRaft: kind.startsWith('raft.'), lost: dropped?.reason ?? null };
+    this.beats.push(beat);
+    this.#open.set(id, beat);
+    const [oldest] = this.#open.keys();
+    if (this.#open.size > 400 && oldest !== undefined) this.#open.delete(oldest);
+  }
+
+  #count(at: Micros, loads: readonly { answered: number; failed: number }[]): void {
+    const answered = loads.reduce((sum, load) => sum + load.answered, 0);
+    const failed = loads.reduce((sum, load) => sum + load.failed, 0);
+    const last = this.counts.at(-1);
+    if (last && (at <= last.at || (last.answered === answered && last.failed === failed && at - last.at < 500_000)))
+      return;
+    this.counts.push({ at, answered, failed });
+  }
+}
+
+function isHeartbeat({ kind }: MessageView): boolean {
+  return kind === 'raft.heartbeat' || kind === 'dispatcher.heartbeat';
+}
+
+/** The page's own. */
+export const pulse = new Pulse();
+
+let isListening = false;
+
+/** Listens from now on; asked for by whoever draws it first. */
+export function startPulse(): void {
+  if (isListening) return;
+  isListening = true;
+  useWorld.subscribe((state, before) => {
+    if (state.worldNumber !== before.worldNumber || state.branch !== before.branch) pulse.clear();
+    if (state.snapshot && state.snapshot !== before.snapshot && state.time.newest === null) pulse.take(state.snapshot);
+  });
+}

@@ -1,0 +1,38 @@
+/** A small button that opens the filter for nodes and services. While a filter is set, it shows its text and can clear it. */
+import { t } from '@lingui/core/macro';
+import { ListFilter, X } from 'lucide-react';
+import type { JSX } from 'react';
+import { Button } from '../../../components/button.tsx';
+import { Popover } from '../../../components/popover.tsx';
+import { useFilter } from '../../../state/filter.ts';
+import { useMedia } from '../../../state/hooks.ts';
+import { FilterForm } from './filter-form.tsx';
+
+export function FilterControl(): JSX.Element {
+  const text = useFilter((state) => state.text.trim());
+  const isPhone = useMedia('(max-width: 720px)');
+  return (
+    <div className={`flex min-w-0 items-center rounded-control ${text ? 'bg-accent-soft' : ''}`}>
+      <Popover
+        variant="quiet"
+        size="small"
+        icon={ListFilter}
+        placement={isPhone ? 'bottom' : 'right top'}
+        aria-label={text ? t`Filter: ${text}` : undefined}
+        title={t`Filter nodes and services`}
+        content={(close) => <FilterForm onDone={close} />}
+      >
+        <span className={`max-w-14 truncate ${text ? 'font-semibold text-t1' : ''}`}>{text || t`Filter`}</span>
+      </Popover>
+      {text && (
+        <Button
+          variant="quiet"
+          size="small"
+          icon={X}
+          aria-label={t`Clear the filter`}
+          onClick={() => useFilter.getState().setText('')}
+        />
+      )}
+    </div>
+  );
+}

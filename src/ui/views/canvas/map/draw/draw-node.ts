@@ -1,0 +1,217 @@
+/**
+ * Draws a node: a hexagon for a manager, otherwise a rounded rectangle. The outline is double for the leader, dashed for a candidate,
+ * dotted without power and open where it is disconnected. A node that is marked Down is hatched.
+ */
+
+import type { MachineMark, TaskMark } from '../scene/scene.ts';
+import { drawCross, drawCrown, drawPower, drawScissors } from './draw-glyphs.ts';
+import { drawHolding } from './draw-storage.ts';
+import { drawTask, drawWords } from './draw-task.ts';
+import { type Brush, drawText, forgetFont, type StageLook } from './map-style.ts';
+
+/** The opacity of each part: 1, or less while something else is selected. */
+export interface Emphasis {
+  machine(mark: MachineMark): number;
+  task(mark: TaskMark): number;
+}
+
+/** Draws a machine with its upper left corner at `x`, `y` and the size `w`, `h`, all in screen pixels. */
+export function drawMachine(
+  ctx: Brush,
+  mark: MachineMark,
+  x: number,
+  y: number,
+  w: number,
+  h: number,
+  look: StageLook,
+  emphasis: Emphasis,
+): void {
+  const strength = emphasis.machine(mark);
+  ctx.globalAlpha = strength;
+  drawOutline(ctx, mark, x, y, w, h, look);
+  drawHeader(ctx, mark, x, y, look);
+  if (mark.foot) drawFoot(ctx, mark, x, y, look);
+  for (const holding of mark.holdings) drawHolding(ctx, holding, x, y, look);
+  for (const group of mark.groups) drawGroupLabel(ctx, x, y, group, look);
+  for (const task of tasksOf(mark)) {
+    ctx.globalAlpha = emphasis.task(task);
+    drawTask(ctx, task, x, y, look);
+  }
+  for (const words of mark.words) {
+    ctx.globalAlpha = strength;
+    drawWords(ctx, words, x, y, Math.max(12, Math.round((mark.tasks[0]!.box.w / 48) * 13)), look);
+  }
+  ctx.globalAlpha = 1;
+}
+
+function* tasksOf(mark: MachineMark): Iterable<TaskMark> {
+  yield* mark.tasks;
+  for (const group of mark.groups) yield* group.marks;
+}
+
+/** The path of a machine's outline, `inset` pixels within its box. */
+export function tracePath(
+  ctx: Brush,
+  mark: Pick<MachineMark, 'shape' | 'point' | 'level'>,
+  x: number,
+  y: number,
+  w: number,
+  h: number,
+  inset: number,
+): void {
+  ctx.beginPath();
+  if (mark.shape === 'rounded') {
+    const radius = mark.level === 'card' ? 12 : mark.level === 'cell' ? 7 : 3;
+    ctx.roundRect(x + inset, y + inset, w - 2 * inset, h - 2 * inset, Math.max(0, radius - inset));
+    return;
+  }
+  const [left, right, top, foot] = [x + inset * 1.15, x + w - inset * 1.15, y + inset, y + h - inset];
+  const point = mark.point * (1 - (2 * inset) / Math.max(1, h)) + inset * 0.35;
+  ctx.moveTo(left + point, top);
+  ctx.lineTo(right - point, top);
+  ctx.lineTo(right, (top + foot) / 2);
+  ctx.lineTo(right - point, foot);
+  ctx.lineTo(left + point, foot);
+  ctx.lineTo(left, (top + foot) / 2);
+  ctx.closePath();
+}
+
+function drawOutline(ctx: Brush, mark: MachineMark, x: number, y: number, w: number, h: number, look: StageLook): void {
+  const { facts } = mark;
+  const { palette } = look;
+  const small = mark.level === 'dot';
+  tracePath(ctx, mark, x, y, w, h, 0.75);
+  ctx.fillStyle = facts.power && facts.role !== null ? palette.node : palette.stage;
+  ctx.fill();
+  if (facts.down) {
+    ctx.fillStyle = look.hatch;
+    ctx.fill();
+    clearWithin(ctx, mark, x, y, w, h, look);
+  }
+  tracePath(ctx, mark, x, y, w, h, 0.75);
+  ctx.lineJoin = 'miter';
+  if (facts.down) stroke(ctx, palette.ghost, 1.5, small ? [2, 2] : [5, 4]);
+  else if (!facts.power) stroke(ctx, palette.ghost, 1.5, small ? [1, 2] : [2, 4]);
+  else if (facts.leads) stroke(ctx, palette.t1, small ? 1.5 : 2, []);
+  else if (facts.candidate) stroke(ctx, palette.t1, small ? 1.5 : 2.5, small ? [3, 2] : [8, 5]);
+  else if (facts.role === null) stroke(ctx, palette.line2, 1, [2, 3]);
+  else stroke(ctx, palette.nodeEdge, small ? 1 : 1.5, []);
+  if (facts.leads && !small) {
+    // In a tight node the second line goes outside.
+    const roomy = mark.level === 'card' && w >= 160;
+    tracePath(ctx, mark, x, y, w, h, roomy ? 5.5 : -2.75);
+    stroke(ctx, palette.t1, 1, []);
+  }
+  drawCable(ctx, mark, x, y, w, h, look);
+}
+
+function stroke(ctx: Brush, color: string, width: number, dash: number[]): void {
+  ctx.setLineDash(dash);
+  ctx.strokeStyle = color;
+  ctx.lineWidth = width;
+  ctx.stroke();
+  ctx.setLineDash([]);
+}
+
+/** Text and squares stand on plain ground, the hatch only around them. */
+function clearWithin(ctx: Brush, mark: MachineMark, x: number, y: number, w: number, h: number, look: StageLook): void {
+  ctx.fillStyle = look.palette.stage;
+  if (mark.level === 'dot') return;
+  const margin = mark.level === 'card' ? (w < 150 ? 5 : 9) : 4;
+  const left = mark.shape === 'hexagon' ? Math.max(margin, mark.point * 0.75) : margin;
+  if (mark.level !== 'card') {
+    ctx.fillRect(x + left, y + 3, w - 2 * left, h - 6);
+    return;
+  }
+  const header = mark.nameAt.y + 6;
+  const hasFoot = mark.foot !== null || mark.holdings.length > 0;
+  ctx.fillRect(x + left, y + margin, w - 2 * left, header - margin);
+  if (mark.tasks.length === 0 && mark.groups.length === 0 && !hasFoot) return;
+  const foot = hasFoot ? h - margin : Math.max(...mark.tasks.map(({ box }) => box.y + box.h), 0) + 8;
+  const bottom = mark.words.length > 0 && !hasFoot ? Math.max(...mark.words.map((words) => words.y)) + 7 : foot;
+  ctx.fillRect(x + left, y + header + 5, w - 2 * left, Math.min(h - margin, Math.max(bottom, foot)) - header - 5);
+}
+
+/** Draws a disconnected node's outline as open on the side that faces the network. */
+function drawCable(ctx: Brush, mark: MachineMark, x: number, y: number, w: number, h: number, look: StageLook): void {
+  const { palette } = look;
+  if (mark.facts.cable) return;
+  // The network is below the managers and above the workers.
+  const socket = { x: x + Math.round(w / 2), y: mark.shape === 'hexagon' ? y + h : y };
+  const gap = mark.level === 'dot' ? 6 : 22;
+  const size = mark.level === 'dot' ? 3 : 6;
+  ctx.fillStyle = palette.stage;
+  ctx.fillRect(socket.x - gap / 2, socket.y - 4, gap, 8);
+  ctx.strokeStyle = palette.t1;
+  ctx.lineWidth = mark.level === 'dot' ? 1.2 : 2;
+  ctx.beginPath();
+  for (const end of [-1, 1]) {
+    ctx.moveTo(socket.x + (end * gap) / 2 - size * 0.4, socket.y + size);
+    ctx.lineTo(socket.x + (end * gap) / 2 + size * 0.4, socket.y - size);
+  }
+  ctx.stroke();
+  if (mark.level === 'card') drawScissors(ctx, socket.x, socket.y, 13, palette.t1);
+}
+
+function drawHeader(ctx: Brush, mark: MachineMark, x: number, y: number, look: StageLook): void {
+  const { palette } = look;
+  const dead = mark.facts.down || !mark.facts.power;
+  drawText(ctx, mark.nameText, x + mark.nameAt.x, y + mark.nameAt.y, {
+    size: mark.nameSize,
+    weight: 700,
+    color: dead ? palette.t2 : palette.t1,
+  });
+  const { title } = mark;
+  // The countdown is drawn on the upper canvas.
+  if (!title || title.glyph === 'pips') return;
+  const right = x + title.at.x;
+  const base = y + title.at.y;
+  drawText(ctx, title.text, right, base, {
+    size: title.size,
+    weight: title.strong ? 700 : 400,
+    color: title.strong ? palette.t1 : palette.t3,
+    align: 'right',
+  });
+  if (title.glyph === null) return;
+  const width = title.text ? ctx.measureText(title.text).width + title.size * 0.85 : title.size * 0.5;
+  const cy = base - title.size * 0.33;
+  if (title.glyph === 'crown') drawCrown(ctx, right - width, cy, title.size * 1.05, palette.t1);
+  else if (title.glyph === 'cross') drawCross(ctx, right - width, cy, title.size * 0.72, palette.t1, null, 2.5);
+  else {
+    drawText(ctx, '?', right - width, base, {
+      size: title.size * 1.1,
+      weight: 750,
+      color: palette.t1,
+      align: 'center',
+    });
+  }
+}
+
+function drawFoot(ctx: Brush, mark: MachineMark, x: number, y: number, look: StageLook): void {
+  const foot = mark.foot!;
+  let left = x + foot.at.x;
+  const base = y + foot.at.y;
+  if (!mark.facts.power) {
+    drawPower(ctx, left + foot.size * 0.45, base - foot.size * 0.35, foot.size * 0.9, look.palette.t1);
+    left += foot.size * 1.25;
+  }
+  drawText(ctx, foot.text, left, base, { size: foot.size, color: look.palette.t2 });
+}
+
+function drawGroupLabel(ctx: Brush, x: number, y: number, group: MachineMark['groups'][number], look: StageLook): void {
+  if (!group.label) return;
+  const size = Math.min(14, Math.max(12, group.box.h * 0.6));
+  drawText(ctx, group.label, x + group.box.x, y + group.box.y + group.dot * 0.4 + size * 0.35, {
+    size,
+    weight: 650,
+    color: look.palette.t1,
+  });
+}
+
+/** Restores what a clip or a transform may have left. */
+export function resetContext(ctx: Brush): void {
+  ctx.globalAlpha = 1;
+  ctx.setLineDash([]);
+  ctx.textBaseline = 'alphabetic';
+  forgetFont(ctx);
+}

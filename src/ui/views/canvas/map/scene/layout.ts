@@ -1,0 +1,333 @@
+/**
+ * Lays out the map for a snapshot: `places.ts` positions the nodes, `inside.ts` fills each, and the tray is added here. A node in which
+ * nothing visible has changed keeps its object from the previous scene.
+ */
+import type { Micros } from '../../../../../protocol/events.ts';
+import type { MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../../../../protocol/snapshot.ts';
+import type { Box } from '../../../../state/geometry.ts';
+import { monogramsOf } from './monograms.ts';
+import { type MachineFacts, machineFacts } from './node-info.ts';
+import { labelOf, layInside, type VisibleTask } from './node-layout.ts';
+import { type Places, placeMachines } from './node-positions.ts';
+import type { MachineMark, ServiceMark, TaskMark, TrayMark } from './scene.ts';
+import { loneContainersOn, refOf } from './standalone-containers.ts';
+import { ghostUntil, isVisible, isWantedDown, taskLook } from './task-look.ts';
+
+/** Width of a text in pixels. The page measures with its canvas; tests use an estimate. */
+export type Measure = (text: string, size: number, weight: number) => number;
+
+const BOTTOM_MARGIN = 10;
+
+export interface LayoutOptions {
+  width: number;
+  height: number;
+  /** Zoom: 1 shows the whole world. */
+  zoom: number;
+  /** The visible part of the map; nodes outside it are not laid out for this zoom. Absent if all of it is visible. */
+  seen?: Box;
+  measure: Measure;
+}
+
+export interface Scene {
+  options: LayoutOptions;
+  places: Places;
+  machines: MachineMark[];
+  byName: Map<string, MachineMark>;
+  tray: TrayMark | null;
+  services: Map<string, ServiceMark>;
+  /** Next virtual time at which a ghost goes, or null. */
+  nextExpiry: Micros | null;
+  grouped: GroupedTasks;
+  /** Rows this scene was made of, to see what changed. */
+  from: Snapshot;
+}
+
+/**
+ * The scene of a snapshot at virtual time `now`. `before`: the last one, or null; what did not change is taken from there. `whole`: the last
+ * one at zoom 1, to come back to.
+ */
+export function layoutScene(
+  snapshot: Snapshot,
+  options: LayoutOptions,
+  now: Micros,
+  before: Scene | null,
+  whole: Scene | null = null,
+): Scene {
+  const nodeOf = nodesByMachine(snapshot);
+  const facts = snapshot.machines.map((machine) => factsOf(machine, nodeOf.get(machine.name)));
+  const managers = snapshot.machines.filter((_, index) => facts[index]!.role === 'manager').map(({ name }) => name);
+  const workers = snapshot.machines.filter((_, index) => facts[index]!.role === 'worker').map(({ name }) => name);
+  const outside = snapshot.machines.filter((_, index) => facts[index]!.role === null).map(({ name }) => name);
+  const services = marksOf(snapshot, before);
+  const same = before !== null && canKeepPlaces(before, options, [...managers, '|', ...workers, ...outside]);
+  const places = same
+    ? before.places
+    : placeMachines(managers, [...workers, ...outside], {
+        width: options.width,
+        height: options.height,
+        bottom: BOTTOM_MARGIN,
+      });
+  const grouped = groupTasks(snapshot.tasks, before?.from.tasks ?? [], before?.grouped ?? null);
+  const isKept = (scene: Scene | null): boolean =>
+    scene?.places === places &&
+    scene.services === services &&
+    scene.options.measure === options.measure &&
+    scene.from.now <= snapshot.now;
+  const [canKeep, canComeBack] = [isKept(before), isKept(whole)];
+  let nextExpiry: Micros | null = null;
+  const taskById = lazily(() => new Map(snapshot.tasks.map((task) => [task.id, task])));
+  const machines = snapshot.machines.map((machine, index): MachineMark => {
+    const { name } = machine;
+    const node = nodeOf.get(name);
+    const tasks = grouped.on.get(name) ?? noTasks;
+    const isOf = (mark: MachineMark | null): boolean => {
+      const source = mark && sources.get(mark);
+      if (!source || source.machine !== machine || source.node !== node || source.tasks !== tasks) return false;
+      return !source.isFleeting;
+    };
+    const box = places.boxes.get(name)!;
+    const last = canKeep ? (before!.byName.get(name) ?? null) : null;
+    const isSeen = options.seen === undefined || touches(options.seen, box);
+    if (last && isOf(last) && (before!.options.zoom === options.zoom || !isSeen)) return last;
+    const first = canComeBack && options.zoom === 1 ? (whole!.byName.get(name) ?? null) : null;
+    if (first && isOf(first)) return first;
+    const visible = visibleOn(tasks, { machine, node, services, now, taskById });
+    for (const { until } of visible)
+      if (until !== null && (nextExpiry === null || until < nextExpiry)) nextExpiry = until;
+    const isFleeting = visible.some(({ until, task }) => until !== null || task.successor !== null);
+    const lone = loneContainersOn(machine);
+    const input = { machine, facts: facts[index]!, box, tasks: lone.length > 0 ? [...visible, ...lone] : visible };
+    const mark = layInside(input, places, options, before?.byName.get(name) ?? null);
+    sources.set(mark, { machine, node, tasks, isFleeting });
+    return mark;
+  });
+  const byName = new Map(machines.map((mark) => [mark.name, mark]));
+  const waiting = visibleOn(grouped.waiting, { machine: undefined, node: undefined, services, now, taskById }).filter(
+    ({ task, until }) => !isWantedDown(task) && until === null,
+  );
+  return {
+    options,
+    places,
+    machines,
+    byName,
+    tray: layTray(waiting, snapshot, places, byName, options),
+    services,
+    nextExpiry,
+    grouped,
+    from: snapshot,
+  };
+}
+
+/** The rows that a node's mark was made from. A fleeting mark expires by itself or depends on a task on another node. */
+const sources = new WeakMap<
+  MachineMark,
+  { machine: MachineView; node: NodeView | undefined; tasks: readonly TaskView[]; isFleeting: boolean }
+>();
+const noTasks: readonly TaskView[] = [];
+
+function lazily<Value>(make: () => Value): () => Value {
+  let made: Value | undefined;
+  return () => (made ??= make());
+}
+
+function touches(a: Box, b: Box): boolean {
+  return a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
+}
+
+const knownFacts = new WeakMap<MachineView, { node: NodeView | undefined; facts: MachineFacts }>();
+
+function factsOf(machine: MachineView, node: NodeView | undefined): MachineFacts {
+  const known = knownFacts.get(machine);
+  if (known && known.node === node) return known.facts;
+  const facts = machineFacts(machine, node);
+  knownFacts.set(machine, { node, facts });
+  return facts;
+}
+
+/** Rows of tasks by machine; a machine of whose rows none has changed keeps its list. */
+interface GroupedTasks {
+  on: ReadonlyMap<string, readonly TaskView[]>;
+  waiting: readonly TaskView[];
+}
+
+function groupTasks(
+  tasks: readonly TaskView[],
+  before: readonly TaskView[],
+  grouped: GroupedTasks | null,
+): GroupedTasks {
+  if (grouped && tasks === before) return grouped;
+  const changed = grouped && tasks.length === before.length ? changesInPlace(tasks, before) : null;
+  if (grouped && changed) return regroup(grouped, changed);
+  const on = new Map<string, TaskView[]>();
+  const waiting: TaskView[] = [];
+  for (const task of tasks) {
+    if (task.machine === null) {
+      waiting.push(task);
+      continue;
+    }
+    const list = on.get(task.machine);
+    if (list) list.push(task);
+    else on.set(task.machine, [task]);
+  }
+  if (!grouped) return { on, waiting };
+  const kept = [...on].map(([name, list]) => {
+    const known = grouped.on.get(name);
+    const isSame = known?.length === list.length && list.every((task, index) => task === known[index]);
+    return [name, isSame ? known : list] as const;
+  });
+  return { on: new Map(kept), waiting };
+}
+
+/** Rows that have been replaced on the machine on which they were; null when more than that has changed. */
+function changesInPlace(tasks: readonly TaskView[], before: readonly TaskView[]): Map<TaskView, TaskView> | null {
+  const changes = new Map<TaskView, TaskView>();
+  for (let index = 0; index < tasks.length; index++) {
+    const [old, task] = [before[index]!, tasks[index]!];
+    if (old === task) continue;
+    if (old.id !== task.id || old.machine !== task.machine || task.machine === null) return null;
+    changes.set(old, task);
+  }
+  return changes;
+}
+
+function regroup(grouped: GroupedTasks, changes: ReadonlyMap<TaskView, TaskView>): GroupedTasks {
+  if (changes.size === 0) return grouped;
+  const on = new Map(grouped.on);
+  for (const name of new Set([...changes.keys()].map(({ machine }) => machine!)))
+    on.set(
+      name,
+      (on.get(name) ?? noTasks).map((task) => changes.get(task) ?? task),
+    );
+  return { on, waiting: grouped.waiting };
+}
+
+/** Returns true if the previous positions still apply: the size, the nodes and their roles are unchanged. */
+function canKeepPlaces(before: Scene, options: LayoutOptions, order: string[]): boolean {
+  if (before.options.width !== options.width || before.options.height !== options.height) return false;
+  return orderOf(before.places).join() === order.join();
+}
+
+function orderOf(places: Places): string[] {
+  const names = (role: 'manager' | 'worker') =>
+    places.rows.filter((row) => row.role === role).flatMap((row) => row.names);
+  return [...names('manager'), '|', ...names('worker')];
+}
+
+function nodesByMachine(snapshot: Snapshot): Map<string, NodeView> {
+  const byId = new Map(snapshot.nodes.map((node) => [node.id, node]));
+  const byName = new Map(snapshot.nodes.map((node) => [node.machine, node]));
+  for (const machine of snapshot.machines) {
+    const own = machine.nodeId === null ? undefined : byId.get(machine.nodeId);
+    if (own) byName.set(machine.name, own);
+  }
+  return byName;
+}
+
+/** Marks of the services; the same map as before while the services are the same rows. */
+function marksOf(snapshot: Snapshot, before: Scene | null): Map<string, ServiceMark> {
+  if (before !== null && sameIdentities(before.from.services, snapshot.services)) return before.services;
+  const monograms = monogramsOf(snapshot.services);
+  return new Map(
+    snapshot.services.map((service) => [
+      service.id,
+      {
+        serviceId: service.id,
+        name: service.name,
+        monogram: monograms.get(service.id) ?? '?',
+        hueIndex: service.hueIndex,
+      },
+    ]),
+  );
+}
+
+function sameIdentities(a: readonly ServiceView[], b: readonly ServiceView[]): boolean {
+  return a === b || (a.length === b.length && a.every((service, index) => service.id === b[index]!.id));
+}
+
+interface Surroundings {
+  machine: MachineView | undefined;
+  node: NodeView | undefined;
+  services: Map<string, ServiceMark>;
+  now: Micros;
+  taskById: () => Map<string, TaskView>;
+}
+
+type Seen = VisibleTask & { task: TaskView };
+
+/** Returns the tasks that are visible at `now`, ordered by service, slot and age. */
+function visibleOn(tasks: readonly TaskView[], { machine, node, services, now, taskById }: Surroundings): Seen[] {
+  const visible: Seen[] = [];
+  for (const task of tasks) {
+    if (!isVisible(task, now)) continue;
+    const successor = task.successor === null ? null : (taskById().get(task.successor)?.machine ?? null);
+    const service = services.get(task.serviceId ?? '') ?? unknownService(task);
+    visible.push({ task, service, look: taskLook(task, machine, node, successor), until: ghostUntil(task) });
+  }
+  return visible.sort(byServiceThenSlot);
+}
+
+function byServiceThenSlot(a: Seen, b: Seen): number {
+  return (
+    a.service.hueIndex - b.service.hueIndex ||
+    a.task.slot - b.task.slot ||
+    a.task.createdAt - b.task.createdAt ||
+    (a.task.id < b.task.id ? -1 : 1)
+  );
+}
+
+function unknownService(task: TaskView): ServiceMark {
+  return {
+    serviceId: task.serviceId,
+    name: task.serviceName,
+    monogram: task.serviceName.slice(0, 1) || '?',
+    hueIndex: 0,
+  };
+}
+
+/** The tray hangs in the gap beside the leader; without a leader it stays beside the first manager. */
+function layTray(
+  waiting: VisibleTask[],
+  snapshot: Snapshot,
+  places: Places,
+  machines: Map<string, MachineMark>,
+  options: LayoutOptions,
+): TrayMark | null {
+  if (waiting.length === 0) return null;
+  const home = machines.get(snapshot.quorum?.leader ?? '') ?? machines.get(places.rows[0]?.names[0] ?? '');
+  if (!home) return null;
+  const zoom = options.zoom;
+  const side = places.compact ? 24 : Math.round(Math.min(32, Math.max(18, 32 * Math.min(1, places.unit * zoom))));
+  const row = places.rows.find((one) => one.names.includes(home.name))!;
+  const isLast = row.names.at(-1) === home.name && row.names.length > 1;
+  const gap = places.managerGap * zoom;
+  const slope = home.point;
+  // Between two hexagons the gap widens towards the foot: there the squares stand, one over the other.
+  const pitch = side + 4;
+  const room = gap + 2 * slope * 0.7;
+  // On a phone only the very foot of the gap is wide enough.
+  const high = home.box.h * zoom * (room < side + 12 ? 0.2 : 0.42);
+  const shown = Math.max(1, Math.min(waiting.length, Math.floor(high / pitch)));
+  const centreX = (isLast ? home.box.x - gap / zoom / 2 : home.box.x + home.box.w + gap / zoom / 2) * zoom;
+  const w = Math.min(Math.max(side + 8, 40), Math.max(side + 4, room));
+  const h = shown * pitch + 4;
+  const left = Math.max(2, Math.min(options.width * zoom - w - 2, centreX - w / 2));
+  const top = (home.box.y + home.box.h) * zoom - h + (places.compact ? 2 : -4);
+  const tasks = waiting.slice(0, shown).map((visible, index): TaskMark => {
+    const box = { x: (w - side) / 2, y: h - (index + 1) * pitch, w: side, h: side };
+    return {
+      ref: refOf(visible.task),
+      task: visible.task,
+      service: visible.service,
+      look: visible.look,
+      box,
+      label: labelOf(visible, side, options.measure),
+      until: null,
+    };
+  });
+  return {
+    box: { x: left / zoom, y: top / zoom, w: w / zoom, h: h / zoom },
+    tasks,
+    more: waiting.length - shown,
+    total: waiting.length,
+  };
+}

@@ -1,0 +1,84 @@
+/**
+ * Lists a node's named volumes, and the secrets and configs that it holds for its tasks. They appear on the node's bottom line, which
+ * shows when a volume stays behind after its task has moved.
+ */
+
+import { t } from '@lingui/core/macro';
+import type { MachineView } from '../../../../../protocol/snapshot.ts';
+import type { Point } from '../../../../state/geometry.ts';
+import type { Measure } from './layout.ts';
+
+export interface Holding {
+  kind: 'volume' | 'secret' | 'config';
+  name: string;
+  /** Volume: nothing has been written to it. */
+  empty: boolean;
+  /** Volume: no running container mounts it. It keeps what is in it. */
+  idle: boolean;
+}
+
+/** A sign and a name on the foot line; `at` is the left end of the base line, in screen pixels from the machine's corner. */
+export interface HoldingMark {
+  holding: Holding | null;
+  /** The name, or how many more there are. */
+  text: string;
+  size: number;
+  at: Point;
+}
+
+/** Everything worth a sign: anonymous volumes go with their containers, so they get none. */
+export function holdingsOf(machine: MachineView): Holding[] {
+  const running = new Set(machine.containers.filter(({ state }) => state === 'running').map(({ id }) => id));
+  const volumes = (machine.volumes ?? [])
+    .filter((volume) => !volume.anonymous)
+    .map(
+      ({ name, empty, containers }): Holding => ({
+        kind: 'volume',
+        name,
+        empty,
+        idle: !containers.some((id) => running.has(id)),
+      }),
+    );
+  const held = (kind: 'secret' | 'config', names: readonly string[] = []) =>
+    names.map((name): Holding => ({ kind, name, empty: false, idle: false }));
+  return [...volumes, ...held('secret', machine.secrets), ...held('config', machine.configs)];
+}
+
+/** `volume data, not in use`. */
+export function holdingWords({ kind, name, empty, idle }: Holding): string {
+  return [`${kind} ${name}`, empty && t`empty`, idle && t`not in use`].filter(Boolean).join(', ');
+}
+
+/** As many as fit into `width`, the last one ending at `right`; the rest as a number. */
+export function layHoldings(
+  holdings: readonly Holding[],
+  right: number,
+  baseline: number,
+  width: number,
+  size: number,
+  measure: Measure,
+): HoldingMark[] {
+  const widthOf = (holding: Holding) => signWidth(size) + measure(holding.name, size, 400);
+  for (let count = holdings.length; count > 0; count--) {
+    const shown = holdings.slice(0, count);
+    const more = holdings.length > count ? `+${holdings.length - count}` : '';
+    const moreWidth = more ? measure(more, size, 600) + size * GAP : 0;
+    const needed = shown.reduce((sum, holding) => sum + widthOf(holding) + size * GAP, moreWidth) - size * GAP;
+    if (needed > width) continue;
+    let x = right - needed;
+    const marks = shown.map((holding): HoldingMark => {
+      const mark = { holding, text: holding.name, size, at: { x, y: baseline } };
+      x += widthOf(holding) + size * GAP;
+      return mark;
+    });
+    if (more) marks.push({ holding: null, text: more, size, at: { x, y: baseline } });
+    return marks;
+  }
+  return [];
+}
+
+/** Room for the sign before a name. */
+export const signWidth = (size: number): number => size * 1.15;
+
+/** Between two of them, against the size of the text. */
+const GAP = 0.8;

@@ -1,0 +1,195 @@
+/**
+ * Decides how the map shows a task: the look of its state, how long an ended one stays visible, and the text under it where desired and
+ * current state differ. The states are SwarmKit's, and they only move forward.
+ */
+import { t } from '@lingui/core/macro';
+import type { Micros } from '../../../../../protocol/events.ts';
+import type { MachineView, NodeView, TaskStateName, TaskView } from '../../../../../protocol/snapshot.ts';
+import { shortMachineName } from './node-info.ts';
+
+/** How long a dead task stays visible, in virtual time. */
+export const GHOST_MICROS: Micros = 8_000_000;
+
+export type EndGlyph = 'cross' | 'barred' | 'tick' | 'stopped' | 'question';
+
+/** A task as a command would leave it (`preview`). */
+export interface PreviewedTask extends TaskView {
+  preview: 'goes' | 'comes';
+}
+
+function previewOf(task: TaskView): PreviewedTask['preview'] | null {
+  return 'preview' in task ? (task as PreviewedTask).preview : null;
+}
+
+export interface TaskLook {
+  /**
+   * planned: hollow, dashed; working: hollow, solid edge, bar; running: full; lost: dotted, cross, the swarm has given it up;
+   * expected: hollow, finely dashed, it is not there yet;
+   * dark: dotted, its host has no power or its container has ended, but the swarm still counts it; ended: hollow with a glyph.
+   */
+  kind: 'planned' | 'working' | 'running' | 'lost' | 'dark' | 'ended' | 'expected';
+  glyph: EndGlyph | null;
+  /** Share of the bar at the foot, 0 to 1 (working only). */
+  progress: number;
+  /** Its container still runs on a disconnected node, although the swarm has given up the task. */
+  stillRuns: boolean;
+  /** The desired state differs from the current one by more than normal progress. */
+  flagged: boolean;
+  /** Words under the square, longest first; the first that fits is drawn. */
+  words: string[];
+}
+
+const rank: Record<TaskStateName, number> = {
+  new: 0,
+  allocated: 1,
+  pending: 2,
+  assigned: 3,
+  accepted: 4,
+  preparing: 5,
+  ready: 6,
+  starting: 7,
+  running: 8,
+  complete: 9,
+  shutdown: 10,
+  failed: 11,
+  rejected: 12,
+  remove: 13,
+  orphaned: 14,
+};
+
+const progressOf: Partial<Record<TaskStateName, number>> = {
+  accepted: 0.2,
+  preparing: 0.4,
+  ready: 0.72,
+  starting: 0.88,
+};
+
+const glyphOf: Partial<Record<TaskStateName, EndGlyph>> = {
+  complete: 'tick',
+  shutdown: 'stopped',
+  failed: 'cross',
+  rejected: 'barred',
+  remove: 'stopped',
+  orphaned: 'question',
+};
+
+/** The task will not change its state any more. */
+export function hasEnded(state: TaskStateName): boolean {
+  return rank[state] >= rank.complete;
+}
+
+/** Returns true if the task's desired state is an ended one. */
+export function isWantedDown(task: TaskView): boolean {
+  return rank[task.desiredState] > rank.complete || (task.desiredState === 'complete' && hasEnded(task.state));
+}
+
+/** Returns true if the task ended by itself and the restart policy allows no replacement. */
+function isLeft({ state, desiredState }: TaskView): boolean {
+  return desiredState === 'shutdown' && (state === 'complete' || state === 'failed' || state === 'rejected');
+}
+
+/**
+ * When the mark goes away: null = stays. An ended task that something replaced, or that the swarm wanted to end, is a ghost
+ * for eight seconds; one that ended and has no successor is still the present state of its slot.
+ */
+export function ghostUntil(task: TaskView): Micros | null {
+  if (!hasEnded(task.state)) return null;
+  if (task.successor === null && (!isWantedDown(task) || isLeft(task))) return null;
+  return task.since + GHOST_MICROS;
+}
+
+/** Whether the task is still (or already) to be seen at `now`. */
+export function isVisible(task: TaskView, now: Micros): boolean {
+  const until = ghostUntil(task);
+  return until === null || now < until;
+}
+
+/** Look of a task on its machine. `successorMachine` is where the task stands that took its place. */
+export function taskLook(
+  task: TaskView,
+  machine: MachineView | undefined,
+  node: NodeView | undefined,
+  successorMachine: string | null,
+): TaskLook {
+  const state = task.state;
+  const look: TaskLook = { kind: 'planned', glyph: null, progress: 0, stillRuns: false, flagged: false, words: [] };
+  const preview = previewOf(task);
+  if (preview === 'comes') return { ...look, kind: 'expected', words: [t`would start`] };
+  if (preview === 'goes') return { ...look, kind: 'lost', glyph: 'cross', stillRuns: true, words: [t`would stop`] };
+  const goesTo = successorMachine === null ? [] : arrowWords(successorMachine);
+  if (hasEnded(state)) {
+    return {
+      ...look,
+      kind: 'ended',
+      glyph: glyphOf[state] ?? null,
+      words: goesTo.length > 0 ? goesTo : endWords(state),
+    };
+  }
+  const lost = node?.state === 'down' && rank[state] >= rank.assigned;
+  if (lost) {
+    return { ...look, kind: 'lost', glyph: 'cross', stillRuns: runsIn(machine, task), words: goesTo };
+  }
+  const wantedDown = isWantedDown(task);
+  const wish = wantedDown ? differenceWords(task) : [];
+  if (
+    machine &&
+    rank[state] >= rank.accepted &&
+    (!machine.power || (state === 'running' && hasEndedUnseen(machine, task)))
+  ) {
+    return { ...look, kind: 'dark', flagged: wantedDown, words: wish };
+  }
+  if (state === 'running') return { ...look, kind: 'running', flagged: wantedDown, words: wish };
+  if (rank[state] < rank.accepted) {
+    const words = state === 'assigned' ? [state] : [];
+    return { ...look, flagged: wantedDown, words: wantedDown ? wish : words };
+  }
+  return {
+    ...look,
+    kind: 'working',
+    progress: progressOf[state] ?? 0,
+    flagged: wantedDown,
+    words: wantedDown ? wish : [state, state.slice(0, 4)],
+  };
+}
+
+/** A failure gets a text; an intended end gets only its icon. */
+function endWords(state: TaskStateName): string[] {
+  return state === 'failed' || state === 'rejected' ? [state] : [];
+}
+
+function runsIn(machine: MachineView | undefined, task: TaskView): boolean {
+  return (
+    machine?.power === true &&
+    machine.containers.some((container) => container.taskId === task.id && container.state === 'running')
+  );
+}
+
+/** Returns true if the container has ended while the managers still count the task as running. */
+function hasEndedUnseen(machine: MachineView, task: TaskView): boolean {
+  const container = machine.containers.find(({ taskId }) => taskId === task.id);
+  return container?.state === 'exited' || container?.state === 'dead';
+}
+
+function arrowWords(machine: string): string[] {
+  const short = shortMachineName(machine);
+  return short === machine ? [`→ ${machine}`, '→'] : [`→ ${machine}`, `→ ${short}`];
+}
+
+/** Desired against actual, in words. */
+function differenceWords(task: TaskView): string[] {
+  return [`${task.state} → ${task.desiredState}`, `→ ${task.desiredState}`, '→ ■'];
+}
+
+/** One task as a sentence for the outline. */
+export function taskSentence(task: TaskView, look: TaskLook, successorMachine: string | null): string {
+  const { serviceName, slot, state, desiredState, err, id } = task;
+  const name = slot > 0 ? `${serviceName}.${slot}` : serviceName || id.slice(0, 12);
+  if (previewOf(task)) return `${name}, ${look.words[0]}`;
+  const parts = [name, look.kind === 'lost' ? t`node is Down, last reported as ${state}` : state];
+  if (look.kind === 'dark') parts.push(t`its container is gone, but the managers do not know yet`);
+  if (look.stillRuns) parts.push(t`its container is still running`);
+  if (isWantedDown(task) && !hasEnded(state)) parts.push(t`desired state: ${desiredState}`);
+  if (err) parts.push(err);
+  if (successorMachine !== null) parts.push(t`replaced on ${successorMachine}`);
+  return parts.join(', ');
+}

@@ -1,0 +1,37 @@
+/** Reads the shapes of nodes and tasks off a view that is drawn as elements, for the transition between views. */
+import { paletteNow } from '../../../look/palette.ts';
+import { useWorld } from '../../../state/cluster-store.ts';
+import { refName } from '../../../state/rows.ts';
+import { objectElements } from './object-boxes.ts';
+import type { ObjectShape } from './view-shapes.ts';
+
+const isPaint = (colour: string): boolean => /^rgb\(/.test(colour);
+const LABEL_SIZE = 14;
+/** A narrower shape travels without its name. */
+const MIN_LABELLED_WIDTH = 56;
+
+export function elementShapes(): ObjectShape[] {
+  const { snapshot, theme } = useWorld.getState();
+  const palette = paletteNow(theme);
+  const moving = [...objectElements()].filter(([ref]) => /^(machine|task):/.test(ref));
+  return moving.map(([ref, { element, box }]) => {
+    const shape = element instanceof SVGGElement ? (element.querySelector('rect, circle, path') ?? element) : element;
+    const style = getComputedStyle(shape);
+    const [fill, edge] =
+      shape instanceof SVGElement ? [style.fill, style.stroke] : [style.backgroundColor, style.borderTopColor];
+    const isTask = ref.startsWith('task:');
+    return {
+      ref,
+      box,
+      point: 0,
+      radius: isTask ? 6 : 10,
+      fill: isPaint(fill) ? fill : palette.node,
+      edge: isPaint(edge) ? edge : palette.nodeEdge,
+      label: box.w >= MIN_LABELLED_WIDTH && box.h > LABEL_SIZE ? refName(snapshot, ref) : '',
+      ink: isPaint(style.color) ? style.color : palette.t1,
+      size: LABEL_SIZE,
+      at: { x: 8, y: 22 },
+      centred: false,
+    };
+  });
+}

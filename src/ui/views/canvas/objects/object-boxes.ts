@@ -1,0 +1,93 @@
+/** Finds where objects are in the current view: elements by their `data-ref`, and whatever a canvas has registered. */
+import { useEffect, useState } from 'react';
+import type { ObjectRef } from '../../../../protocol/events.ts';
+import { useWorld } from '../../../state/cluster-store.ts';
+import { ownSize } from '../../../state/element-scale.ts';
+import { useFilter } from '../../../state/filter.ts';
+import type { Box } from '../../../state/geometry.ts';
+import { throttled } from '../../../state/throttle.ts';
+import { useTools } from '../../../state/tools.ts';
+import { paintedShapes } from './view-shapes.ts';
+
+export type ObjectBoxes = ReadonlyMap<ObjectRef, Box>;
+
+/** Returns a function that gives an element's box in the pixels of `#stage`, which presentation mode scales. */
+export function measureIn(stage: HTMLElement): (element: Element) => Box {
+  const origin = stage.getBoundingClientRect();
+  const { scale } = ownSize(stage);
+  return (element) => {
+    const { left, top, width, height } = element.getBoundingClientRect();
+    return { x: (left - origin.left) / scale, y: (top - origin.top) / scale, w: width / scale, h: height / scale };
+  };
+}
+
+/** Returns the first visible element of each object in the current view, with its box. */
+export function objectElements(): Map<ObjectRef, { element: Element; box: Box }> {
+  const found = new Map<ObjectRef, { element: Element; box: Box }>();
+  const stage = document.getElementById('stage');
+  if (!stage) return found;
+  const measure = measureIn(stage);
+  // The outline of a canvas is for screen readers and has no place in the picture.
+  for (const element of stage.querySelectorAll('[data-ref]:not([role=treeitem])')) {
+    const ref = element.getAttribute('data-ref') as ObjectRef;
+    if (found.has(ref)) continue;
+    const box = measure(element);
+    if (box.w > 1 || box.h > 1) found.set(ref, { element, box });
+  }
+  return found;
+}
+
+/** Returns the box of every object in the current view, relative to `#stage`. */
+export function objectBoxes(): ObjectBoxes {
+  const boxes = new Map([...objectElements()].map(([ref, { box }]) => [ref, box]));
+  for (const { ref, box } of paintedShapes(useWorld.getState().lens)) boxes.set(ref, box);
+  return boxes;
+}
+
+const MEASURE_INTERVAL_MS = 150;
+
+/** Calls the listener, a few times per second at most, whenever objects may have moved. Returns a function that stops it. */
+export function watchObjectBoxes(listener: (boxes: ObjectBoxes) => void): () => void {
+  let frame = 0;
+  // Measuring waits for the frame, in which React has drawn the change.
+  const later = throttled(() => {
+    cancelAnimationFrame(frame);
+    frame = requestAnimationFrame(() => listener(objectBoxes()));
+  }, MEASURE_INTERVAL_MS);
+  const measure = (): void => later(undefined);
+  const stage = document.getElementById('stage');
+  const resizes = new ResizeObserver(measure);
+  const mutations = new MutationObserver(measure);
+  if (stage) {
+    resizes.observe(stage);
+    mutations.observe(stage, { childList: true, subtree: true });
+  }
+  stage?.addEventListener('scroll', measure, true);
+  stage?.addEventListener('transitionend', measure);
+  const subscriptions = [useWorld.subscribe(measure), useTools.subscribe(measure), useFilter.subscribe(measure)];
+  listener(objectBoxes());
+  return () => {
+    resizes.disconnect();
+    mutations.disconnect();
+    stage?.removeEventListener('scroll', measure, true);
+    stage?.removeEventListener('transitionend', measure);
+    for (const unsubscribe of subscriptions) unsubscribe();
+    later.cancel();
+    cancelAnimationFrame(frame);
+  };
+}
+
+function isSame(a: ObjectBoxes, b: ObjectBoxes): boolean {
+  if (a.size !== b.size) return false;
+  return [...a].every(([ref, { x, y, w, h }]) => {
+    const other = b.get(ref);
+    return other?.x === x && other.y === y && other.w === w && other.h === h;
+  });
+}
+
+/** Follows the boxes of the objects in the current view. It measures while mounted, so mount its user only when needed. */
+export function useObjectBoxes(): ObjectBoxes {
+  const [boxes, setBoxes] = useState<ObjectBoxes>(new Map());
+  useEffect(() => watchObjectBoxes((next) => setBoxes((before) => (isSame(before, next) ? before : next))), []);
+  return boxes;
+}

@@ -1,0 +1,47 @@
+/**
+ * The shapes of nodes and tasks, which the transition between views moves from their old place to the new one. A view that paints on a
+ * canvas registers its shapes here; those of other views are read from their elements.
+ */
+
+import type { ObjectRef } from '../../../../protocol/events.ts';
+import type { Lens } from '../../../state/cluster-store.ts';
+import type { Box } from '../../../state/geometry.ts';
+
+export interface ObjectShape {
+  ref: ObjectRef;
+  box: Box;
+  /** The depth of a hexagon's points; 0 for a rectangle. */
+  point: number;
+  radius: number;
+  fill: string;
+  edge: string;
+  label: string;
+  /** The label's colour, size and position in the box. If `centred`, the position is the label's centre. */
+  ink: string;
+  size: number;
+  at: { x: number; y: number };
+  centred: boolean;
+}
+
+/** The view transitions. They are listed here so that they can be finished without loading their code. */
+export const transitions = new Set<{ finish(): void }>();
+
+/** Finishes running transitions at once, for exports and tests. */
+export function finishTransitions(): void {
+  for (const one of transitions) one.finish();
+}
+
+const providers = new Map<Lens, () => ObjectShape[] | null>();
+
+/** Registers a view's shapes. Returns a function that unregisters them. */
+export function registerShapes(lens: Lens, shapes: () => ObjectShape[] | null): () => void {
+  providers.set(lens, shapes);
+  return () => {
+    if (providers.get(lens) === shapes) providers.delete(lens);
+  };
+}
+
+/** Returns the objects that a view paints on a canvas; none if it is drawn as elements. */
+export function paintedShapes(lens: Lens): ObjectShape[] {
+  return providers.get(lens)?.() ?? [];
+}

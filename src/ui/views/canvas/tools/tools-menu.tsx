@@ -1,0 +1,122 @@
+/** The menu of the expert tools: network faults, multiple selection, the map's zoom and the invariants. */
+import { t } from '@lingui/core/macro';
+import {
+  Cable,
+  Lasso,
+  Maximize,
+  Scissors,
+  ShieldAlert,
+  ShieldCheck,
+  Undo2,
+  Wrench,
+  ZoomIn,
+  ZoomOut,
+} from 'lucide-react';
+import { type JSX, useEffect, useRef, useState } from 'react';
+import type { CheckView } from '../../../../protocol/snapshot.ts';
+import { part } from '../../../components/lazy.tsx';
+import { Menu, type MenuItem, type MenuSection } from '../../../components/menu.tsx';
+import { AnchoredPopover } from '../../../components/popover.tsx';
+import { useWorld } from '../../../state/cluster-store.ts';
+import { splitRef } from '../../../state/rows.ts';
+import { toggleTool, useTools } from '../../../state/tools.ts';
+import { watchedNow } from '../../../state/watched.ts';
+import { restoreLinks } from './cut-strip.tsx';
+
+const InvariantList = part(() => import('./invariant-list.tsx'));
+
+const countOf = (checks: readonly CheckView[] = [], state: CheckView['state']): number =>
+  checks.filter((check) => check.state === state).length;
+
+export default function ToolsMenu({ iconOnly = false }: { iconOnly?: boolean }): JSX.Element {
+  const button = useRef<HTMLButtonElement>(null);
+  const [showsInvariants, setShowsInvariants] = useState(false);
+  const broken = useWorld(({ snapshot }) => countOf(snapshot?.checks, 'broken'));
+  // A violation stops time, so its explanation opens by itself.
+  useEffect(() => {
+    if (broken > 0) setShowsInvariants(true);
+  }, [broken]);
+  const icon = broken > 0 ? ShieldAlert : Wrench;
+  return (
+    <>
+      <Menu
+        ref={button}
+        variant="quiet"
+        placement="bottom end"
+        className={broken > 0 ? 'text-danger!' : ''}
+        sections={() => [...toolSections(), { items: invariantItems(() => setShowsInvariants(true)) }]}
+        {...(iconOnly ? { icon, 'aria-label': t`Tools` } : { children: t`Tools`, ...(broken > 0 && { icon }) })}
+      />
+      {showsInvariants && button.current && (
+        <AnchoredPopover
+          anchor={button.current}
+          title={t`Invariants`}
+          placement="bottom end"
+          onClose={() => setShowsInvariants(false)}
+        >
+          <InvariantList />
+        </AnchoredPopover>
+      )}
+    </>
+  );
+}
+
+function toolSections(): MenuSection[] {
+  const { move, view } = useTools.getState();
+  const select = {
+    label: t`Select several`,
+    description: t`Or Shift-click nodes and tasks`,
+    icon: Lasso,
+    shortcut: 'L',
+    onAction: () => toggleTool('lasso'),
+  };
+  const zoom: MenuItem[] = move
+    ? [
+        { label: t`Zoom in`, icon: ZoomIn, shortcut: '+', onAction: () => move.zoomBy(2) },
+        { label: t`Zoom out`, icon: ZoomOut, shortcut: '-', disabled: view.k <= 1, onAction: () => move.zoomBy(0.5) },
+        { label: t`Show all`, icon: Maximize, shortcut: '0', disabled: view.k <= 1, onAction: move.showAll },
+      ]
+    : [];
+  return [{ items: watchedNow() ? [] : networkItems() }, { items: [select, ...zoom] }];
+}
+
+function networkItems(): MenuItem[] {
+  const { snapshot, selection } = useWorld.getState();
+  const from = selection?.startsWith('machine:') ? splitRef(selection).id : snapshot?.machines[0]?.name;
+  const disabled = (snapshot?.machines.length ?? 0) < 2;
+  return [
+    {
+      label: t`Partition the network`,
+      description: t`Draw a line between nodes`,
+      icon: Scissors,
+      shortcut: 'X',
+      disabled,
+      onAction: () => toggleTool('scissors'),
+    },
+    {
+      label: t`Link quality…`,
+      description: t`Delay, jitter and packet loss`,
+      icon: Cable,
+      disabled,
+      onAction: () => from && useTools.getState().set({ link: { from, to: null } }),
+    },
+    { label: t`Restore all links`, icon: Undo2, disabled: !snapshot?.links?.length, onAction: restoreLinks },
+  ];
+}
+
+function invariantItems(onAction: () => void): MenuItem[] {
+  const checks = useWorld.getState().snapshot?.checks;
+  if (!checks) return [];
+  const total = checks.length - countOf(checks, 'idle');
+  const holding = total - countOf(checks, 'broken');
+  const danger = holding < total;
+  return [
+    {
+      id: 'invariants',
+      label: t`Invariants: ${holding} of ${total}`,
+      icon: danger ? ShieldAlert : ShieldCheck,
+      danger,
+      onAction,
+    },
+  ];
+}

@@ -1,0 +1,309 @@
+/** The first depth: a client, the nodes with the tasks that could answer it, and the path that one request took. */
+import { plural, t } from '@lingui/core/macro';
+import { Check, Laptop, Package, SquareTerminal, X } from 'lucide-react';
+import { type CSSProperties, type JSX, useEffect, useRef } from 'react';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
+import { useWorld } from '../../state/cluster-store.ts';
+import type { Box, Point } from '../../state/geometry.ts';
+import { useMedia } from '../../state/hooks.ts';
+import { containerName, targetName } from './names.ts';
+import { useNetworkColour } from './network-colour.ts';
+import { objectProps, useHighlight } from './object-props.ts';
+import type { Route } from './route.ts';
+import { layoutRoute, type NodeLayout, pathOf, type RouteLayout } from './route-layout.ts';
+import type { RouteModel } from './route-model.ts';
+import { sendRequest } from './send-request.ts';
+
+const MIN_HEIGHT = 216;
+const MAX_HEIGHT = 330;
+/** The picture is designed for this size, and magnified where there is more space. */
+const DESIGN = { width: 1280, height: 280 };
+const MAX_SCALE = 1.5;
+const FLIGHT_MS = 1500;
+
+interface Props {
+  snapshot: Snapshot;
+  model: RouteModel;
+  route: Route | null;
+  size: { width: number; height: number };
+  canSend: boolean;
+}
+
+const place = ({ x, y, w, h }: Box): CSSProperties => ({ position: 'absolute', left: x, top: y, width: w, height: h });
+const line = (points: readonly Point[]): string => `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`;
+
+export function RoutePicture({ snapshot, model, route, size, canSend }: Props): JSX.Element {
+  const scale = Math.max(1, Math.min(MAX_SCALE, size.width / DESIGN.width, size.height / DESIGN.height));
+  const width = size.width / scale;
+  const layout = layoutRoute(model, route, width, Math.max(MIN_HEIGHT, Math.min(MAX_HEIGHT, size.height / scale)));
+  const path = route ? pathOf(layout, route) : [];
+  const highlight = useHighlight();
+  return (
+    <div className="my-auto flex-none overflow-hidden" style={{ height: Math.floor(layout.height * scale) }}>
+      <div className="relative origin-top-left" style={{ width, height: layout.height, transform: `scale(${scale})` }}>
+        {layout.nodes.map(({ node, box }) => (
+          <div
+            key={node.name}
+            {...objectProps(`machine:${node.name}`)}
+            style={place(box)}
+            className={`rounded-card border ${node.isUp ? 'border-node-edge bg-node' : 'border-dashed border-danger bg-danger-soft'} ${highlight(`machine:${node.name}`)}`}
+          />
+        ))}
+        <Lines layout={layout} model={model} route={route} path={path} width={width} />
+        {route && route.status !== 'pending' && <Packet key={route.flow.id} path={line(path)} />}
+        <Client snapshot={snapshot} route={route} box={layout.client} />
+        <Captions layout={layout} model={model} />
+        {layout.nodes.map((node) => (
+          <NodeContents key={node.node.name} {...{ node, model, route, canSend }} isColumn={layout.isColumn} />
+        ))}
+        {route && (route.drop || route.status === 'failed') && <DropMark at={path.at(-1)!} />}
+      </div>
+    </div>
+  );
+}
+
+function Lines(props: { layout: RouteLayout; model: RouteModel; route: Route | null; path: Point[]; width: number }) {
+  const { layout, model, route, path, width } = props;
+  const color = useNetworkColour()(model.network?.name ?? '');
+  const open = layout.nodes.filter(({ node }) => node.port === 'open');
+  const stems = [
+    ...(model.network?.isMesh ? open.map(({ access, junction }) => [access.at(-1)!, junction]) : []),
+    ...layout.nodes.flatMap(({ tasks }) => tasks.filter(({ task }) => !task.isGone).map(({ approach }) => approach)),
+  ];
+  const isFailing = route?.drop || route?.status === 'failed';
+  return (
+    <svg aria-hidden="true" width={width} height={layout.height} fill="none" className="pointer-events-none absolute">
+      <path d={open.map(({ access }) => line(access)).join('')} stroke="var(--line2)" strokeWidth="1.25" />
+      {model.network && (
+        <g stroke={color} strokeLinecap="round">
+          <path data-shows={`overlay:${model.network.name}`} d={line(layout.overlay)} strokeWidth="16" opacity="0.16" />
+          <path d={line(layout.overlay)} strokeWidth="2" />
+          <path d={stems.map(line).join('')} strokeWidth="1.25" />
+        </g>
+      )}
+      {path.length > 0 && (
+        <path
+          data-testid="request-path"
+          d={line(path)}
+          stroke={isFailing ? 'var(--danger)' : 'var(--t1)'}
+          strokeWidth="4"
+          strokeLinejoin="round"
+        />
+      )}
+      {path.length > 0 && !isFailing && <Arrowheads path={path} />}
+    </svg>
+  );
+}
+
+/** Shows the direction in the middle of each long stretch and at the end of the path. */
+function Arrowheads({ path }: { path: readonly Point[] }) {
+  const heads = path.slice(1).flatMap((to, index) => {
+    const from = path[index]!;
+    const length = Math.hypot(to.x - from.x, to.y - from.y);
+    const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
+    const isLast = index === path.length - 2;
+    if (isLast && length > 0) return [`translate(${to.x} ${to.y}) rotate(${angle})`];
+    return length > 90 ? [`translate(${(from.x + to.x) / 2} ${(from.y + to.y) / 2}) rotate(${angle})`] : [];
+  });
+  return heads.map((transform) => <path key={transform} d="M2 0L-11 -8V8Z" transform={transform} fill="var(--t1)" />);
+}
+
+/** Replays the trip once, slowly enough to follow. It stands still while time is paused. */
+function Packet({ path }: { path: string }) {
+  const element = useRef<HTMLDivElement>(null);
+  const flight = useRef<Animation | null>(null);
+  const isPlaying = useWorld((state) => state.time.playing);
+  const isStill = useMedia('(prefers-reduced-motion: reduce)');
+  useEffect(() => {
+    if (isStill || !isPlaying || flight.current?.playState === 'finished') return;
+    const frames = { offsetDistance: ['0%', '100%'], opacity: [1, 1] };
+    flight.current ??= element.current?.animate(frames, { duration: FLIGHT_MS, easing: 'ease-in-out' }) ?? null;
+    flight.current?.play();
+    return () => {
+      if (flight.current?.playState === 'running') flight.current.pause();
+    };
+  }, [isPlaying, isStill]);
+  return (
+    <div
+      ref={element}
+      data-transient
+      className="pointer-events-none absolute top-0 left-0 z-10 size-5 rounded-full border-2 border-stage bg-accent opacity-0"
+      style={{ offsetPath: `path("${path}")` }}
+    />
+  );
+}
+
+function DropMark({ at }: { at: Point }) {
+  return (
+    <div
+      role="img"
+      aria-label={t`The request stopped here`}
+      data-transient
+      style={place({ x: at.x - 13, y: at.y - 13, w: 26, h: 26 })}
+      className="pointer-events-none z-10 grid place-items-center rounded-full bg-danger text-on-inverse"
+    >
+      <X size={18} strokeWidth={3} aria-hidden="true" />
+    </div>
+  );
+}
+
+function Client({ snapshot, route, box }: { snapshot: Snapshot; route: Route | null; box: Box }) {
+  const origin = route?.flow.origin ?? { kind: 'outside' };
+  const node = origin.kind === 'outside' ? '' : origin.machine;
+  const [Icon, name, where] =
+    origin.kind === 'container'
+      ? [Package, containerName(snapshot, origin.container), t`container on ${node}`]
+      : origin.kind === 'host'
+        ? [SquareTerminal, t`Client`, t`shell on ${node}`]
+        : [Laptop, t`Client`, t`outside the cluster`];
+  const isOneLine = box.h < 40;
+  const request = route ? `${origin.kind === 'outside' && box.w > 150 ? 'curl ' : ''}${targetName(route.flow)}` : '';
+  return (
+    <div
+      style={place(box)}
+      className={`flex rounded-card border-2 border-t1 bg-stage px-2 ${isOneLine ? 'items-center gap-2' : 'flex-col justify-center'}`}
+    >
+      <p className="flex items-center gap-1.5 text-large font-bold">
+        <Icon size={18} aria-hidden="true" className="flex-none" />
+        <span className="truncate" title={name}>
+          {name}
+        </span>
+      </p>
+      {!isOneLine && <p className="truncate text-caption text-t2">{where}</p>}
+      <p className="truncate font-mono text-caption" title={request}>
+        {request}
+      </p>
+    </div>
+  );
+}
+
+function Captions({ layout, model: { network, service, port } }: { layout: RouteLayout; model: RouteModel }) {
+  const color = useNetworkColour()(network?.name ?? '');
+  const align = layout.isColumn ? 'justify-end' : 'text-right';
+  const name = network?.name ?? '';
+  const serviceName = service?.name ?? '';
+  const count = layout.moreNodes?.count ?? 0;
+  return (
+    <>
+      {network && layout.overlayLabel && (
+        <p style={place(layout.overlayLabel)} className={`flex flex-col ${align}`}>
+          <b style={{ color }} className="truncate text-lens">
+            {network.isMesh ? t`Routing mesh` : name}
+          </b>
+          <span className="text-caption text-t2">{network.isMesh ? t`${name} network` : t`overlay network`}</span>
+        </p>
+      )}
+      {layout.portLabel && port !== null && (
+        <p style={place(layout.portLabel)} className="text-caption text-t2">
+          {t`published port`}
+        </p>
+      )}
+      {layout.tasksLabel && service && !layout.moreNodes && (
+        <p style={place(layout.tasksLabel)} className="flex flex-col text-right">
+          <b className="line-clamp-2 text-lens break-words">{t`Tasks of ${serviceName}`}</b>
+          <span className="text-caption text-t2">{t`one container each`}</span>
+        </p>
+      )}
+      {layout.moreNodes && (
+        <p style={place(layout.moreNodes.box)} className={`flex flex-col justify-end text-small text-t2 ${align}`}>
+          {plural(count, { one: '# more node is not shown', other: '# more nodes are not shown' })}
+        </p>
+      )}
+    </>
+  );
+}
+
+interface NodeProps extends Pick<Props, 'model' | 'route' | 'canSend'> {
+  node: NodeLayout;
+  isColumn: boolean;
+}
+
+function NodeContents({ node: layout, model, route, canSend, isColumn }: NodeProps) {
+  const {
+    node: { name: node, problem, port: state },
+    tasks,
+    more,
+    label,
+  } = layout;
+  const theme = useWorld((world) => world.theme);
+  const highlight = useHighlight();
+  const identity = serviceIdentity(model.service?.hueIndex ?? NO_SERVICE, theme);
+  const isEntry = route?.entry === node;
+  const { port } = model;
+  const portLook = isEntry
+    ? 'border-t1 bg-inverse font-bold text-on-inverse'
+    : state === 'open'
+      ? 'border-line2 bg-stage enabled:hover:bg-raise'
+      : 'border-dashed border-line2 bg-stage text-t3 line-through enabled:hover:bg-raise';
+  const count = more?.count ?? 0;
+  return (
+    <>
+      <button
+        type="button"
+        {...objectProps(`machine:${node}`)}
+        style={place(label)}
+        className={`flex ${isColumn ? 'flex-col justify-between text-left' : 'flex-wrap content-center items-baseline justify-center gap-x-2'}`}
+      >
+        <b className={`truncate ${label.w < 100 ? 'text-lens' : 'text-heading'}`}>{node}</b>
+        {problem && <span className="truncate text-caption font-semibold text-danger">{problem}</span>}
+      </button>
+      {port !== null && (
+        <button
+          type="button"
+          disabled={!canSend}
+          data-shows={`port:${node}/${port}/tcp`}
+          aria-label={t`Send a request to ${node}:${port}`}
+          title={state === 'open' ? `curl ${node}:${port}` : t`Port ${port} is closed on ${node}`}
+          onClick={() => void sendRequest(node, port)}
+          style={place(layout.port)}
+          className={`rounded-control border font-mono text-body ${portLook}`}
+        >
+          :{port}
+        </button>
+      )}
+      {port === null && isEntry && route?.via === 'vip' && (
+        <p
+          style={place(layout.port)}
+          className="grid place-items-center rounded-control bg-inverse text-center text-caption font-bold text-on-inverse"
+        >
+          {t`Load balancer`}
+        </p>
+      )}
+      {tasks.map(({ task, box }) => {
+        const isChosen = task.ref === route?.task?.ref;
+        const hasAnswered = isChosen && route?.status === 'answered';
+        const paint = task.isGone ? {} : { background: identity.fill, borderColor: identity.edge, color: identity.ink };
+        const note = task.isGone ? t`not running` : hasAnswered ? t`answered` : '';
+        return (
+          <button
+            key={task.ref}
+            type="button"
+            title={task.name}
+            aria-current={isChosen || undefined}
+            {...objectProps(task.ref)}
+            style={{ ...place(box), ...paint }}
+            className={`flex flex-col items-center justify-center rounded-control border px-1 ${task.isGone ? 'border-dashed border-danger bg-stage text-danger' : ''} ${isChosen && !task.isGone ? 'outline-3 outline-t1' : highlight(task.ref)}`}
+          >
+            <b
+              className={`max-w-full truncate ${box.h >= 40 && box.w >= task.name.length * 9.5 ? 'text-large' : 'text-small'}`}
+            >
+              {task.name}
+            </b>
+            {note && (
+              <span className={box.h >= 40 && box.w >= 76 ? 'flex items-center gap-0.5 text-caption' : 'sr-only'}>
+                {hasAnswered && !task.isGone && <Check size={13} strokeWidth={3} aria-hidden="true" />}
+                {note}
+              </span>
+            )}
+          </button>
+        );
+      })}
+      {more && (
+        <p style={place(more.box)} className="pointer-events-none grid place-items-center text-small text-t2">
+          {t`+${count} more`}
+        </p>
+      )}
+    </>
+  );
+}
