@@ -18,7 +18,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`axe, ${colorScheme}`, () => {
     test.use({ colorScheme });
 
-    test('finds nothing serious in any view', async ({ swarm }) => {
+    test(`finds nothing serious in any view${colorScheme === 'light' ? '' : ' @long'}`, async ({ swarm }) => {
       test.slow();
       await swarm.open();
       await swarm.terminal('node1').waitForPrompt();
@@ -33,7 +33,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       }
     });
 
-    test('finds nothing serious in the panels, menus and dialogs', async ({ swarm }) => {
+    test('finds nothing serious in the panels, menus and dialogs @long', async ({ swarm }) => {
       const { page } = swarm;
       await swarm.open();
       await swarm.openTimeline();
@@ -69,7 +69,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`axe on a phone, ${colorScheme}`, () => {
     test.use({ colorScheme, viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-    test('finds nothing serious', async ({ swarm }) => {
+    test('finds nothing serious @long', async ({ swarm }) => {
       test.slow();
       const { page } = swarm;
       await swarm.open();
@@ -140,7 +140,7 @@ test('a screen reader finds every running task under its node', async ({ swarm }
   }
 });
 
-test('the terminal keeps its text for a screen reader when it is asked to', async ({ swarm }) => {
+test('the terminal keeps its text for a screen reader when it is asked to @long', async ({ swarm }) => {
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
   await swarm.page.getByRole('button', { name: 'Screen reader mode' }).press('Enter');

@@ -51,7 +51,7 @@ test('one vote is followed from the client to result', async ({ swarm }) => {
   await expect(swarm.selected).toHaveText(/^db/);
 });
 
-test('a failing connection is marked and explained, but not at an earlier moment', async ({ swarm }) => {
+test('a failing connection is marked and explained, but not at an earlier moment @long', async ({ swarm }) => {
   await swarm.open('./?start=voting-app&lens=application');
   const before = await swarm.page.evaluate(() => window.swarmscope.time.now());
   await swarm.run('node1', 'docker service update -d --network-rm backend worker');
@@ -63,7 +63,7 @@ test('a failing connection is marked and explained, but not at an earlier moment
   await expect(button(swarm, /worker connects to db/)).toHaveAttribute('data-status', 'ok');
 });
 
-test('requests move along the arrows only while time plays', async ({ swarm }) => {
+test('requests move along the arrows only while time plays @long', async ({ swarm }) => {
   await swarm.openRunning('./?lens=application');
   const states = (): Promise<string[]> =>
     view(swarm)
@@ -79,7 +79,7 @@ test('requests move along the arrows only while time plays', async ({ swarm }) =
   await expect(view(swarm).getByText('No services yet')).toBeVisible();
 });
 
-test('nothing overlaps or is cut off at any size, with or without a followed vote', async ({ swarm }) => {
+test('nothing overlaps or is cut off at any size, with or without a followed vote @long', async ({ swarm }) => {
   await swarm.open('./?start=voting-app&lens=application');
   await swarm.advance(2);
   for (const state of ['at rest', 'following']) {
@@ -95,7 +95,7 @@ test('nothing overlaps or is cut off at any size, with or without a followed vot
   }
 });
 
-test('20 services in 4 stacks fit a laptop, and the filter enlarges one stack', async ({ swarm }) => {
+test('20 services in 4 stacks fit a laptop, and the filter enlarges one stack @long', async ({ swarm }) => {
   const stacks = ['production', 'staging', 'qa', 'demo'];
   const file = `services:
   vote: {image: bretfisher/examplevotingapp_vote, ports: ["80"], networks: [frontend]}

@@ -35,7 +35,7 @@ test('any node serves the page, the request can be followed, and it is refused w
   await expect(browser.window.getByRole('button', { name: 'Forward' })).toHaveCount(0);
 });
 
-test('the installer of Drupal asks for a database host and continues once it reaches one', async ({ swarm }) => {
+test('the installer of Drupal asks for a database host and continues once it reaches one @long', async ({ swarm }) => {
   await swarm.open();
   for (const command of [
     'docker network create -d overlay cms',
@@ -61,7 +61,7 @@ test('the installer of Drupal asks for a database host and continues once it rea
   await expect(browser.window).toContainText('database postgres on pg');
 });
 
-test('the shop writes an invoice only for customers and products that are there', async ({ swarm }) => {
+test('the shop writes an invoice only for customers and products that are there @long', async ({ swarm }) => {
   await swarm.open();
   for (const command of [
     'docker network create -d overlay shop',
@@ -86,7 +86,7 @@ test('the shop writes an invoice only for customers and products that are there'
   await expect(browser.window).toContainText('Abacus');
 });
 
-test('a vote is a click, and the result page updates over its open connection', async ({ swarm }) => {
+test('a vote is a click, and the result page updates over its open connection @long', async ({ swarm }) => {
   test.setTimeout(120_000);
   await swarm.open();
   for (const command of [
@@ -116,7 +116,7 @@ test('a vote is a click, and the result page updates over its open connection', 
   await expect(browser.window).toContainText('50.0%');
 });
 
-test('the load generator counts answers by container, and stops', async ({ swarm }) => {
+test('the load generator counts answers by container, and stops @long', async ({ swarm }) => {
   await swarm.open();
   const { load } = await openBrowser(swarm);
   await load.getByRole('spinbutton', { name: 'Requests per second' }).fill('60');

@@ -68,7 +68,7 @@ test('3 vs. 4 managers: in the same partition, three keep a leader and four do n
   expect(page.frame({ url: /beside/ })).toBeNull();
 });
 
-test('stop-first loses requests where start-first loses none', async ({ swarm }) => {
+test('stop-first loses requests where start-first loses none @long', async ({ swarm }) => {
   await swarm.open();
   await swarm.more('Compare side by side');
   await swarm.page.getByRole('button', { name: /^stop-first vs. start-first/ }).click();
@@ -90,7 +90,7 @@ test('stop-first loses requests where start-first loses none', async ({ swarm })
   await expect(line(swarm, 'Failed requests').last()).toContainText(/^0 of \d+/);
 });
 
-test('ingress answers on every node, host mode only where a task runs', async ({ swarm }) => {
+test('ingress answers on every node, host mode only where a task runs @long', async ({ swarm }) => {
   await swarm.open();
   await find(swarm, 'ingress vs. host');
   await expect(panel(swarm)).toBeVisible();
@@ -106,7 +106,7 @@ test('ingress answers on every node, host mode only where a task runs', async ({
   await expect(line(swarm, 'Failed requests').first()).toContainText(/^0 of/);
 });
 
-test('differences are marked in every view, on both sides', async ({ swarm }) => {
+test('differences are marked in every view, on both sides @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await find(swarm, 'ingress vs. host');
@@ -134,7 +134,7 @@ test('differences are marked in every view, on both sides', async ({ swarm }) =>
   await expect.poll(() => marks(frame)).toBeGreaterThan(0);
 });
 
-test('another branch beside this one, from the tree of branches', async ({ swarm }) => {
+test('another branch beside this one, from the tree of branches @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await swarm.advance(10);
@@ -155,7 +155,7 @@ test('another branch beside this one, from the tree of branches', async ({ swarm
   await expect(panel(swarm).getByRole('checkbox', { name: 'Apply my actions to both sides' })).not.toBeChecked();
 });
 
-test('the dialog compares the same scenario with another seed', async ({ swarm }) => {
+test('the dialog compares the same scenario with another seed @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await swarm.more('Compare side by side');
@@ -171,7 +171,7 @@ test('the dialog compares the same scenario with another seed', async ({ swarm }
   expect(sides[0].now).toBe(sides[1].now);
 });
 
-test('axe finds nothing serious in the dialog and on both sides', async ({ swarm }) => {
+test('axe finds nothing serious in the dialog and on both sides @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const serious = async () => {
@@ -191,7 +191,7 @@ test('axe finds nothing serious in the dialog and on both sides', async ({ swarm
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('one side is shown at a time, by a switch', async ({ swarm }) => {
+  test('one side is shown at a time, by a switch @long', async ({ swarm }) => {
     const { page } = swarm;
     await swarm.open();
     await find(swarm, '3 vs. 4 managers');

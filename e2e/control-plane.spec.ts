@@ -11,7 +11,7 @@ const detail = (swarm: SwarmPage, name: string) =>
 
 const openTab = (swarm: SwarmPage, name: string) => swarm.inspector.getByRole('tab', { name }).click();
 
-test("a command changes the swarm's settings, and a root CA rotation reaches every node", async ({ swarm }) => {
+test("a command changes the swarm's settings, and a root CA rotation reaches every node @long", async ({ swarm }) => {
   await swarm.open('./?start=3%2B2');
   await swarm.more('Quorum and swarm settings');
   await expect(detail(swarm, 'Heartbeat period')).toHaveText('5.0 s');
@@ -42,7 +42,7 @@ test('a restarted manager is locked until it gets the key', async ({ swarm }) =>
   await expect(swarm.selectButton('node2, Manager')).toBeVisible();
 });
 
-test('a promoted node gets a manager certificate and joins the Raft group', async ({ swarm }) => {
+test('a promoted node gets a manager certificate and joins the Raft group @long', async ({ swarm }) => {
   await swarm.open('./?start=3%2B2');
   await swarm.run('node1', 'docker node promote node5');
   await swarm.advance(2);
@@ -54,7 +54,7 @@ test('a promoted node gets a manager certificate and joins the Raft group', asyn
     await expect(swarm.inspector.getByText(sentence)).toBeVisible();
 });
 
-test('a task that may not be restarted stays in the picture, and the inspector says why', async ({ swarm }) => {
+test('a task that may not be restarted stays in the picture, and the inspector says why @long', async ({ swarm }) => {
   await swarm.open('./?start=3%2B2');
   await swarm.run(
     'node1',
@@ -68,7 +68,7 @@ test('a task that may not be restarted stays in the picture, and the inspector s
   await expect(swarm.inspector.getByRole('heading', { name: 'Why is a task of flaky not restarted?' })).toBeVisible();
 });
 
-test('a health check decides when a task runs, and ends it', async ({ swarm }) => {
+test('a health check decides when a task runs, and ends it @long', async ({ swarm }) => {
   await swarm.open('./?start=3%2B2');
   const check = (command: string) => `--health-cmd "${command}" --health-interval 2s --health-retries 2`;
   await swarm.run('node1', `docker service create -d --name web ${check('curl -f localhost')} nginx`);
@@ -88,7 +88,7 @@ test('a health check decides when a task runs, and ends it', async ({ swarm }) =
   await swarm.advanceUntil('it is replaced', ({ tasks }) => tasks.some(({ successor }) => successor !== null));
 });
 
-test("a wrong clock shows on its node's card and in its terminal", async ({ swarm }) => {
+test("a wrong clock shows on its node's card and in its terminal @long", async ({ swarm }) => {
   await swarm.open('./?start=3%2B2');
   await swarm.page.evaluate(() => window.swarmscope.fault('clock-jump', 'node4', 86_400 * 3));
   expect((await swarm.run('node4', 'date +%F')).screen.trim()).toBe('2026-01-04');
@@ -98,7 +98,7 @@ test("a wrong clock shows on its node's card and in its terminal", async ({ swar
   await expect(swarm.card('node4')).not.toContainText('Clock');
 });
 
-test("an engine's labels and generic resources come from its daemon.json", async ({ swarm }) => {
+test("an engine's labels and generic resources come from its daemon.json @long", async ({ swarm }) => {
   await swarm.open('./?start=3%2B2');
   await swarm.run(
     'node1',

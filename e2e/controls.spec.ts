@@ -36,7 +36,9 @@ test('buttons work in quick succession, while paused, and keep a half-typed line
   await expect(swarm.hostButton).toContainText('node4');
 });
 
-test('a dead node shows in the replica count and in failed requests until the swarm recovers', async ({ swarm }) => {
+test('a dead node shows in the replica count and in failed requests until the swarm recovers @long', async ({
+  swarm,
+}) => {
   const { page } = swarm;
   await swarm.open();
   await swarm.advance(5);
@@ -57,7 +59,7 @@ test('a dead node shows in the replica count and in failed requests until the sw
   expect((await swarm.snapshot()).network?.loads).toMatchObject([{ running: false }]);
 });
 
-test('blank hosts become a swarm with a service and clients, by mouse alone', async ({ swarm }) => {
+test('blank hosts become a swarm with a service and clients, by mouse alone @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('?start=blank');
   await expect(services(page)).toContainText('Services need a swarm');
@@ -78,7 +80,7 @@ test('blank hosts become a swarm with a service and clients, by mouse alone', as
   await expect(clients(page)).toContainText(/\d\d OK/);
 });
 
-test('the Add service form explains its errors, works by keyboard, and every preset runs', async ({ swarm }) => {
+test('the Add service form explains its errors, works by keyboard, and every preset runs @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await button(page, 'Add service').press('Enter');
@@ -109,7 +111,7 @@ test('the Add service form explains its errors, works by keyboard, and every pre
   expect(counts.sort()).toEqual(['agent 5', 'cache 1', 'web 6', 'web2 3']);
 });
 
-test("the voting app's services fit with all their buttons, and can be filtered", async ({ swarm }) => {
+test("the voting app's services fit with all their buttons, and can be filtered @long", async ({ swarm }) => {
   const { page } = swarm;
   await page.setViewportSize({ width: 1280, height: 600 });
   await swarm.open('?start=voting-app');

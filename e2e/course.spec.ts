@@ -31,7 +31,7 @@ function stopHere(): Stop {
 /** Steps are done after this many presses of keys, or never. */
 const PRESSES = 60;
 
-test('every lesson can be finished by keyboard only', async ({ swarm }) => {
+test('every lesson can be finished by keyboard only @long', async ({ swarm }) => {
   test.slow();
   const { page } = swarm;
   const lessons = chapters.flatMap((chapter) => chapter.lessons);

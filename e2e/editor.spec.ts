@@ -60,7 +60,7 @@ test('nano writes a stack file that is then deployed; what is wrong shows at its
   await terminal.expectText('shop_web');
 });
 
-test('before something unsaved is given up, nano asks; Ctrl-Z undoes, Ctrl-F finds', async ({ swarm }) => {
+test('before something unsaved is given up, nano asks; Ctrl-Z undoes, Ctrl-F finds @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
@@ -101,7 +101,7 @@ test('before something unsaved is given up, nano asks; Ctrl-Z undoes, Ctrl-F fin
   expect(await printed(swarm, 'cat notes.txt')).toBe('one\ntwo\nthree');
 });
 
-test("vi has vi's keys and says vi's words", async ({ swarm }) => {
+test("vi has vi's keys and says vi's words @long", async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
@@ -127,7 +127,7 @@ test("vi has vi's keys and says vi's words", async ({ swarm }) => {
   expect(await printed(swarm, 'wc -l < hello.txt')).toContain('1');
 });
 
-test('keys and values of a stack are offered as one types', async ({ swarm }) => {
+test('keys and values of a stack are offered as one types @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
@@ -157,7 +157,7 @@ test('keys and values of a stack are offered as one types', async ({ swarm }) =>
   await expect(complaints(page).getByRole('button')).toHaveCount(0);
 });
 
-test('an open text stays with its host while one looks at another; a power cut ends it', async ({ swarm }) => {
+test('an open text stays with its host while one looks at another; a power cut ends it @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node2');
@@ -188,7 +188,9 @@ async function drop(page: Page, host: string, files: { name: string; bytes: numb
   await target.dispatchEvent('drop', { dataTransfer: transfer });
 }
 
-test('files dropped on a terminal are written where its shell is; what is no text is refused', async ({ swarm }) => {
+test('files dropped on a terminal are written where its shell is; what is no text is refused @long', async ({
+  swarm,
+}) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
@@ -208,7 +210,7 @@ test('files dropped on a terminal are written where its shell is; what is no tex
 });
 
 for (const theme of ['dark', 'light'] as const) {
-  test(`nothing that axe complains of, ${theme}`, async ({ swarm }) => {
+  test(`nothing that axe complains of, ${theme} @long`, async ({ swarm }) => {
     const { page } = swarm;
     await page.emulateMedia({ colorScheme: theme });
     await swarm.open();
@@ -225,7 +227,7 @@ for (const theme of ['dark', 'light'] as const) {
   });
 }
 
-test('on a phone the editor has the whole screen', async ({ swarm }) => {
+test('on a phone the editor has the whole screen @long', async ({ swarm }) => {
   const { page } = swarm;
   await page.setViewportSize({ width: 390, height: 844 });
   await swarm.open();

@@ -32,7 +32,7 @@ test('a frame shows the shared moment in its view, with its bookmarks, and leads
   await expect(page.getByRole('button', { name: 'Bookmarks: 1' })).toBeVisible();
 });
 
-test('the URL chooses the panels and the view, and pauses time', async ({ swarm }) => {
+test('the URL chooses the panels and the view, and pauses time @long', async ({ swarm }) => {
   const { page } = swarm;
   await page.goto('./?embed=lenses,inspector,terminal&start=1%2B2&lens=network&paused');
   await page.waitForFunction(() => window.swarmscope !== undefined);

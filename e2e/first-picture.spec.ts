@@ -21,7 +21,7 @@ test('the page draws the cluster before it has the engine, which continues from 
   await expect(swarm.clock).not.toHaveText(/^0:04/);
 });
 
-test('the Overview is laid out again when its font arrives late', async ({ swarm }) => {
+test('the Overview is laid out again when its font arrives late @long', async ({ swarm }) => {
   const { page } = swarm;
   const release = await swarm.holdBack(/\.woff2$/);
   const requested = page.waitForRequest(/\.woff2$/);

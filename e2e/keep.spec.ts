@@ -58,7 +58,7 @@ async function kill(page: Page): Promise<void> {
 }
 
 // `src/worker/keep/killed.test.ts` does it fifty times without a browser.
-test('killed in the middle of commands: what was acknowledged is there', async ({ context, page }) => {
+test('killed in the middle of commands: what was acknowledged is there @long', async ({ context, page }) => {
   await page.close();
   const acknowledged = new Set<string>();
   let heard = () => {};
@@ -96,7 +96,7 @@ test('killed in the middle of commands: what was acknowledged is there', async (
   expect(acknowledged.size).toBeGreaterThanOrEqual(16);
 });
 
-test('killed while time runs: the history up to then is the same', async ({ context, page }) => {
+test('killed while time runs: the history up to then is the same @long', async ({ context, page }) => {
   await page.close();
   const first = await tab(context);
   await isKept(first.page);
@@ -119,7 +119,7 @@ test('killed while time runs: the history up to then is the same', async ({ cont
   expect(await hashOf(again.page)).toBe(hash);
 });
 
-test('each tab has its own cluster, and a new one offers a copy of the last', async ({ context, page }) => {
+test('each tab has its own cluster, and a new one offers a copy of the last @long', async ({ context, page }) => {
   await page.close();
   const first = await tab(context);
   await isKept(first.page);
@@ -141,7 +141,7 @@ test('each tab has its own cluster, and a new one offers a copy of the last', as
   expect(await hashOf(first.page)).toBe(hash);
 });
 
-test('a tab reloaded before its first autosave does not restore the previous cluster', async ({ swarm }) => {
+test('a tab reloaded before its first autosave does not restore the previous cluster @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('./');
   await isKept(page);
@@ -154,7 +154,7 @@ test('a tab reloaded before its first autosave does not restore the previous clu
   expect((await swarm.snapshot()).machines).toHaveLength(3);
 });
 
-test('a URL that names a scenario wins, except on a reload', async ({ swarm }) => {
+test('a URL that names a scenario wins, except on a reload @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('./');
   await isKept(page);
@@ -176,7 +176,7 @@ test('a URL that names a scenario wins, except on a reload', async ({ swarm }) =
   await expect.poll(async () => (await swarm.snapshot()).services.map(({ name }) => name)).toContain('api');
 });
 
-test('a lesson resumes at its step', async ({ swarm }) => {
+test('a lesson resumes at its step @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.openRunning('./?lesson=one-machine');
   await page.getByRole('button', { name: 'Show me' }).click();
@@ -220,7 +220,7 @@ test('a damaged autosave is reported and can be downloaded', async ({ context, p
   expect(again.complaints).toEqual([]);
 });
 
-test('the autosaves of a newer version are left alone', async ({ context, page }) => {
+test('the autosaves of a newer version are left alone @long', async ({ context, page }) => {
   await page.goto('./favicon.svg');
   await page.evaluate(
     () =>

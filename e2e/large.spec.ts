@@ -32,7 +32,7 @@ test('the mini-map shows what is in sight, and moves it', async ({ swarm }) => {
   await expect.poll(() => swarm.pixels()).toBe(whole);
 });
 
-test('nodes keep their positions after a failure, and zooming in names every task', async ({ swarm }) => {
+test('nodes keep their positions after a failure, and zooming in names every task @long', async ({ swarm }) => {
   await swarm.page.setViewportSize({ width: 1280, height: 600 });
   await swarm.open('?start=50x200');
   const area = await swarm.stageArea();

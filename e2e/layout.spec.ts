@@ -20,7 +20,9 @@ async function expectCleanShell({ page, timeBar }: SwarmPage, situation: string,
 }
 
 for (const { width, height } of laptopSizes) {
-  test(`at ${width}x${height} every view has 55 % of the window, and the buttons are in sight`, async ({ swarm }) => {
+  test(`at ${width}x${height} every view has 55 % of the window, and the buttons are in sight${width === 1366 ? '' : ' @long'}`, async ({
+    swarm,
+  }) => {
     const { page } = swarm;
     await page.setViewportSize({ width, height });
     await swarm.open();
@@ -51,7 +53,7 @@ for (const { width, height } of laptopSizes) {
 test.describe('on a school laptop', () => {
   test.use({ viewport: { width: 1366, height: 650 } });
 
-  test('panels open on demand, and Escape closes them one by one', async ({ swarm }) => {
+  test('panels open on demand, and Escape closes them one by one @long', async ({ swarm }) => {
     const { page } = swarm;
     await swarm.open();
     const whole = await swarm.stage.boundingBox();
@@ -72,7 +74,7 @@ test.describe('on a school laptop', () => {
     await expect.poll(() => swarm.stage.boundingBox()).toEqual(whole);
   });
 
-  test('the terminal grows while it is in use, and the click that shrinks it still hits', async ({ swarm }) => {
+  test('the terminal grows while it is in use, and the click that shrinks it still hits @long', async ({ swarm }) => {
     await swarm.open();
     await swarm.terminal('node1').waitForPrompt();
     const atRest = await pictureHeight(swarm);
@@ -88,7 +90,7 @@ test.describe('on a school laptop', () => {
     );
   });
 
-  test('a lesson has a full-height column beside the picture', async ({ swarm }) => {
+  test('a lesson has a full-height column beside the picture @long', async ({ swarm }) => {
     await swarm.open('./?lesson=leader-dies');
     const lesson = swarm.page.getByRole('region', { name: 'Lesson', exact: true });
     await expect.poll(async () => (await lesson.boundingBox())?.height).toBeGreaterThan(600);
@@ -98,7 +100,7 @@ test.describe('on a school laptop', () => {
   });
 });
 
-test('the URL and the keys 1 to 5 choose the view', async ({ swarm }) => {
+test('the URL and the keys 1 to 5 choose the view @long', async ({ swarm }) => {
   for (const [query, view] of [
     ['lens=orchestration', 'Scheduler'],
     ['view=application', 'Application'],
@@ -113,7 +115,7 @@ test('the URL and the keys 1 to 5 choose the view', async ({ swarm }) => {
   }
 });
 
-test('a tooltip appears on hover and on keyboard focus, and Escape hides it', async ({ swarm }) => {
+test('a tooltip appears on hover and on keyboard focus, and Escape hides it @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await button(swarm, 'Play').hover();
@@ -124,7 +126,7 @@ test('a tooltip appears on hover and on keyboard focus, and Escape hides it', as
   await expect(button(swarm, 'Play')).toHaveAccessibleDescription(/^Play/);
 });
 
-test('a menu whose code arrives late loses neither the click nor the keys', async ({ swarm }) => {
+test('a menu whose code arrives late loses neither the click nor the keys @long', async ({ swarm }) => {
   const { page } = swarm;
   const letArrive = await swarm.holdBack(/\/overlays-[^/]*\.js$/);
   await swarm.open();
@@ -138,7 +140,7 @@ test('a menu whose code arrives late loses neither the click nor the keys', asyn
 test.describe('on a phone', () => {
   test.use({ viewport: phoneSize, hasTouch: true, isMobile: true });
 
-  test('has the same tabs and buttons, and nothing runs off the edge', async ({ swarm }) => {
+  test('has the same tabs and buttons, and nothing runs off the edge @long', async ({ swarm }) => {
     const { page } = swarm;
     await swarm.open();
     await expectCleanShell(swarm, 'first screen', 43);
@@ -158,7 +160,7 @@ test.describe('on a phone', () => {
     }
   });
 
-  test('a script can pause a lesson that is still starting', async ({ swarm }) => {
+  test('a script can pause a lesson that is still starting @long', async ({ swarm }) => {
     await swarm.open('./?lesson=leader-dies');
     await expect(swarm.page.getByRole('region', { name: 'Lesson', exact: true })).toBeVisible();
     await expectCleanShell(swarm, 'with a lesson', 43);
@@ -188,7 +190,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('a window that becomes narrow keeps its caption, and leaves no menu behind', async ({ swarm }) => {
+test('a window that becomes narrow keeps its caption, and leaves no menu behind @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node4'));

@@ -84,7 +84,7 @@ test('a service is created, scaled and removed, and the lesson stays done', asyn
   await expect(page.getByRole('button', { name: /^Create and scale a service \(done\)/ })).toBeVisible();
 });
 
-test('a step can be restarted', async ({ swarm }) => {
+test('a step can be restarted @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const lesson = await begin(swarm, 'Leader election');
@@ -101,7 +101,7 @@ test('a step can be restarted', async ({ swarm }) => {
   await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Lesson complete');
 });
 
-test('the goals and buttons of a long step stay in sight on a school laptop', async ({ swarm }) => {
+test('the goals and buttons of a long step stay in sight on a school laptop @long', async ({ swarm }) => {
   await swarm.page.setViewportSize({ width: 1366, height: 650 });
   await swarm.openRunning('?lesson=ports');
   await standStill(swarm);
@@ -110,7 +110,7 @@ test('the goals and buttons of a long step stay in sight on a school laptop', as
 });
 
 // `course.spec.ts` takes every lesson by keyboard.
-test('three lessons from the first click to the last', async ({ swarm }) => {
+test('three lessons from the first click to the last @long', async ({ swarm }) => {
   await swarm.open();
   for (const id of ['init-and-join', 'self-healing', 'routing-mesh']) {
     const { title, steps } = chapters.flatMap(({ lessons }) => lessons).find((lesson) => lesson.id === id)!;
@@ -120,7 +120,7 @@ test('three lessons from the first click to the last', async ({ swarm }) => {
   }
 });
 
-test('a learner who is stuck gets a hint and can be shown the solution', async ({ swarm }) => {
+test('a learner who is stuck gets a hint and can be shown the solution @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const lesson = await begin(swarm, 'Control task placement');
@@ -137,7 +137,7 @@ test('a learner who is stuck gets a hint and can be shown the solution', async (
   await expect(lesson.getByRole('listitem')).toHaveText([/metrics is running on all five nodes: done/]);
 });
 
-test('a link shows another page the same moment, from which it goes on', async ({ swarm, context }) => {
+test('a link shows another page the same moment, from which it goes on @long', async ({ swarm, context }) => {
   const { page } = swarm;
   await swarm.open();
   await page.evaluate(() => window.swarmscope.run('node2', 'docker service scale -d web=4'));
@@ -164,13 +164,13 @@ test('a link shows another page the same moment, from which it goes on', async (
   expect((await other.snapshot()).machines).toHaveLength(5);
 });
 
-test('the URL can name a lesson', async ({ swarm }) => {
+test('the URL can name a lesson @long', async ({ swarm }) => {
   await swarm.openRunning('?lesson=split-brain');
   await expect(lessonOf(swarm.page).getByRole('heading', { level: 2 })).toHaveText('No split brain');
   await expect.poll(async () => (await swarm.snapshot()).machines.length).toBe(5);
 });
 
-test('an unknown lesson in the URL opens the list of lessons', async ({ swarm }) => {
+test('an unknown lesson in the URL opens the list of lessons @long', async ({ swarm }) => {
   await swarm.openRunning('?lesson=nonsense');
   await expect(swarm.page.getByRole('dialog', { name: 'Learn' })).toBeVisible();
 });
@@ -196,7 +196,7 @@ test('an incident hides its cause until it is fixed', async ({ swarm }) => {
   await expect(lesson).toContainText('with the solution shown');
 });
 
-test('fixing an incident without help earns points', async ({ swarm }) => {
+test('fixing an incident without help earns points @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await page.getByRole('button', { name: 'Learn' }).click();

@@ -101,7 +101,7 @@ async function deployVotingApp(swarm: SwarmPage): Promise<void> {
 const machineOf = async (swarm: SwarmPage, service: string): Promise<string> =>
   (await swarm.wantedTasks(service)).find(({ state }) => state === 'running')!.machine!;
 
-test('the voting app counts clicks, survives a node failure, and loses its votes with the volume', async ({
+test('the voting app counts clicks, survives a node failure, and loses its votes with the volume @long', async ({
   swarm,
 }) => {
   test.setTimeout(180_000);
@@ -181,7 +181,7 @@ test('a request to a dead node fails, says why, and leads to its causes', async 
   await expect(swarm.inspector).toContainText('Why did this request fail?');
 });
 
-test('a name on another network is not found, and the view says why', async ({ swarm }) => {
+test('a name on another network is not found, and the view says why @long', async ({ swarm }) => {
   await swarm.open('./?start=voting-app');
   const network = await Network.open(swarm);
   const { machine } = (await swarm.wantedTasks('vote'))[0]!;
@@ -196,7 +196,7 @@ test('a name on another network is not found, and the view says why', async ({ s
   await expect(network.steps.first()).toContainText('resolves a service name to its virtual IP');
 });
 
-test("with 4789/udp blocked, only requests to that node's tasks time out", async ({ swarm }) => {
+test("with 4789/udp blocked, only requests to that node's tasks time out @long", async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   // A cluster loaded by script has no background clients, which would move the round robin on.
@@ -233,7 +233,7 @@ test("with 4789/udp blocked, only requests to that node's tasks time out", async
   }
 });
 
-test('the hop table steps by keyboard, plays, and can be copied', async ({ swarm }) => {
+test('the hop table steps by keyboard, plays, and can be copied @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const network = await Network.open(swarm);
@@ -259,7 +259,7 @@ test('the hop table steps by keyboard, plays, and can be copied', async ({ swarm
   await network.details.getByRole('button', { name: 'Stop', exact: true }).click();
 });
 
-test("an example shows that host mode keeps the client's address and ingress does not", async ({ swarm }) => {
+test("an example shows that host mode keeps the client's address and ingress does not @long", async ({ swarm }) => {
   await swarm.open();
   const network = await Network.open(swarm);
   await network.depth('Hop table');
@@ -280,7 +280,9 @@ test("an example shows that host mode keeps the client's address and ingress doe
   await expect(network.view.getByRole('region', { name: 'Example' })).toContainText('Host mode keeps it');
 });
 
-test('the table of networks shows load, failures and the gossip gap, and honours the filter', async ({ swarm }) => {
+test('the table of networks shows load, failures and the gossip gap, and honours the filter @long', async ({
+  swarm,
+}) => {
   const { page } = swarm;
   await swarm.open();
   await swarm.advance(2);
@@ -312,7 +314,7 @@ test('the table of networks shows load, failures and the gossip gap, and honours
 });
 
 for (const start of ['first-swarm', 'voting-app', '7+0', '10x40'])
-  test(`nothing overlaps or is cut off with ${start}`, async ({ swarm }) => {
+  test(`nothing overlaps or is cut off with ${start} @long`, async ({ swarm }) => {
     test.slow();
     const { page } = swarm;
     await swarm.open(`./?start=${start}`);
@@ -353,7 +355,7 @@ async function seriousFindings({ page }: SwarmPage): Promise<string[]> {
 for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`axe, ${colorScheme}`, () => {
     test.use({ colorScheme });
-    test('finds nothing serious at any depth', async ({ swarm }) => {
+    test('finds nothing serious at any depth @long', async ({ swarm }) => {
       test.slow();
       await swarm.open();
       const network = await Network.open(swarm);

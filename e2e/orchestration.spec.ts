@@ -40,7 +40,7 @@ test('an update goes through the slots, two at a time; what failed is replaced',
   await expect(lane(3)).toHaveAccessibleName(/Failed on node\d; Running on node\d$/);
 });
 
-test('a global service has a lane for each node; nothing serious for axe', async ({ swarm }) => {
+test('a global service has a lane for each node; nothing serious for axe @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await page.evaluate(() =>
@@ -56,7 +56,7 @@ test('a global service has a lane for each node; nothing serious for axe', async
   );
 });
 
-test('a node that misses heartbeats counts down to Down', async ({ swarm }) => {
+test('a node that misses heartbeats counts down to Down @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await swarm.view('Scheduler').click();
@@ -90,7 +90,7 @@ test('a task without a suitable node is explained, and the filter narrows servic
 });
 
 for (const start of ['first-swarm', 'voting-app', '10x40']) {
-  test(`nothing overlaps or is cut off in ${start}`, async ({ swarm }) => {
+  test(`nothing overlaps or is cut off in ${start} @long`, async ({ swarm }) => {
     await swarm.open(`./?lens=orchestration&start=${start}`);
     await swarm.advance(20);
     await expect(swarm.page.getByRole('region', { name: 'Scheduling decision' })).toContainText('Rank');

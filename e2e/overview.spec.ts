@@ -27,7 +27,7 @@ async function advanceToVoteRequest(swarm: SwarmPage) {
 }
 
 for (const start of ['first-swarm', 'voting-app', '7+0', '10x40']) {
-  test(`every name and button of ${start} is in sight at every size`, async ({ swarm }) => {
+  test(`every name and button of ${start} is in sight at every size @long`, async ({ swarm }) => {
     await swarm.open(`./?start=${encodeURIComponent(start)}`);
     const { machines } = await swarm.snapshot();
     const names = [
@@ -47,7 +47,7 @@ for (const start of ['first-swarm', 'voting-app', '7+0', '10x40']) {
   });
 }
 
-test('long stack names and a dead node still fit the smallest laptop', async ({ swarm }) => {
+test('long stack names and a dead node still fit the smallest laptop @long', async ({ swarm }) => {
   await swarm.page.setViewportSize(laptopSizes[0]);
   await swarm.open('./?start=3%2B2');
   const services = {
@@ -74,7 +74,7 @@ test('long stack names and a dead node still fit the smallest laptop', async ({ 
   await expectCleanLayout(picture(swarm), 'a stack with a dead node');
 });
 
-test('ten nodes with forty tasks fit the smallest laptop while their leader is replaced', async ({ swarm }) => {
+test('ten nodes with forty tasks fit the smallest laptop while their leader is replaced @long', async ({ swarm }) => {
   await swarm.page.setViewportSize(laptopSizes[0]);
   await swarm.open('./?start=10x40');
   await button(swarm, 'Kill node1').click();
@@ -121,7 +121,7 @@ test('killing the leader shows timers, votes, the new leader and the replaced ta
   await expect(swarm.card('node1')).toHaveText(/^node1KillManager$/);
 });
 
-test('the requests on screen are real ones, and stand still while time is paused', async ({ swarm }) => {
+test('the requests on screen are real ones, and stand still while time is paused @long', async ({ swarm }) => {
   await swarm.open();
   await swarm.advance(4.2);
   const drawn = await flights(swarm, 'request').evaluateAll((all) =>
@@ -144,7 +144,7 @@ test('the requests on screen are real ones, and stand still while time is paused
   expect(await moving()).toBe(0);
 });
 
-test('with reduced motion, a typed request shows its route in numbered steps, and a failure says why', async ({
+test('with reduced motion, a typed request shows its route in numbered steps, and a failure says why @long', async ({
   swarm,
 }) => {
   await swarm.page.emulateMedia({ reducedMotion: 'reduce' });
@@ -160,7 +160,7 @@ test('with reduced motion, a typed request shows its route in numbered steps, an
   await expect(flights(swarm, 'request')).toHaveText('✕ refused');
 });
 
-test('tasks without a node, partitions and the filter show in the picture', async ({ swarm }) => {
+test('tasks without a node, partitions and the filter show in the picture @long', async ({ swarm }) => {
   await swarm.open();
   await swarm.run('node1', 'docker service create -d --name gpu --replicas 2 --constraint node.labels.gpu==yes nginx');
   await swarm.page.evaluate(() => window.swarmscope.fault('partition', 'node4', 'node5'));
@@ -175,7 +175,7 @@ test('tasks without a node, partitions and the filter show in the picture', asyn
   await expect(swarm.stage.locator('[data-node]')).toHaveCount(1);
 });
 
-test('a blank cluster says how to begin, and a large one keeps the sidebar beside the map', async ({ swarm }) => {
+test('a blank cluster says how to begin, and a large one keeps the sidebar beside the map @long', async ({ swarm }) => {
   await swarm.open('./?start=blank');
   await expect(swarm.card('node2')).toContainText('Not in a swarm');
   await swarm.run('node1', (await picture(swarm).locator('code').textContent())!);

@@ -10,7 +10,7 @@ async function search({ page }: SwarmPage, query: string, ...keys: string[]): Pr
   await expect(page.getByRole('dialog', { name: 'Search' })).toBeHidden();
 }
 
-test('Enter on the first result never changes the cluster', async ({ swarm }) => {
+test('Enter on the first result never changes the cluster @long', async ({ swarm }) => {
   await swarm.open();
   const before = await swarm.snapshot();
   await search(swarm, 'web', 'Enter');

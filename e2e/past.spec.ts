@@ -50,7 +50,7 @@ test('scrubbing shows each moment as it was, and the newest is one key away', as
   await expect.poll(() => power(swarm)).toEqual([true, true, true, true, true]);
 });
 
-test('an event leads to its moment, and a task to when it was created', async ({ swarm }) => {
+test('an event leads to its moment, and a task to when it was created @long', async ({ swarm }) => {
   const off = await loseLeader(swarm);
   await swarm.openEvents();
   await swarm.inspector.getByRole('searchbox').fill('You powered off');
@@ -72,7 +72,7 @@ test('an event leads to its moment, and a task to when it was created', async ({
   await expect.poll(async () => (await swarm.snapshot()).now).toBe(task.createdAt);
 });
 
-test('what was can be played again, up to now and on', async ({ swarm }) => {
+test('what was can be played again, up to now and on @long', async ({ swarm }) => {
   const { page } = swarm;
   await loseLeader(swarm);
   const newest = (await swarm.snapshot()).now;
@@ -116,7 +116,7 @@ test('acting in the past begins a branch, and the other one is kept', async ({ s
   await expect(button(swarm, 'Branch 1 of 2')).toBeVisible();
 });
 
-test('the timeline can be zoomed and moved, and put back', async ({ swarm }) => {
+test('the timeline can be zoomed and moved, and put back @long', async ({ swarm }) => {
   const { page } = swarm;
   // The visible range otherwise eases towards the story's speed.
   await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -16,7 +16,7 @@ test('a pasted Compose file becomes a stack on five nodes', async ({ swarm }) =>
   );
 });
 
-test('other text is refused, and a copy that will differ asks first', async ({ swarm }) => {
+test('other text is refused, and a copy that will differ asks first @long', async ({ swarm }) => {
   await swarm.open();
   await swarm.scenarioButton.click();
   const dialog = swarm.page.getByRole('dialog', { name: 'New cluster' });

@@ -54,7 +54,7 @@ test("a clicker's keys play a scene, the same way each time, with notes in a sec
   await expect(strip).toBeHidden();
 });
 
-test('each scene has the same events each time, however long one waits between its steps', async ({ swarm }) => {
+test('each scene has the same events each time, however long one waits between its steps @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.openRunning();
   await page.getByRole('button', { name: 'Learn' }).click();

@@ -39,7 +39,7 @@ test('Alt-P shows which tasks would stop and start, and Escape removes the previ
   expect((await swarm.snapshot()).nodes.find(({ machine }) => machine === 'node4')?.availability).toBe('drain');
 });
 
-test('a preview names what would be lost, or why the command would fail', async ({ swarm }) => {
+test('a preview names what would be lost, or why the command would fail @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
@@ -58,7 +58,7 @@ test('a preview names what would be lost, or why the command would fail', async 
 });
 
 for (const theme of ['dark', 'light'] as const) {
-  test(`axe finds no violations, ${theme}`, async ({ swarm }) => {
+  test(`axe finds no violations, ${theme} @long`, async ({ swarm }) => {
     const { page } = swarm;
     await page.emulateMedia({ colorScheme: theme });
     await swarm.open();
@@ -72,7 +72,7 @@ for (const theme of ['dark', 'light'] as const) {
   });
 }
 
-test('on a phone a button opens the preview', async ({ swarm }) => {
+test('on a phone a button opens the preview @long', async ({ swarm }) => {
   const { page } = swarm;
   await page.setViewportSize({ width: 390, height: 844 });
   await swarm.open();

@@ -6,7 +6,7 @@ import { test } from './swarm-page.ts';
 test.use({ viewport: { width: 1920, height: 1080 } });
 
 for (const theme of ['dark', 'light'] as const) {
-  test(`presentation mode, ${theme}: nothing is below 24 px or 7:1`, async ({ swarm }) => {
+  test(`presentation mode, ${theme}: nothing is below 24 px or 7:1 @long`, async ({ swarm }) => {
     const { page } = swarm;
     await page.addInitScript((chosen) => localStorage.setItem('swarmscope.theme', chosen), theme);
     await swarm.open();

@@ -41,7 +41,7 @@ test('killing the leader runs down the timers and shows the election as a sequen
   await expect(row).toContainText('Term 3');
 });
 
-test('a manager can be selected, has a context menu, and its links can be cut', async ({ swarm }) => {
+test('a manager can be selected, has a context menu, and its links can be cut @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('./?lens=raft');
   await page.locator('[data-link="node1 node3"]').click();
@@ -57,7 +57,7 @@ test('a manager can be selected, has a context menu, and its links can be cut', 
 });
 
 for (const managers of [1, 3, 5, 7]) {
-  test(`nothing overlaps or is cut off with ${managers} managers`, async ({ swarm }) => {
+  test(`nothing overlaps or is cut off with ${managers} managers @long`, async ({ swarm }) => {
     const { page } = swarm;
     await swarm.open(`./?lens=raft&start=${managers}+0`);
     await page.getByRole('button', { name: 'Kill node1', exact: true }).click();

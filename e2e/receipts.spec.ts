@@ -29,7 +29,7 @@ test('a Pending task lists the rejected nodes, and a remedy is tested before it 
   await expect.poll(async () => (await findTask()).machine, { timeout: 20_000 }).toBe('node3');
 });
 
-test('an election lists its votes, and an update its slots', async ({ swarm }) => {
+test('an election lists its votes, and an update its slots @long', async ({ swarm }) => {
   const { page, inspector } = swarm;
   await swarm.open();
   await swarm.clickOn('machine:node1');

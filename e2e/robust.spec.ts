@@ -46,7 +46,7 @@ test('the built folder works from a path below the root of a server, and asks no
   }
 });
 
-test('once it is there, the page needs no network', async ({ swarm, context }) => {
+test('once it is there, the page needs no network @long', async ({ swarm, context }) => {
   const { page } = swarm;
   const askedForTools = page.waitForRequest(/\/registry-/);
   await swarm.openWhole();
@@ -89,7 +89,7 @@ test('if the worker cannot be started, the page says so', async ({ swarm }) => {
   swarm.complaints.splice(0);
 });
 
-test('a part that the network did not bring comes later, or says so; the rest goes on', async ({ swarm }) => {
+test('a part that the network did not bring comes later, or says so; the rest goes on @long', async ({ swarm }) => {
   const { page } = swarm;
   let failures = 0;
   await page.route(/\/side-panel-[^/]*\.js$/, (route) => (failures++ < 2 ? route.abort() : route.continue()));
@@ -105,7 +105,7 @@ test('a part that the network did not bring comes later, or says so; the rest go
   swarm.complaints.splice(0);
 });
 
-test('theme and motion are as the system asks; a theme that one has chosen stays', async ({ swarm }) => {
+test('theme and motion are as the system asks; a theme that one has chosen stays @long', async ({ swarm }) => {
   const { page } = swarm;
   const theme = () => page.evaluate(() => document.documentElement.dataset.theme);
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });

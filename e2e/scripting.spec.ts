@@ -117,7 +117,7 @@ test('run, request, fault, snapshot, time, load and painted do what they say', a
   });
 });
 
-test("a script's load comes before the default clients, and a loaded cluster has none", async ({ swarm }) => {
+test("a script's load comes before the default clients, and a loaded cluster has none @long", async ({ swarm }) => {
   await swarm.open();
   const id = await swarm.page.evaluate(() => window.swarmscope.traffic(10, 'node1:80'));
   await swarm.advance(2);
@@ -157,7 +157,7 @@ test('invalid calls are refused with a message, and the simulation continues', a
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 
-test('the same inputs at the same times give the same cluster', async ({ swarm }) => {
+test('the same inputs at the same times give the same cluster @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const play = () =>

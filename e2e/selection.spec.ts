@@ -44,7 +44,7 @@ test('the selection shows in the picture, the timeline and the inspector', async
   await expect(marked).toHaveCount(0);
 });
 
-test('a terminal row and its task highlight each other', async ({ swarm }) => {
+test('a terminal row and its task highlight each other @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const task = await taskOn(swarm, 'node1');
@@ -72,7 +72,7 @@ test('a terminal row and its task highlight each other', async ({ swarm }) => {
   await expect.poll(background).toBe(plain);
 });
 
-test('the event log can be searched, and an event leads to its causes', async ({ swarm }) => {
+test('the event log can be searched, and an event leads to its causes @long', async ({ swarm }) => {
   const { page, inspector, selected } = swarm;
   await swarm.open();
   await page.evaluate(() => window.swarmscope.fault('cable-cut', 'node5'));
@@ -84,7 +84,7 @@ test('the event log can be searched, and an event leads to its causes', async ({
   await expect(inspector.getByText('You disconnected node5 from the network.')).toBeVisible();
 });
 
-test('a task has a context menu, and a double click on a node opens its terminal', async ({ swarm }) => {
+test('a task has a context menu, and a double click on a node opens its terminal @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const task = await taskOn(swarm, 'node4');
@@ -99,7 +99,7 @@ test('a task has a context menu, and a double click on a node opens its terminal
   await expect(swarm.selected).toHaveText('node3');
 });
 
-test('the arrow keys go from node to node', async ({ swarm }) => {
+test('the arrow keys go from node to node @long', async ({ swarm }) => {
   const { page, selected } = swarm;
   await swarm.open();
   const steps = [
@@ -118,7 +118,7 @@ test('the arrow keys go from node to node', async ({ swarm }) => {
   await expect(swarm.terminal('node5').input).toBeFocused();
 });
 
-test('drain and promote run their docker commands, and the card follows', async ({ swarm }) => {
+test('drain and promote run their docker commands, and the card follows @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = swarm.terminal('node1');
@@ -152,7 +152,7 @@ test('drain and promote run their docker commands, and the card follows', async 
   await expect(swarm.raftTitle).toContainText('3 of 3 managers, quorum 2');
 });
 
-test('faults print the commands that they stand for', async ({ swarm }) => {
+test('faults print the commands that they stand for @long', async ({ swarm }) => {
   await swarm.open();
   const terminal = swarm.terminal('node1');
   await swarm.clickOn('machine:node5');
@@ -168,7 +168,9 @@ test('faults print the commands that they stand for', async ({ swarm }) => {
   await expect(swarm.selectButton('node5, Worker')).toBeVisible();
 });
 
-test('a task killed by keyboard keeps the focus, and is replaced after the restart delay of 5 s', async ({ swarm }) => {
+test('a task killed by keyboard keeps the focus, and is replaced after the restart delay of 5 s @long', async ({
+  swarm,
+}) => {
   await swarm.open();
   const task = await taskOn(swarm, 'node4');
   await swarm.selectButton(`${task.name}, `).focus();
@@ -185,7 +187,7 @@ test('a task killed by keyboard keeps the focus, and is replaced after the resta
   await expect(swarm.selectButton(`${task.name}, `)).toHaveCount(1);
 });
 
-test("a standalone container is shown on its node's card, and can be selected and killed", async ({ swarm }) => {
+test("a standalone container is shown on its node's card, and can be selected and killed @long", async ({ swarm }) => {
   await swarm.open();
   await swarm.run('node4', 'docker run -d --name lone redis:7');
   await swarm.selectButton('lone, Running').click();
@@ -196,7 +198,7 @@ test("a standalone container is shown on its node's card, and can be selected an
   await expect(swarm.selectButton('lone, Exited (137)')).toBeVisible();
 });
 
-test('a disconnected node is marked Down while its containers still run, and stops them when it is back', async ({
+test('a disconnected node is marked Down while its containers still run, and stops them when it is back @long', async ({
   swarm,
 }) => {
   const { page } = swarm;

@@ -79,7 +79,7 @@ test('a moment exports as images, events, a script, an asciicast and a handout',
   await expect(dialog.getByRole('img', { name: 'QR code of the link' })).toBeVisible();
 });
 
-test('every view exports as PNG and SVG', async ({ swarm }) => {
+test('every view exports as PNG and SVG @long', async ({ swarm }) => {
   test.slow();
   const { page } = swarm;
   await swarm.open();
@@ -92,7 +92,7 @@ test('every view exports as PNG and SVG', async ({ swarm }) => {
   }
 });
 
-test('the canvas of a large cluster exports as vector graphics', async ({ swarm }) => {
+test('the canvas of a large cluster exports as vector graphics @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('./?start=150x150');
   await page.getByRole('button', { name: 'Share this moment' }).click();
@@ -101,7 +101,7 @@ test('the canvas of a large cluster exports as vector graphics', async ({ swarm 
   expect(text.match(/<(path|text|rect)/g)!.length).toBeGreaterThan(40);
 });
 
-test('an export waits for a view that is still loading', async ({ swarm }) => {
+test('an export waits for a view that is still loading @long', async ({ swarm }) => {
   const { page } = swarm;
   const release = await swarm.holdBack(/\/network-view-[^/]*\.js$/);
   await swarm.open();
@@ -129,7 +129,9 @@ test('a video records the view while the page stays usable', async ({ swarm }) =
   await expect(page.getByRole('complementary', { name: 'Video recording' })).toBeHidden();
 });
 
-test("a browser without WebM records MP4, and an earlier recording's time limit does not end it", async ({ swarm }) => {
+test("a browser without WebM records MP4, and an earlier recording's time limit does not end it @long", async ({
+  swarm,
+}) => {
   const { page } = swarm;
   await page.addInitScript(() => {
     // Not every Chromium has an MP4 encoder, so this recorder only pretends to write one.
@@ -165,7 +167,7 @@ test("a browser without WebM records MP4, and an earlier recording's time limit 
   await expect(stop).toBeHidden();
 });
 
-test('the dialog opens together with its link, so that no button moves under the pointer', async ({ swarm }) => {
+test('the dialog opens together with its link, so that no button moves under the pointer @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await page.getByRole('button', { name: 'Share this moment' }).click();

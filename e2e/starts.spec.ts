@@ -43,7 +43,7 @@ test('the dialog creates the scenarios that it names, and any size from 1 to 50 
   await expect(dialog).toBeHidden();
 });
 
-test('blank hosts become a swarm through typed commands', async ({ swarm }) => {
+test('blank hosts become a swarm through typed commands @long', async ({ swarm }) => {
   await swarm.open('./?start=blank');
   await expect(swarm.narrator).toHaveText(/docker swarm init/);
   await expect(swarm.card('node3')).toContainText('Not in a swarm');
@@ -80,7 +80,7 @@ test('blank hosts become a swarm through typed commands', async ({ swarm }) => {
   await expect(swarm.card('node4')).toContainText('Not in a swarm');
 });
 
-test('a size in the address: 50 nodes with 1,000 tasks', async ({ swarm }) => {
+test('a size in the address: 50 nodes with 1,000 tasks @long', async ({ swarm }) => {
   await swarm.open('./?start=50x1000');
   await expect(swarm.scenarioButton).toHaveText(/^50 nodes, 1,000 tasks/);
   const { machines, tasks } = await swarm.snapshot();
@@ -92,12 +92,12 @@ test('a size in the address: 50 nodes with 1,000 tasks', async ({ swarm }) => {
   expect((await swarm.advance(30)).virtualSeconds).toBe(30);
 });
 
-test('managers + workers in the address', async ({ swarm }) => {
+test('managers + workers in the address @long', async ({ swarm }) => {
   await swarm.open('./?start=5+5');
   await expect(swarm.scenarioButton).toHaveText(/^5 managers, 5 workers/);
 });
 
-test('an unknown scenario is reported beside those that exist', async ({ swarm }) => {
+test('an unknown scenario is reported beside those that exist @long', async ({ swarm }) => {
   await swarm.openRunning('./?start=nowhere');
   const dialog = swarm.page.getByRole('dialog', { name: 'New cluster' });
   await expect(dialog.getByRole('alert')).toHaveText('There is no scenario named "nowhere".');

@@ -6,7 +6,7 @@ import { test } from './swarm-page.ts';
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const currentStep = (page) => page.getByRole('list', { name: 'Steps' }).locator('[aria-current=step]');
 
-test('step by step, a story waits for Next or PageDown, also from the terminal', async ({ swarm }) => {
+test('step by step, a story waits for Next or PageDown, also from the terminal @long', async ({ swarm }) => {
   const { page, narrator } = swarm;
   await swarm.openRunning();
   await button(page, 'Step by step').click();
@@ -45,7 +45,7 @@ test('a recap is replayed without a branch, explained by Why?, and dismissed', a
   await expect(narrator).toContainText('A swarm of 5 nodes runs the web service.');
 });
 
-test('the caption options offer three levels and the rule with its source', async ({ swarm }) => {
+test('the caption options offer three levels and the rule with its source @long', async ({ swarm }) => {
   const { page, narrator } = swarm;
   await swarm.open();
   await swarm.run('node1', 'docker service scale -d web=7');
@@ -63,7 +63,7 @@ test('the caption options offer three levels and the rule with its source', asyn
   await expect(narrator).not.toContainText('7 replicas');
 });
 
-test('at every size the caption keeps its height, its whole text and the kill button', async ({ swarm }) => {
+test('at every size the caption keeps its height, its whole text and the kill button @long', async ({ swarm }) => {
   const { page, narrator } = swarm;
   await swarm.open();
   const caption = narrator.locator('..');

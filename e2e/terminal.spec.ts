@@ -10,7 +10,7 @@ async function runTyped(swarm: SwarmPage, terminal: TerminalPane, command: strin
   await terminal.waitForPrompt();
 }
 
-test('earlier lines come back with the arrows and with Ctrl-R; Ctrl-C gives a line up; Ctrl-L clears', async ({
+test('earlier lines come back with the arrows and with Ctrl-R; Ctrl-C gives a line up; Ctrl-L clears @long', async ({
   swarm,
 }) => {
   await swarm.open();
@@ -72,7 +72,7 @@ test('Tab completes commands, flags and names of things; twice it lists them', a
   await terminal.expectText(/^node1 +node2 +node3 +node4 +node5$/m);
 });
 
-test('Ctrl-C ends watch, which redraws in place', async ({ swarm }) => {
+test('Ctrl-C ends watch, which redraws in place @long', async ({ swarm }) => {
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
   await terminal.enter('watch -n 1 docker service ls');
@@ -88,7 +88,7 @@ test('Ctrl-C ends watch, which redraws in place', async ({ swarm }) => {
   await terminal.waitForPrompt();
 });
 
-test('several pasted lines run in their order; what is selected is copied', async ({ swarm, context }) => {
+test('several pasted lines run in their order; what is selected is copied @long', async ({ swarm, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
@@ -109,7 +109,7 @@ test('several pasted lines run in their order; what is selected is copied', asyn
   await terminal.expectText(`${terminal.prompt} ^C`);
 });
 
-test("wrong commands get docker's words, usage lines and exit codes", async ({ swarm }) => {
+test("wrong commands get docker's words, usage lines and exit codes @long", async ({ swarm }) => {
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
   await runTyped(swarm, terminal, 'docker service lss; echo "exit $?"');
@@ -129,7 +129,7 @@ test("wrong commands get docker's words, usage lines and exit codes", async ({ s
   await terminal.expectText('exit 127');
 });
 
-test('pipes, $(...), variables, quotes, && and ; work as in a shell', async ({ swarm }) => {
+test('pipes, $(...), variables, quotes, && and ; work as in a shell @long', async ({ swarm }) => {
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
   const printed = async (command: string, ...lines: string[]) => {
@@ -144,7 +144,7 @@ test('pipes, $(...), variables, quotes, && and ; work as in a shell', async ({ s
   await printed('for n in 1 2; do echo node$n; done', 'node1', 'node2');
 });
 
-test('progress redraws in place until the service has converged', async ({ swarm }) => {
+test('progress redraws in place until the service has converged @long', async ({ swarm }) => {
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
   // Eight tasks and what stands around them need more lines than there are: those above the screen are drawn no more.
@@ -172,7 +172,7 @@ test('progress redraws in place until the service has converged', async ({ swarm
   expect([...seen].some((line) => /^\d\/8: (assigned|accepted|preparing|starting|ready)/.test(line))).toBe(true);
 });
 
-test('each host has a terminal of its own', async ({ swarm }) => {
+test('each host has a terminal of its own @long', async ({ swarm }) => {
   await swarm.open();
   const first = await swarm.openTerminal('node1');
   await runTyped(swarm, first, 'here=one; echo $HOSTNAME $here');
@@ -190,7 +190,7 @@ test('each host has a terminal of its own', async ({ swarm }) => {
   await worker.expectLastLine(`${worker.prompt} half a l`);
 });
 
-test('a terminal takes the width of its panel', async ({ swarm }) => {
+test('a terminal takes the width of its panel @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
@@ -244,7 +244,7 @@ test('when its node dies, the terminal moves to a live manager and takes the unf
   await swarm.openTerminal('node1');
 });
 
-test('with every node off, typing is answered and kept for the next prompt', async ({ swarm }) => {
+test('with every node off, typing is answered and kept for the next prompt @long', async ({ swarm }) => {
   await swarm.open('./?start=1+0');
   const terminal = await swarm.openTerminal('node1');
   await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
@@ -254,7 +254,7 @@ test('with every node off, typing is answered and kept for the next prompt', asy
   await terminal.expectLastLine(`${terminal.prompt} docker ps`);
 });
 
-test('the first prompt mentions help, whose examples work', async ({ swarm }) => {
+test('the first prompt mentions help, whose examples work @long', async ({ swarm }) => {
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
   await terminal.expectText('Type a docker command, or help for examples.');
@@ -271,7 +271,9 @@ test('the first prompt mentions help, whose examples work', async ({ swarm }) =>
   }
 });
 
-test('names are links to the stage and back; an address of a page opens the browser window', async ({ swarm }) => {
+test('names are links to the stage and back; an address of a page opens the browser window @long', async ({
+  swarm,
+}) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
@@ -330,7 +332,7 @@ test('names are links to the stage and back; an address of a page opens the brow
   await expect(page.getByRole('textbox', { name: 'Address' })).toHaveValue('http://node2:80/');
 });
 
-test('docker-machine create puts a blank machine on the stage, with a terminal of its own', async ({ swarm }) => {
+test('docker-machine create puts a blank machine on the stage, with a terminal of its own @long', async ({ swarm }) => {
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
   await terminal.enter('docker-machine create -d virtualbox m6');

@@ -36,7 +36,7 @@ test('pause and play, by mouse and by keyboard', async ({ swarm }) => {
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
 });
 
-test('step goes to the next event and no further', async ({ swarm }) => {
+test('step goes to the next event and no further @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
@@ -66,7 +66,7 @@ async function toggleAutoSpeed(swarm: SwarmPage, name: string): Promise<void> {
   if (await swarm.page.getByRole('menu').isVisible()) await swarm.page.keyboard.press('Escape');
 }
 
-test('speed goes from 1/1000 to 1000, by menu and by keyboard', async ({ swarm }) => {
+test('speed goes from 1/1000 to 1000, by menu and by keyboard @long', async ({ swarm }) => {
   const { page, speedButton } = swarm;
   await swarm.open();
   await expect(speedButton).toHaveText('×1');
@@ -90,7 +90,7 @@ test('speed goes from 1/1000 to 1000, by menu and by keyboard', async ({ swarm }
   await page.evaluate(() => window.swarmscope.time.pause());
 });
 
-test('an election is slow at any speed, unless that is turned off', async ({ swarm }) => {
+test('an election is slow at any speed, unless that is turned off @long', async ({ swarm }) => {
   const { page, speedButton } = swarm;
   await swarm.open();
   await page.evaluate(() => window.swarmscope.time.speed(100));
@@ -113,7 +113,7 @@ test('an election is slow at any speed, unless that is turned off', async ({ swa
   await page.evaluate(() => window.swarmscope.time.pause());
 });
 
-test('scheduling is slowed and waits are skipped; either can be turned off, and stays off', async ({ swarm }) => {
+test('scheduling is slowed and waits are skipped; either can be turned off, and stays off @long', async ({ swarm }) => {
   const { page, speedButton, narrator } = swarm;
   await swarm.open();
   await swarm.run('node1', 'docker service scale -d web=7');

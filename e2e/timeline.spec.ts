@@ -5,7 +5,7 @@ import { type SwarmPage, test, viewNames } from './swarm-page.ts';
 const timeline = ({ page }: SwarmPage) => page.getByRole('img', { name: /^Timeline of events/ });
 const time = ({ page }: SwarmPage) => page.getByRole('region', { name: 'Time' });
 
-test('each kind of event has its lane, heartbeats and requests too', async ({ swarm }) => {
+test('each kind of event has its lane, heartbeats and requests too @long', async ({ swarm }) => {
   await swarm.open();
   await swarm.openTimeline();
   for (const lane of [
@@ -37,7 +37,7 @@ test('each kind of event has its lane, heartbeats and requests too', async ({ sw
   expect((await foot()).equals(before)).toBe(false);
 });
 
-test('idle time can be collapsed, and events stay clickable', async ({ swarm }) => {
+test('idle time can be collapsed, and events stay clickable @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await swarm.openTimeline();
@@ -90,7 +90,9 @@ test('a named bookmark leads back to its moment on its branch', async ({ swarm }
   await expect(page.getByRole('button', { name: 'Bookmarks: 0' })).toBeVisible();
 });
 
-test('the scrubber goes to a milestone by click, and through time by keyboard, in every view', async ({ swarm }) => {
+test('the scrubber goes to a milestone by click, and through time by keyboard, in every view @long', async ({
+  swarm,
+}) => {
   const { page } = swarm;
   const now = async () => (await swarm.snapshot()).now;
   await swarm.open();
@@ -115,7 +117,7 @@ test('the scrubber goes to a milestone by click, and through time by keyboard, i
   }
 });
 
-test('dragging the playhead shows the past, and dragging it to the end returns to now', async ({ swarm }) => {
+test('dragging the playhead shows the past, and dragging it to the end returns to now @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await swarm.advance(60);

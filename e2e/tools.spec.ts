@@ -60,7 +60,7 @@ test('a line partitions the network, and says beforehand what each side can do',
   expect((await swarm.snapshot()).links).toEqual([]);
 });
 
-test('the tools also work on the map of a large cluster and in the Raft view', async ({ swarm }) => {
+test('the tools also work on the map of a large cluster and in the Raft view @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('?start=50x200');
   const line = await lineBetween(swarm, 'node1', 'node2');
@@ -87,7 +87,7 @@ test('the tools also work on the map of a large cluster and in the Raft view', a
   await swarm.terminal('node1').expectText('Partitioned node3 from the other nodes.');
 });
 
-test('several nodes are selected by Shift-click, lasso or keys, and acted on together', async ({ swarm }) => {
+test('several nodes are selected by Shift-click, lasso or keys, and acted on together @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await page.keyboard.down('Shift');
@@ -127,7 +127,7 @@ test('several nodes are selected by Shift-click, lasso or keys, and acted on tog
   await expect(bar).toContainText('3 selected: node1, node2, node3');
 });
 
-test("sliders set a link's delay and loss, from the context menu or the Tools menu", async ({ swarm }) => {
+test("sliders set a link's delay and loss, from the context menu or the Tools menu @long", async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await swarm.clickOn('machine:node3', 'right');
@@ -155,7 +155,7 @@ test("sliders set a link's delay and loss, from the context menu or the Tools me
   await expect(delay).toBeFocused();
 });
 
-test('the context menu works by mouse and by keyboard', async ({ swarm }) => {
+test('the context menu works by mouse and by keyboard @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const [web] = (await swarm.snapshot()).services;

@@ -39,7 +39,7 @@ test('is offered on the first visit only, and works by keyboard', async ({ swarm
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
-  test('every card stays inside the window', async ({ swarm }) => {
+  test('every card stays inside the window @long', async ({ swarm }) => {
     const { page } = swarm;
     await swarm.open();
     await swarm.more('Take the tour');

@@ -97,7 +97,7 @@ for (const [from, prepare] of [
     expect(await cacheNames(page)).toEqual([expect.stringMatching(/-[0-9a-f]{16}next$/)]);
   });
 
-test('a half-deployed release is not installed, and an update leaves the German page alone', async ({
+test('a half-deployed release is not installed, and an update leaves the German page alone @long', async ({
   swarm,
   context,
 }) => {

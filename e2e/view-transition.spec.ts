@@ -34,7 +34,7 @@ test('objects move from view to view, and the transition ends', async ({ swarm }
   await expect.poll(() => width(page)).toBe(0);
 });
 
-test('with reduced motion the next view appears at once', async ({ swarm }) => {
+test('with reduced motion the next view appears at once @long', async ({ swarm }) => {
   const { page } = swarm;
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await swarm.open();

@@ -41,7 +41,9 @@ async function selectTask(swarm, task) {
   await swarm.inspector.getByRole('button', { name: `${task.serviceName}.${task.slot}`, exact: true }).click();
 }
 
-test('details come first, and their links lead from a task to its service, network and node', async ({ swarm }) => {
+test('details come first, and their links lead from a task to its service, network and node @long', async ({
+  swarm,
+}) => {
   const { inspector, selected } = swarm;
   await swarm.open();
   const [task] = await swarm.wantedTasks();
@@ -77,7 +79,7 @@ test('a task replaced one that crashed', async ({ swarm }) => {
   await expectChain(swarm, /You crashed the container of web\.\d/, /Exit code: 3/, /It replaces the previous task/);
 });
 
-test('a task stays New because its subnet is full, and another Pending because no node is eligible', async ({
+test('a task stays New because its subnet is full, and another Pending because no node is eligible @long', async ({
   swarm,
 }) => {
   await swarm.open();
@@ -101,7 +103,7 @@ test('a task stays New because its subnet is full, and another Pending because n
   await expectChain(swarm, /A new service was requested/, /scheduling constraints not satisfied on 5 nodes/);
 });
 
-test('a request failed', async ({ swarm }) => {
+test('a request failed @long', async ({ swarm }) => {
   const { inspector } = swarm;
   await swarm.open();
   await fault(swarm, 'port-close', 'node4', 4789, 'udp');
@@ -118,7 +120,7 @@ test('a request failed', async ({ swarm }) => {
   await expectChain(swarm, /You blocked port 4789\/udp on node4/, /The request failed/);
 });
 
-test("a manager's log is behind, a vote was refused, and there is no leader", async ({ swarm }) => {
+test("a manager's log is behind, a vote was refused, and there is no leader @long", async ({ swarm }) => {
   const { inspector } = swarm;
   await swarm.open();
   await fault(swarm, 'cable-cut', 'node3');
@@ -149,7 +151,7 @@ test("a manager's log is behind, a vote was refused, and there is no leader", as
   await expect(chain(swarm)).toContainText('You powered off node2');
 });
 
-test('an update is paused, and a service without tasks refuses requests', async ({ swarm }) => {
+test('an update is paused, and a service without tasks refuses requests @long', async ({ swarm }) => {
   await swarm.open();
   await swarm.run('node1', 'docker service update -d --image nosuch:1 web');
   await swarm.advance(30);
@@ -168,7 +170,7 @@ test('an update is paused, and a service without tasks refuses requests', async 
   await expect(swarm.inspector).toContainText('its virtual IP 10.0.0.7 has no backend');
 });
 
-test('a node is Down, and client traffic does not push that out of the event log', async ({ swarm }) => {
+test('a node is Down, and client traffic does not push that out of the event log @long', async ({ swarm }) => {
   const { inspector } = swarm;
   await swarm.open();
   await fault(swarm, 'power-off', 'node4');
@@ -187,7 +189,7 @@ test('a node is Down, and client traffic does not push that out of the event log
 });
 
 for (const size of [{ width: 1280, height: 600 }, phoneSize])
-  test(`no tab overlaps, cuts off text or fails axe at ${size.width} px`, async ({ swarm }) => {
+  test(`no tab overlaps, cuts off text or fails axe at ${size.width} px @long`, async ({ swarm }) => {
     const { page, inspector } = swarm;
     await page.setViewportSize(size);
     await swarm.open();

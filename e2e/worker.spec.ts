@@ -41,7 +41,7 @@ for (const [picture, address] of [
     await expect(notice).toHaveCount(0);
   });
 
-test('a paused cluster is not mistaken for a silent worker', async ({ swarm }) => {
+test('a paused cluster is not mistaken for a silent worker @long', async ({ swarm }) => {
   const { page } = swarm;
   await page.clock.install();
   await swarm.openWhole();
