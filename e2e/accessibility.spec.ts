@@ -1,7 +1,7 @@
 /** Accessibility: axe on every view and panel, the main job by keyboard alone, and what a screen reader gets. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
-import { type SwarmPage, test, viewNames } from './swarm-page.ts';
+import { type SwarmPage, test, viewNames } from './support/swarm-page.ts';
 
 /** Lists axe's serious and critical findings, for the whole page or for the selector `part`. */
 async function seriousFindings({ page }: SwarmPage, part?: string): Promise<string[]> {

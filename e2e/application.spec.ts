@@ -1,8 +1,8 @@
 /** The Application view: networks as areas, real connections as arrows, and one request followed step by step. */
 import { expect, type Locator } from '@playwright/test';
 import { startNamed } from '../src/content/scenarios/scenarios.ts';
-import { expectCleanLayout, laptopSizes, phoneSize } from './layout-checks.ts';
-import { type SwarmPage, test } from './swarm-page.ts';
+import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
+import { type SwarmPage, test } from './support/swarm-page.ts';
 
 const view = (swarm: SwarmPage): Locator => swarm.page.getByRole('tabpanel', { name: 'The swarm' });
 const button = (swarm: SwarmPage, name: string | RegExp): Locator => view(swarm).getByRole('button', { name });

@@ -1,6 +1,6 @@
 /** `docker compose` in a terminal of the page: its progress is drawn in place, and its containers answer. */
 import { expect } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 test('a project is brought up and taken down', async ({ swarm }) => {
   await swarm.open('./?start=blank');

@@ -1,6 +1,6 @@
 /** What managers and agents do besides placing tasks, as commands cause it and as the page shows it. */
 import { expect } from '@playwright/test';
-import { type SwarmPage, test } from './swarm-page.ts';
+import { type SwarmPage, test } from './support/swarm-page.ts';
 
 /** A row of the inspector's Details tab, by its name. */
 const detail = (swarm: SwarmPage, name: string) =>

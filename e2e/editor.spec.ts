@@ -1,8 +1,8 @@
 /** The editor that `nano` and `vi` open over a terminal, and files that are dropped on one. By keyboard alone. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
-import { type SwarmPage, test } from './swarm-page.ts';
-import type { TerminalPane } from './terminal-pane.ts';
+import { type SwarmPage, test } from './support/swarm-page.ts';
+import type { TerminalPane } from './support/terminal-pane.ts';
 
 const stack = `services:
   web:

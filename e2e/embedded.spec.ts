@@ -1,6 +1,6 @@
 /** The page within another one, as on a slide: only what its address asks for, and the world of the moment that was shared. */
 import { expect } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 test('a frame shows the shared moment in its view, with its bookmarks, and leads to the whole page', async ({
   swarm,

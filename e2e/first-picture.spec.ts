@@ -1,6 +1,6 @@
 /** The page shows a recorded picture of the default cluster before the engine has loaded, and already accepts input. */
 import { expect } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 test('the page draws the cluster before it has the engine, which continues from that picture', async ({ swarm }) => {
   const { page } = swarm;

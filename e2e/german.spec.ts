@@ -1,6 +1,6 @@
 /** The page in German: a build of its own below the English one, in which nothing English is left but what docker says. */
 import { expect, type Page } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 /** Words that German does not have, wherever somebody can read them or hear them read. */
 const english = /\b(the|and|of|is|are|its|not|with|from|has|have|what|when|which|this|to|no|by|for)\b/i;

@@ -1,7 +1,7 @@
 /** The shell at every window size: the picture's share, the buttons in sight, and panels that open on demand. */
 import { expect } from '@playwright/test';
-import { expectCleanLayout, laptopSizes, phoneSize } from './layout-checks.ts';
-import { type SwarmPage, test, viewNames } from './swarm-page.ts';
+import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
+import { type SwarmPage, test, viewNames } from './support/swarm-page.ts';
 
 const mainButtons = ['Kill the leader', 'Kill node1', 'Kill node5', 'Kill web.3', 'Add node', 'Add service'];
 const button = ({ page }: SwarmPage, name: string) => page.getByRole('button', { name, exact: true });

@@ -1,7 +1,7 @@
 /** Records a lesson, previews it, saves it as a file and opens that file elsewhere. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import { SwarmPage, test } from './swarm-page.ts';
+import { SwarmPage, test } from './support/swarm-page.ts';
 
 const lessonOf = (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true });
 const next = (page: Page) => lessonOf(page).getByRole('button', { name: /^(Next|Finish)$/ });

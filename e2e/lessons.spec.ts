@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { chapters } from '../src/content/lessons/course.ts';
 import type { Snapshot } from '../src/protocol/snapshot.ts';
-import { SwarmPage, test } from './swarm-page.ts';
+import { SwarmPage, test } from './support/swarm-page.ts';
 
 const lessonOf = (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true });
 const next = (page: Page) => lessonOf(page).getByRole('button', { name: /^(Next|Finish)$/ });

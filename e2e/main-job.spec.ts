@@ -1,6 +1,6 @@
 /** The main job from end to end: one click kills the leader, and its story leads through the election and the rescheduling to a recap. */
 import { expect } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 test.use({ viewport: { width: 1366, height: 650 } });
 

@@ -1,9 +1,9 @@
 /** The Network view at its three depths, and the voting app through the Browser tab while nodes fail. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator } from '@playwright/test';
-import { openBrowser } from './browser-window.ts';
-import { expectCleanLayout, laptopSizes, phoneSize } from './layout-checks.ts';
-import { type SwarmPage, test } from './swarm-page.ts';
+import { openBrowser } from './support/browser-window.ts';
+import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
+import { type SwarmPage, test } from './support/swarm-page.ts';
 
 const votingApp = `version: "3.8"
 services:

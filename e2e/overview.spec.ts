@@ -1,8 +1,8 @@
 /** The Overview: everything is in sight at every size, and what it draws is what the engine did. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
-import { expectCleanLayout, laptopSizes, phoneSize } from './layout-checks.ts';
-import { type SwarmPage, test } from './swarm-page.ts';
+import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
+import { type SwarmPage, test } from './support/swarm-page.ts';
 
 const picture = (swarm: SwarmPage) => swarm.stage.locator('[data-density]');
 const button = (swarm: SwarmPage, name: string) => swarm.stage.getByRole('button', { name, exact: true });

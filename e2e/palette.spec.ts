@@ -1,6 +1,6 @@
 /** The search palette: it finds objects, actions, moments and breakpoints, and its first result is always harmless. */
 import { expect } from '@playwright/test';
-import { type SwarmPage, test } from './swarm-page.ts';
+import { type SwarmPage, test } from './support/swarm-page.ts';
 
 async function search({ page }: SwarmPage, query: string, ...keys: string[]): Promise<void> {
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());

@@ -1,7 +1,7 @@
 /** A lecture: rehearsed scenes by a clicker's keys, notes in a second window, blank screen and spotlight. */
 import { expect } from '@playwright/test';
 import { shows } from '../src/content/scenarios/lecture-scenes.ts';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 test("a clicker's keys play a scene, the same way each time, with notes in a second window", async ({
   swarm,

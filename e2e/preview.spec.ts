@@ -1,7 +1,7 @@
 /** Previews of a typed command: outlines in the view and sentences in the terminal. The cluster itself does not change. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 const banner = (page: Page) => page.getByRole('region', { name: 'Preview' });
 const previewed = (page: Page, look: 'comes' | 'goes') => page.locator(`#stage [data-look=${look}]`);

@@ -1,8 +1,8 @@
 /** The Raft view: the ring, the message sequence chart and the replicated log. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
-import { expectCleanLayout, laptopSizes, phoneSize } from './layout-checks.ts';
-import { test } from './swarm-page.ts';
+import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
+import { test } from './support/swarm-page.ts';
 
 test('killing the leader runs down the timers and shows the election as a sequence', async ({ swarm }) => {
   const { page } = swarm;

@@ -1,6 +1,6 @@
 /** The figures behind an answer: the scheduler's decision with its tested remedy, an election's votes, and a rolling update. */
 import { expect } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 test('a Pending task lists the rejected nodes, and a remedy is tested before it is applied', async ({ swarm }) => {
   const { page, inspector } = swarm;

@@ -1,7 +1,7 @@
 /** Work saved in format 1 opens in the page as a user opens it: links, an embed, a session file, a lesson file, and browser storage. */
 import { expect } from '@playwright/test';
 import { expectedFacts, observedFacts, savedSamples } from '../src/testing/saved-work/saved-samples.ts';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 /** Writes a dump of localStorage and IndexedDB from an empty page, so that the app is not running meanwhile. */
 async function restoreStorage(page, dump) {

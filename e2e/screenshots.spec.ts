@@ -1,6 +1,6 @@
 /** The main states of the page, compared with the images in `screenshots/`. */
 import { expect } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 /** The page runs for a moment before it is paused, so every state is defined by an absolute time. */
 async function advanceTo(swarm, seconds) {

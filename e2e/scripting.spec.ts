@@ -1,6 +1,6 @@
 /** `window.swarmscope`: every function as the manual documents it. */
 import { expect } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 test('run, request, fault, snapshot, time, load and painted do what they say', async ({ swarm }) => {
   const { page } = swarm;

@@ -1,6 +1,6 @@
 /** Selecting objects in the Overview, and acting on the selected node or container by mouse and by keyboard. */
 import { expect } from '@playwright/test';
-import { type SwarmPage, test } from './swarm-page.ts';
+import { type SwarmPage, test } from './support/swarm-page.ts';
 
 /** Returns the first task that should run on a node. */
 async function taskOn(swarm: SwarmPage, node: string) {

@@ -1,7 +1,7 @@
 /** The exports of the share dialog: images, video, terminal recordings, events, a script and a handout. */
 import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 async function saved(page: Page, button: string | RegExp): Promise<{ name: string; text: string; bytes: Buffer }> {
   const waiting = page.waitForEvent('download');

@@ -1,7 +1,7 @@
 /** The caption's controls. Which story is told when is tested in `src/worker/stories`. */
 import { expect } from '@playwright/test';
-import { expectCleanLayout, laptopSizes, phoneSize } from './layout-checks.ts';
-import { test } from './swarm-page.ts';
+import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
+import { test } from './support/swarm-page.ts';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const currentStep = (page) => page.getByRole('list', { name: 'Steps' }).locator('[aria-current=step]');

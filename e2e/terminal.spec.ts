@@ -1,7 +1,7 @@
 /** The terminals: an editable line as bash has it, docker's own words, displays that redraw in place, one terminal per host. */
 import { expect } from '@playwright/test';
-import { type SwarmPage, test } from './swarm-page.ts';
-import type { TerminalPane } from './terminal-pane.ts';
+import { type SwarmPage, test } from './support/swarm-page.ts';
+import type { TerminalPane } from './support/terminal-pane.ts';
 
 /** Types a command and lets it have its time. */
 async function runTyped(swarm: SwarmPage, terminal: TerminalPane, command: string, seconds = 1): Promise<void> {

@@ -1,6 +1,6 @@
 /** The scrubber with its milestones, and the timeline with its lanes, collapsed idle time and bookmarks. */
 import { expect } from '@playwright/test';
-import { type SwarmPage, test, viewNames } from './swarm-page.ts';
+import { type SwarmPage, test, viewNames } from './support/swarm-page.ts';
 
 const timeline = ({ page }: SwarmPage) => page.getByRole('img', { name: /^Timeline of events/ });
 const time = ({ page }: SwarmPage) => page.getByRole('region', { name: 'Time' });

@@ -1,6 +1,6 @@
 /** The tour: offered once, taken by keyboard or thumb, and over at any moment. */
 import { expect, type Page } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 const titles = ['The swarm', 'The terminal', 'Time', 'Five views', 'Learn', 'More'];
 

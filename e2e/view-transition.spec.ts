@@ -1,6 +1,6 @@
 /** The transition between views moves nodes and tasks to their new places, and can be interrupted. */
 import { expect, type Page } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 /** The canvas over the view has a width only during a transition. */
 const over = (page: Page) => page.locator('#stage > canvas');

@@ -1,8 +1,8 @@
 /** The inspector: details, the questions about an object with their chains of causes, and the event log. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
-import { expectCleanLayout, phoneSize } from './layout-checks.ts';
-import { test } from './swarm-page.ts';
+import { expectCleanLayout, phoneSize } from './support/layout-checks.ts';
+import { test } from './support/swarm-page.ts';
 
 /** The time at which the default cluster has formed, in seconds. Earlier moments cannot be shown. */
 const FORMED = 4.95;

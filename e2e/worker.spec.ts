@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 const WORKER_ENTRY = /(?:^|\/)worker-(?!client)[^/]*\.js$/;
 

@@ -1,6 +1,6 @@
 /**
  * A tab is killed at fifty random moments of one session: in the middle of a command, of a write, of a reopening. Whatever was acknowledged is
- * there afterwards. `e2e/keep.spec.ts` does the same to real tabs, a few times.
+ * there afterwards. `e2e/autosave.spec.ts` does the same to real tabs, a few times.
  */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { Disk, random, start, Tab } from './testing-tab.ts';

@@ -4,7 +4,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { expect } from '@playwright/test';
-import { test, viewNames } from './swarm-page.ts';
+import { test, viewNames } from './support/swarm-page.ts';
 
 const contentTypes: Readonly<Record<string, string>> = {
   '.css': 'text/css',

@@ -1,8 +1,8 @@
 /** The Overview's sidebar: scaling, adding services and nodes, the clients and the filter. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
-import { expectCleanLayout, phoneSize } from './layout-checks.ts';
-import { test } from './swarm-page.ts';
+import { expectCleanLayout, phoneSize } from './support/layout-checks.ts';
+import { test } from './support/swarm-page.ts';
 
 const services = (page: Page) => page.getByRole('region', { name: 'Services' });
 const clients = (page: Page) => page.getByRole('region', { name: 'Clients' });

@@ -67,6 +67,6 @@ export function renamed(release: Release, name: string): Release {
 /** The release with the service worker of version 0.1.0, which shipped with its version placeholder unfilled. */
 export function withFirstWorker(release: Release): Release {
   const files = /^const files = (.*);$/m.exec(String(release.get('sw.js')))![1]!;
-  const source = readFileSync(join(import.meta.dirname, 'testdata/service-worker-0.1.0.js'), 'utf8');
+  const source = readFileSync(join(import.meta.dirname, '../testdata/service-worker-0.1.0.js'), 'utf8');
   return new Map([...release, ['sw.js', Buffer.from(source.replace("['FILES']", files))]]);
 }

@@ -8,8 +8,8 @@ import {
   type StaticHost,
   startStaticHost,
   withFirstWorker,
-} from './static-host.ts';
-import { SwarmPage, test } from './swarm-page.ts';
+} from './support/static-host.ts';
+import { SwarmPage, test } from './support/swarm-page.ts';
 
 test.use({ serviceWorkers: 'allow' });
 

@@ -2,7 +2,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Frame } from '@playwright/test';
 import type { Snapshot } from '../src/protocol/snapshot.ts';
-import { type SwarmPage, test } from './swarm-page.ts';
+import { type SwarmPage, test } from './support/swarm-page.ts';
 
 const panel = (swarm: SwarmPage) => swarm.page.getByRole('region', { name: 'Comparison', exact: true });
 const marks = (place: SwarmPage['page'] | Frame) =>

@@ -1,7 +1,7 @@
 /** Presentation mode: large text, high contrast, and the same controls. */
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 test.use({ viewport: { width: 1920, height: 1080 } });
 

@@ -1,6 +1,6 @@
 /** Back works everywhere: the timeline scrubbed, steps back, moments of events and tasks; acting in the past begins a branch. */
 import { expect } from '@playwright/test';
-import { type SwarmPage, test } from './swarm-page.ts';
+import { type SwarmPage, test } from './support/swarm-page.ts';
 
 const timeline = (swarm: SwarmPage) => swarm.page.getByRole('img', { name: /^Timeline/ });
 const button = (swarm: SwarmPage, name: string | RegExp) => swarm.page.getByRole('button', { name });

@@ -1,11 +1,11 @@
 /** Finds objects in the region "The swarm": by `data-ref` in DOM views, and on the map of a large cluster by the layout that draws it. */
 import { createHash } from 'node:crypto';
 import type { Locator, Page } from '@playwright/test';
-import type { ObjectRef } from '../src/protocol/events.ts';
-import type { Box } from '../src/ui/state/geometry.ts';
-import { fontOf } from '../src/ui/views/canvas/map/draw/map-style.ts';
-import { clusterTargets, indexTargets } from '../src/ui/views/canvas/map/scene/hit-test.ts';
-import { layoutScene, type Measure } from '../src/ui/views/canvas/map/scene/layout.ts';
+import type { ObjectRef } from '../../src/protocol/events.ts';
+import type { Box } from '../../src/ui/state/geometry.ts';
+import { fontOf } from '../../src/ui/views/canvas/map/draw/map-style.ts';
+import { clusterTargets, indexTargets } from '../../src/ui/views/canvas/map/scene/hit-test.ts';
+import { layoutScene, type Measure } from '../../src/ui/views/canvas/map/scene/layout.ts';
 
 /** A point on the page. */
 export interface Spot {

@@ -1,7 +1,7 @@
 /** The browser window: pages that containers answer with, what a browser says when none does, votes, and the load generator. */
 import { expect, type Page } from '@playwright/test';
-import { openBrowser } from './browser-window.ts';
-import { test } from './swarm-page.ts';
+import { openBrowser } from './support/browser-window.ts';
+import { test } from './support/swarm-page.ts';
 
 const run = (page: Page, command: string) => page.evaluate((line) => window.swarmscope.run('node1', line), command);
 

@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const port = Number(process.env.SWARMSCOPE_PORT ?? 4173) + 40;

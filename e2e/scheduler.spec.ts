@@ -1,8 +1,8 @@
 /** The Scheduler view: decisions, the task history and node heartbeats. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
-import { expectCleanLayout, laptopSizes, phoneSize } from './layout-checks.ts';
-import { test } from './swarm-page.ts';
+import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
+import { test } from './support/swarm-page.ts';
 
 test('an update goes through the slots, two at a time; what failed is replaced', async ({ swarm }) => {
   const { page } = swarm;

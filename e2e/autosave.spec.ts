@@ -1,6 +1,6 @@
 /** Autosave: a killed tab is restored, each tab has its own cluster, and a damaged store does no harm. */
 import { type BrowserContext, expect, type Page } from '@playwright/test';
-import { SwarmPage, test } from './swarm-page.ts';
+import { SwarmPage, test } from './support/swarm-page.ts';
 
 /** Opens the page in another tab, as it comes. */
 async function tab(context: BrowserContext, address = './'): Promise<SwarmPage> {

@@ -1,6 +1,6 @@
 /** The expert tools: partitions, multiple selection, link quality, the context menu and the invariants. */
 import { expect, type Page } from '@playwright/test';
-import { type Spot, type SwarmPage, test } from './swarm-page.ts';
+import { type Spot, type SwarmPage, test } from './support/swarm-page.ts';
 
 async function drag(page: Page, path: readonly Spot[], release = true): Promise<void> {
   const [first, ...rest] = path;

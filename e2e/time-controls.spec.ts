@@ -1,6 +1,6 @@
 /** Controlling virtual time: pause, play, step, speed and auto speed. */
 import { expect } from '@playwright/test';
-import { type SwarmPage, test } from './swarm-page.ts';
+import { type SwarmPage, test } from './support/swarm-page.ts';
 
 const now = (swarm: SwarmPage) => swarm.page.evaluate(() => window.swarmscope.time.now());
 

@@ -1,7 +1,7 @@
 /** Takes the whole course by keyboard alone, with Tab and Enter. */
 import { expect } from '@playwright/test';
 import { chapters } from '../src/content/lessons/course.ts';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 /** What has the focus: in the lesson's panel the step's title, a button of its text, one of those below it; or anything else. */
 interface Stop {

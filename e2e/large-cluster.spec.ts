@@ -1,7 +1,7 @@
 /** The map of a large cluster: zoom levels, the mini-map, their keys, and stable positions. */
 import { expect } from '@playwright/test';
 import { layoutScene } from '../src/ui/views/canvas/map/scene/layout.ts';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 test('the mini-map shows what is in sight, and moves it', async ({ swarm }) => {
   const { page } = swarm;

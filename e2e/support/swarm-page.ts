@@ -4,10 +4,10 @@
  */
 import { setTimeout } from 'node:timers/promises';
 import { test as base, expect, type Locator, type Page } from '@playwright/test';
-import type { MachineView, NodeView, Snapshot, TaskView } from '../src/protocol/snapshot.ts';
-import type { AdvanceResult, RunResult } from '../src/protocol/worker-messages.ts';
-import type { Swarmscope } from '../src/ui/app/scripting.ts';
-import { PicturePage } from './picture-page.ts';
+import type { MachineView, NodeView, Snapshot, TaskView } from '../../src/protocol/snapshot.ts';
+import type { AdvanceResult, RunResult } from '../../src/protocol/worker-messages.ts';
+import type { Swarmscope } from '../../src/ui/app/scripting.ts';
+import { PicturePage } from './canvas-page.ts';
 import { TerminalPane } from './terminal-pane.ts';
 
 declare global {

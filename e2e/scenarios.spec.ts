@@ -1,6 +1,6 @@
 /** Creating a cluster: the dialog, blank hosts, custom sizes and the address. */
 import { expect } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 test('the dialog creates the scenarios that it names, and any size from 1 to 50 nodes', async ({ swarm }) => {
   const { page } = swarm;

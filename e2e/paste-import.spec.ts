@@ -1,6 +1,6 @@
 /** Importing: a pasted Compose file is deployed on a new swarm, and pasted docker output is copied. */
 import { expect } from '@playwright/test';
-import { test } from './swarm-page.ts';
+import { test } from './support/swarm-page.ts';
 
 test('a pasted Compose file becomes a stack on five nodes', async ({ swarm }) => {
   const { page } = swarm;
