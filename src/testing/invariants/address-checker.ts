@@ -1,7 +1,7 @@
 /**
- * N1, N2, N3: who holds which address and which published port, by the committed history alone. No address has two owners, all lie
- * in their network's subnet; no two services publish one port through the mesh; two running containers never share an
- * address or a host's port. `books` holds the allocator's own books against it.
+ * N1, N2, N3: tracks the owner of every IP address and published port from the committed history alone. No address has
+ * two owners or lies outside its subnet, no two services publish the same ingress port, and no two running containers
+ * share an address or a host port. `allocations` lists the result for comparison with the allocator's own state.
  * Source: `docker network create --help` (subnet, gateway), `docker service create --help` (publish).
  */
 import type { Cluster } from '../../engine/cluster.ts';
@@ -18,7 +18,10 @@ const AUTOMATIC = { first: 30_000, last: 32_767 };
 
 type Holding = readonly [network: string, address: string];
 
-/** Networks on which a service is to have a virtual IP: its own, and ingress if it publishes ports there; none if it asks for none. */
+/**
+ * Returns the networks on which a service needs a virtual IP: its own, plus ingress if it publishes ports there. Empty
+ * if it asks for no virtual IP.
+ */
 export function vipNetworks({ tables }: Pick<CommittedHistory, 'tables'>, { spec }: Service): Set<string> {
   if (spec.endpoint?.mode === 'dnsrr') return new Set();
   const wanted = new Set(spec.task.networks.map(({ target }) => target));
@@ -27,7 +30,7 @@ export function vipNetworks({ tables }: Pick<CommittedHistory, 'tables'>, { spec
   return wanted;
 }
 
-/** Has a service all ports and virtual IPs that it asks for, and no others. */
+/** Returns true if a service has exactly the ports and virtual IPs that it asks for. */
 export function hasEndpoint(history: Pick<CommittedHistory, 'tables'>, service: Service): boolean {
   const wanted = vipNetworks(history, service);
   const given = new Set((service.endpoint?.virtualIps ?? []).map(({ networkId }) => networkId));
@@ -38,7 +41,7 @@ export function hasEndpoint(history: Pick<CommittedHistory, 'tables'>, service: 
   );
 }
 
-/** Networks on which a node is to have an address, for its load balancers: ingress, and those of the tasks that it has. */
+/** Returns the networks on which a node needs a load balancer address: ingress and the networks of its tasks. */
 export function networksOfNode(history: CommittedHistory, node: Node): Set<string> {
   const { tables } = history;
   const wanted = new Set<string>();
@@ -55,7 +58,7 @@ export class AddressChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   /** Owner by network and address. */
   private readonly owners = new Map<string, Map<number, string>>();
-  /** Service by `tcp/80`. */
+  /** The publishing service, keyed like `tcp/80`. */
   private readonly publishers = new Map<string, string>();
 
   constructor(cluster: Cluster, history: CommittedHistory) {
@@ -63,7 +66,7 @@ export class AddressChecker implements HistoryListener {
     this.history = history;
   }
 
-  /** What a write frees is free before what it gives is given. */
+  /** Applies a write's releases before its allocations. */
   after({ writer, changes }: CommittedEntry): void {
     const moved = changes.filter((change) => !isUntouched(change));
     for (const { old } of moved) if (old) this.free(old);
@@ -79,7 +82,7 @@ export class AddressChecker implements HistoryListener {
 
   // ---- what is given is what was asked for
 
-  /** Virtual IPs on the networks of the service, and on ingress if it publishes ports there; none if it asks for none. */
+  /** Checks that a service has the ports and virtual IPs that it asks for. */
   private checkEndpoint(service: Service, old: Service | undefined): void {
     const wrong = (what: string): Violation =>
       new Violation('N4 addresses as asked for', `service ${service.spec.annotations.name} ${what}`);
@@ -102,7 +105,7 @@ export class AddressChecker implements HistoryListener {
     for (const kept of old?.endpoint?.ports ?? []) {
       const asks = ports.filter((port) => isLike(port, kept) && port.publishedPort === 0);
       const isSame = ports.length === old!.endpoint!.ports.length && kept.publishMode === 'ingress';
-      // Of several that were alike any one may be kept.
+      // If several old ports match, the allocator may keep any of them.
       const alike = old!.endpoint!.spec.ports.filter((port) => isLike(port, kept));
       const before = alike.length === 1 && alike[0]!.publishedPort === 0;
       if (!isSame || !before || asks.length !== 1 || ports.filter((port) => isLike(port, kept)).length !== 1) continue;
@@ -114,7 +117,7 @@ export class AddressChecker implements HistoryListener {
     }
   }
 
-  /** A task goes on when its service and itself have all their addresses. */
+  /** A task advances only once it and its service have all their addresses. */
   private checkAttachments(task: Task): void {
     const { network, service } = this.history.tables;
     const own = service.get(task.serviceId);
@@ -186,7 +189,7 @@ export class AddressChecker implements HistoryListener {
     this.checkPlace(network, value, owner);
   }
 
-  /** A network has changed: what was given on it before has to lie in it still. */
+  /** Checks that the addresses already allocated on a changed network still lie in its subnet. */
   private checkPlaces(network: string): void {
     for (const [value, owner] of this.owners.get(network) ?? []) this.checkPlace(network, value, owner);
   }
@@ -204,7 +207,7 @@ export class AddressChecker implements HistoryListener {
     if (!isInside) throw new Violation('N1 addresses', `${dotted(value)} of ${owner} is in no subnet of its network`);
   }
 
-  /** N1 of networks: subnets do not overlap, VNIs are unique. */
+  /** N1 for networks: subnets do not overlap and VNIs are unique. */
   checkNetworks(): void {
     const all = [...this.history.tables.network.values()].filter(({ allocated }) => allocated?.vni != null);
     for (const [i, a] of all.entries())
@@ -219,9 +222,9 @@ export class AddressChecker implements HistoryListener {
   }
 
   /**
-   * N1 on the wire, for when there is time to look at everything: two containers that run with one address on one network. Those
-   * of tasks that the managers have given up are not counted: on a node that nobody reaches they may run on while their
-   * addresses are given again.
+   * N1 on the machines: no two running containers share an address on one network. This is a full scan, so it runs
+   * rarely. Tasks that the managers have given up are skipped: they may keep running on an unreachable node while their
+   * addresses are reused.
    */
   checkWire(): void {
     const holders = new Map<string, string>();
@@ -240,7 +243,10 @@ export class AddressChecker implements HistoryListener {
       }
   }
 
-  /** N3: the allocator's books against the store: `network address owner`, and `tcp/80 service`. */
+  /**
+   * N3: lists the store's allocations as `network address owner` and `tcp/80 service`, for comparison with the
+   * allocator's.
+   */
   books(): string[] {
     const lines: string[] = [];
     for (const [network, book] of this.owners)
@@ -251,7 +257,7 @@ export class AddressChecker implements HistoryListener {
   }
 }
 
-/** What the object holds is the very same as before: most writes are news of a task's state. */
+/** Returns true if the change leaves the object's addresses alone. Most writes only update a task's state. */
 function isUntouched({ action, object, old }: Change): boolean {
   if (action !== 'update' || !old) return false;
   if (object.kind === 'task') {
@@ -262,7 +268,10 @@ function isUntouched({ action, object, old }: Change): boolean {
   return object.kind === 'service' && object.endpoint === (old as Service).endpoint;
 }
 
-/** Every address that an object holds: virtual IPs, a node's load balancers, those of tasks that have not ended, gateways. */
+/**
+ * Returns every address that an object holds: virtual IPs, a node's load balancer addresses, addresses of live tasks,
+ * gateways.
+ */
 export function holdings(object: StoreObject): Holding[] {
   switch (object.kind) {
     case 'service':
@@ -285,7 +294,7 @@ export function holdings(object: StoreObject): Holding[] {
   }
 }
 
-/** Each port that is asked for is there as it was asked for, an automatic one with a number. */
+/** Returns true if every requested port was allocated as requested, and every automatic port has a number. */
 function areAsAsked(given: readonly PortConfig[], asked: readonly PortConfig[]): boolean {
   const left = [...given];
   const isAutomatic = (port: PortConfig): boolean => port.publishedPort === 0 && port.publishMode === 'ingress';
@@ -306,7 +315,10 @@ function isLike(a: PortConfig, b: PortConfig): boolean {
   );
 }
 
-/** The addresses that containers and services of a network may have: those of its part, if it has one, but for the first and the last. */
+/**
+ * Returns the address ranges for containers and services: the network's IP range if it has one, never the subnet's
+ * first or last address.
+ */
 export function placesOf({ allocated }: Network): readonly (readonly [first: number, last: number])[] {
   return (allocated?.configs ?? []).map(({ subnet, range }) => {
     const [first, last] = boundsOf(subnet);
@@ -315,7 +327,7 @@ export function placesOf({ allocated }: Network): readonly (readonly [first: num
   });
 }
 
-/** Has somebody every address of the network. */
+/** Returns true if every address of the network is allocated. */
 export function isFull({ tables }: Pick<CommittedHistory, 'tables'>, network: Network): boolean {
   const places = placesOf(network);
   const taken = new Set<number>();
@@ -351,7 +363,7 @@ function nameOf({ spec }: Network): string {
   return `network ${spec.annotations.name}`;
 }
 
-/** As much of the allocator's memory as its books are. They are no part of its state, since they follow from the store. */
+/** The allocator's cached allocations. They are not part of its state because they follow from the store. */
 interface AllocatorMemory {
   readonly builtBooks: {
     readonly addresses: { readonly networks: ReadonlyMap<string, { readonly owners: ReadonlyMap<number, string> }> };
@@ -359,7 +371,10 @@ interface AllocatorMemory {
   } | null;
 }
 
-/** The leader's allocator's own books, in the words of `AddressChecker.books`; null if it has not needed them yet. */
+/**
+ * Returns the allocator's allocations in the format of `AddressChecker.allocations`, or null if it has not built them
+ * yet.
+ */
 export function booksOf(manager: Manager): string[] | null {
   const memory = manager.subsystem('allocator') as unknown as AllocatorMemory | undefined;
   if (!memory?.builtBooks) return null;

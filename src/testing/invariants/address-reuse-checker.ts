@@ -1,6 +1,6 @@
 /**
- * N1: addresses rest. Whoever still has an old answer of a name, or an old neighbour in its tables, must not reach somebody else there: one
- * that was given back is given again only when all others of its network have had their turn. Each new leader begins anew.
+ * N1: addresses are not reused early, so a stale DNS answer or neighbour entry does not lead to another container. A
+ * released address is allocated again only after all others in its network have been used. Each new leader starts over.
  * Source: `moby: daemon/libnetwork/ipam` (serial allocation).
  */
 import type { Network } from '../../engine/store/objects.ts';
@@ -9,14 +9,19 @@ import type { CommittedEntry, CommittedHistory, HistoryListener } from './commit
 import { numberOf } from './placement-rules.ts';
 import { Violation } from './violation.ts';
 
-/** An allocation that fails half-way skips an address: on small networks the turn comes round soon, on others not after so few. */
+/**
+ * An allocation that fails halfway skips an address, so small networks wrap around early. Larger ones must not wrap
+ * within this many addresses.
+ */
 const FEW = 100;
 const AT_ONCE = 5;
 
 export class ReuseChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   private term = 0;
-  /** Addresses that somebody had in this term, by network; and those of them that were given in it. */
+  /**
+   * Addresses in use at some time in this term, by network. The next field has those that were allocated in this term.
+   */
   private had = new Map<string, Set<number>>();
   private given = new Map<string, Set<number>>();
 
@@ -35,7 +40,7 @@ export class ReuseChecker implements HistoryListener {
         if (writer === 'allocator') this.check(network, place, address);
         into(this.had, network).add(place);
         const given = into(this.given, network);
-        // The latest is the last.
+        // Keep the most recent allocation last.
         given.delete(place);
         given.add(place);
       }
@@ -62,7 +67,7 @@ export class ReuseChecker implements HistoryListener {
       );
   }
 
-  /** Are there addresses that nobody had in this term. */
+  /** Returns true if the network has addresses that were never used in this term. */
   private isUntouched(network: Network): boolean {
     const had = this.had.get(network.id);
     return placesOf(network).some(([first, last]) => {

@@ -1,8 +1,8 @@
 /**
- * S1, S14 on the machines: how an agent brings a task through its states, step by step as it happens, before any manager hears of it. No
- * step is left out or taken back; nothing starts before it is wanted or runs before it is healthy; what is said to have ended has
- * ended; who was not told to stop a task does not stop it. Source: `design/task_model.md`, `docker service create --help`
- * (health checks, stop grace period).
+ * S1, S14 on the machines: follows each task through its states on the agent, before any manager is told. No state is
+ * skipped or undone. A task starts only when that is desired and runs only when healthy. A task reported as ended has
+ * ended, and an agent stops a task only when told to.
+ * Source: `design/task_model.md`, `docker service create --help` (health checks, stop grace period).
  */
 
 import type { TaskRun } from '../../engine/agent/agent.ts';
@@ -22,13 +22,13 @@ const COMPLETE = 576;
 const SHUTDOWN = 640;
 const FAILED = 704;
 
-/** From when a task is out of the load balancers to when it is told to end. */
+/** The delay between removing a task from the load balancers and signalling its container. */
 const DRAIN = 2 * SECOND;
 const DEFAULT_GRACE = 10 * SECOND;
-/** An agent gives up what it was doing for a task, and waits a moment. */
+/** Time for an agent to cancel its current operation on a task and begin the next. */
 const TO_BEGIN = SECOND;
 
-/** Where a task may go on to from each state. */
+/** The allowed successors of each task state. */
 const NEXT: Readonly<Record<number, readonly number[]>> = {
   /* assigned */ 192: [256, SHUTDOWN],
   /* accepted */ 256: [320, SHUTDOWN],
@@ -40,23 +40,23 @@ const NEXT: Readonly<Record<number, readonly number[]>> = {
 
 export class AgentChecker implements HistoryListener {
   private readonly cluster: Cluster;
-  /** The last state of each task in the present life of its agent. */
+  /** The last state of each task, per incarnation of its agent. */
   private readonly last = new WeakMap<object, Map<string, number>>();
   private readonly history: CommittedHistory;
   private readonly ledger: SlotLedger;
-  /** Tasks that the load balancers lead to, as far as their own machine goes. */
+  /** Tasks that are enabled in their own machine's load balancers. */
   private readonly serving = new Set<string>();
   /** When tasks were taken out of the load balancers. */
   private readonly withdrawn = new Map<string, Micros>();
   /** When tasks were first found unhealthy. */
   private readonly fellIll = new Map<string, Micros>();
-  /** Since when containers have been seen unhealthy on a daemon that runs. */
+  /** When each container was first seen unhealthy on a running daemon. */
   private unhealthy = new Map<string, Micros>();
-  /** Since when agents know of running containers that are to end. */
+  /** When the agent first knew that each running container must stop. */
   private ending = new Map<string, Micros>();
-  /** Of all secrets and configs that there have been. */
+  /** The data of every secret and config that has ever existed. */
   private readonly fileData = new Map<string, string | null>();
-  /** Containers of tasks. */
+  /** Task containers that have ever started. */
   private readonly everStarted = new Set<string>();
   /** Agents whose nodes have begun to leave. */
   private readonly leaving = new WeakSet<object>();
@@ -85,7 +85,7 @@ export class AgentChecker implements HistoryListener {
       if (event.data.status === 'unhealthy' && !this.fellIll.has(taskOf(event)))
         this.fellIll.set(taskOf(event), cluster.now);
     });
-    // Where nobody else ran either, nothing happened, and no look has seen it held still.
+    // If everything else was frozen too, no event ran and no check saw the freeze.
     kernel.onEventOf('daemon.resumed', () => {
       for (const since of [this.ending, this.unhealthy]) since.clear();
     });
@@ -93,7 +93,7 @@ export class AgentChecker implements HistoryListener {
       const leaver = cluster.machine(machine)?.swarm.state.agent;
       if (leaver) this.leaving.add(leaver);
     });
-    // Told where it happens, thrown once the event is over: the engine must not see it.
+    // Record the violation now and throw it after the event, so that it does not unwind through the engine.
     kernel.onEventOf('agent.task', (event) => (this.trouble ??= this.stepped(event)));
     kernel.onEventOf('container.exited', (event) => (this.trouble ??= this.exited(event)));
     kernel.onEventOf('container.started', (event) => (this.trouble ??= this.started(event)));
@@ -107,7 +107,7 @@ export class AgentChecker implements HistoryListener {
         this.fileData.set(object.id, object.spec.templating ? null : object.spec.data);
   }
 
-  /** To be called after every event. */
+  /** Call after every event. */
   observe(): void {
     if (this.trouble) throw this.trouble;
     if (this.cluster.now < this.nextLook) return;
@@ -127,7 +127,7 @@ export class AgentChecker implements HistoryListener {
     return what ? broken('S14 containers are as asked', task, what) : null;
   }
 
-  /** Names and load balancers lead to a task only once it is healthy. */
+  /** DNS and load balancers may lead to a task only once it is healthy. */
   private enabled(event: TraceEvent): Violation | null {
     this.serving.add(taskOf(event));
     const container = this.cluster.machine(event.machine ?? '')?.runtime.ofTask(taskOf(event));
@@ -142,8 +142,8 @@ export class AgentChecker implements HistoryListener {
   // ---- stopping
 
   /**
-   * A container that was told to end by its agent has had its time: to be out of the load balancers, and to end by itself. A daemon that
-   * is stopped ends all its containers itself, and waits for no load balancer.
+   * Checks that a container stopped by its agent got time to leave the load balancers and then its grace period. A
+   * daemon that shuts down stops its containers itself, without waiting for load balancers.
    */
   private exited(event: EventOf<'container.exited'>): Violation | null {
     const { now } = this.cluster;
@@ -151,7 +151,7 @@ export class AgentChecker implements HistoryListener {
     if (!run || now - this.crashed < SECOND || !this.history.hasTrueClocks) return null;
     if (this.stoppedDaemon.machine === event.machine && this.stoppedDaemon.at === now) return null;
     const { task } = run;
-    // The time of one that is unhealthy has begun before any manager has heard of it.
+    // An unhealthy task's grace period begins before any manager knows about it.
     const stopped = Math.min(
       this.ledger.record(task.id)?.stopped?.truly ?? Infinity,
       this.fellIll.get(task.id) ?? Infinity,
@@ -173,7 +173,7 @@ export class AgentChecker implements HistoryListener {
     );
   }
 
-  /** What is to end has ended, by itself or not, when its time is over. */
+  /** Checks that containers have exited or been killed by the end of their grace period. */
   private lookForLate(): void {
     const { now, machines, kernel } = this.cluster;
     const seen = new Map<string, Micros>();
@@ -199,7 +199,7 @@ export class AgentChecker implements HistoryListener {
     this.ending = seen;
   }
 
-  /** A container whose health check fails is ended, and replaced. */
+  /** Checks that unhealthy containers are stopped, so that they can be replaced. */
   private lookForUnhealthy(): void {
     const { now, machines, kernel } = this.cluster;
     const seen = new Map<string, Micros>();
@@ -241,7 +241,7 @@ function taskOf({ objects }: Pick<TraceEvent, 'objects'>): string {
   return objects.find((object) => object.startsWith('task:'))?.slice('task:'.length) ?? '';
 }
 
-/** Simulated users remove no volume, and swarm only those without a name. */
+/** Simulated users never remove volumes, and Swarm removes only anonymous ones. */
 function lostVolume({ machine, data }: EventOf<'volume.removed'>): Violation | null {
   const name = data.volume;
   return name.length === 64 ? null : new Violation('V1 named volumes stay', `${name} is removed from ${machine}`);
@@ -283,7 +283,7 @@ function wrongContainer({ runtime, name }: Machine, { task, status }: TaskRun): 
     return broken('S14 agents tell what is', task, `has ended with ${container.exitCode}, which is not told`);
   const test = task.spec.container.health?.test ?? [];
   const isChecked = test.length > 0 && test[0] !== 'NONE';
-  // One that has ended well while it was being started was running for a moment, as Docker sees it.
+  // Docker reports a task that exits successfully during startup as briefly running.
   if (state === RUNNING && isChecked && runs && container?.health.status !== 'healthy')
     return broken(
       'N4 only healthy tasks run',

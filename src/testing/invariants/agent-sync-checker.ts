@@ -1,6 +1,7 @@
 /**
- * What agents know of the swarm. S14 settled: each has heard what has been decided about its node, where the managers are, which root
- * certificate and keys are in use. Always: nobody is told of a task again in which nothing has changed that an agent acts on.
+ * Checks the agents' view of the swarm. S14, once converged: each agent knows its node's current record, the managers'
+ * addresses, the root certificate and the network keys. Always: a task is sent again only if a field that agents act on
+ * has changed.
  * Source: `swarmkit: api/dispatcher.proto` (SessionMessage, AssignmentsMessage).
  */
 import type { AgentState } from '../../engine/agent/agent.ts';
@@ -11,7 +12,7 @@ import type { CommittedHistory } from './committed-history.ts';
 import { broken } from './task-checker.ts';
 import { Violation } from './violation.ts';
 
-/** What some agent has not heard yet, or null. */
+/** Returns a violation for the first agent that is out of date, or null. */
 export function agentsKnow({ machines }: Cluster, { tables }: CommittedHistory): Violation | null {
   const leader = machines.find(({ swarm }) => swarm.manager?.isLeading)?.swarm.manager;
   const [swarm] = tables.cluster.values();
@@ -47,11 +48,11 @@ function addressOf(manager: unknown): string {
   return `${nodeId} ${address}`;
 }
 
-/** Counts what each agent was told in its session. */
+/** Tracks the tasks sent to each agent in its session. */
 export class ToldTasks {
   private readonly sessions = new Map<string, { id: string; tasks: Map<string, Task> }>();
 
-  /** To be called with all that leaves for an agent, in order. */
+  /** Call with every assignment message sent to an agent, in order. */
   told(to: string, { sessionId: id, type, changes }: Assignments): void {
     let session = this.sessions.get(to);
     if (session?.id !== id || type === 'complete') this.sessions.set(to, (session = { id, tasks: new Map() }));

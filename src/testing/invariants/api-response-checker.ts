@@ -1,12 +1,12 @@
 /**
- * I16, I17: what users were told, held against what was decided. An update that was accepted for version v is the very next change
- * of the object after v; a read that begins after a change was acknowledged, or after another read, shows that version or a
- * newer one; what was deleted is not found any more, what was created is. Source: `docker service update` (version out of
- * sequence), `design/store.md`.
+ * I16, I17: compares API responses with the committed history. An update accepted for version v is the object's very
+ * next change after v. A read that begins after an acknowledged write or another read returns that version or a newer
+ * one. Created objects are found and deleted ones are not.
+ * Source: `docker service update` (version out of sequence), `design/store.md`.
  *
- * SwarmKit's leader answers reads from memory, without asking a quorum: one that was deposed and does not know it yet may answer
- * with what was, until CheckQuorum makes it step down. Reads are not judged while there is such a leader, which must be over
- * within two election times.
+ * SwarmKit's leader serves reads from memory without consulting a quorum, so a deposed leader may return stale data
+ * until CheckQuorum makes it step down. Reads are not checked while such a leader exists, which must end within two
+ * election timeouts.
  */
 import type { Cluster } from '../../engine/cluster.ts';
 import type { Node, StoreObject } from '../../engine/store/objects.ts';
@@ -15,13 +15,13 @@ import type { CommittedEntry, CommittedHistory, HistoryListener } from './commit
 import type { Roster } from './running-managers.ts';
 import { Violation } from './violation.ts';
 
-/** Two election times of ten ticks, and a tick for each. */
+/** Two election timeouts of ten ticks, plus one tick for each. */
 const DEPOSED_TICKS = 22;
 
 interface Asked {
   readonly request: ApiRequest;
   readonly host: string;
-  /** Number of things that had happened at this door. */
+  /** The request's position in the sequence of API requests and responses. */
   readonly order: number;
   readonly at: number;
 }
@@ -29,12 +29,12 @@ interface Asked {
 /** One version of an object. */
 interface Version {
   readonly version: number;
-  /** Version that it took the place of; null for the first. */
+  /** The version that this one replaced; null for the first. */
   readonly after: number | null;
   readonly writer: string;
 }
 
-/** Something users know since a moment. */
+/** A version that clients have seen, and the point from which they knew it. */
 interface Known {
   readonly order: number;
   readonly version: number;
@@ -49,18 +49,18 @@ export class ApiChecker implements HistoryListener {
   private readonly open = new Map<number, Asked>();
   /** Nodes that were ready when they were removed. */
   private readonly removedReady = new Set<string>();
-  /** By host: as what its token lets it join. */
+  /** The role that each joining host's token grants. */
   private readonly joins = new Map<string, string>();
-  /** By node ID: what the CA made of it. */
+  /** The role that the CA issued, by node ID. */
   private readonly admitted = new Map<string, string>();
   private order = 0;
   private readonly versions = new Map<string, Version[]>();
   private readonly known = new Map<string, Known[]>();
   private readonly deleted = new Map<string, number>();
-  /** Who leads without being the newest leader, since when. */
+  /** Deposed leaders that still act as leader, and since when. */
   private readonly deposed = new Map<string, number>();
   private lastDeposed = Number.NEGATIVE_INFINITY;
-  /** The highest term in which anybody has led, whether it still does or not. */
+  /** The highest term that has ever had a leader. */
   private newest = 0;
 
   constructor(cluster: Cluster, roster: Roster, history: CommittedHistory) {
@@ -86,7 +86,7 @@ export class ApiChecker implements HistoryListener {
     }
   }
 
-  /** Who leads. To be called after every event. */
+  /** Tracks the leaders. Call after every event. */
   observe(): void {
     let leaders = 0;
     let oldest = Number.POSITIVE_INFINITY;
@@ -107,7 +107,7 @@ export class ApiChecker implements HistoryListener {
 
   private noteDeposed(name: string, tick: number): void {
     const { now, kernel } = this.cluster;
-    // A daemon that is held still cannot know, and answers nobody; its time begins when it goes on.
+    // A frozen daemon cannot notice and answers nobody, so its time starts when it resumes.
     if (kernel.isFrozen(name)) this.deposed.delete(name);
     const since = this.deposed.get(name) ?? now;
     this.deposed.set(name, since);
@@ -125,7 +125,10 @@ export class ApiChecker implements HistoryListener {
     this.open.set(id, { request, host, order: ++this.order, at: this.cluster.now });
   }
 
-  /** A daemon begins to join. Not every request makes it do so: what is asked of one that is joining or has joined is refused. */
+  /**
+   * Records that a daemon has begun to join. The request is not enough: a daemon that is joining or has joined refuses
+   * it.
+   */
   private noteJoin(host: string): void {
     const [cluster] = this.history.tables.cluster.values();
     const token = this.cluster.machine(host)?.swarm.state.joining?.token;
@@ -133,8 +136,9 @@ export class ApiChecker implements HistoryListener {
   }
 
   /**
-   * A node that tells of itself for the first time was let in as what its token was for. It may be something else by now: users may promote
-   * and demote a node whose agent has not spoken yet, since the door asks only who would be left. `swarmkit: controlapi/node.go UpdateNode`
+   * Checks that a node that registers for the first time was admitted in its token's role. Its role may have changed
+   * since: users can promote or demote a node before its agent connects, because the API only checks which managers
+   * would remain. `swarmkit: controlapi/node.go UpdateNode`
    */
   private checkRole({ id, description }: Node): void {
     const role = this.joins.get(description?.hostname ?? '');
@@ -150,7 +154,7 @@ export class ApiChecker implements HistoryListener {
     this.order++;
     if (!asked || !response || response.streaming) return;
     const { method, path } = asked.request;
-    // A machine's own, of which the swarm decides nothing.
+    // Containers and images are local to a machine and not in the store.
     if (/^\/(containers|images)\//.test(path)) return;
     if (method === 'GET') this.readAnswered(asked, response);
     else if (response.status >= 400) return;
@@ -189,7 +193,7 @@ export class ApiChecker implements HistoryListener {
     const [, kind, ref = ''] = path.split('/');
     if (kind === 'nodes' && query?.force !== '1' && this.removedReady.has(ref))
       throw new Violation('A3 nodes are down first', `node ${ref} was removed while it was ready, without force`);
-    // By name: which of that name it was cannot be told. By id it is gone.
+    // A name does not identify which object was deleted. An id does.
     if (this.versions.has(ref)) {
       this.deleted.set(ref, this.order);
       if (this.find(ref))
@@ -235,7 +239,7 @@ export class ApiChecker implements HistoryListener {
     this.learn(ID, shown);
   }
 
-  /** What users knew to be there, by its id, is found. */
+  /** An object that clients know to exist must be found by its id. */
   private notFound(asked: Asked, ref: string): void {
     const wasKnown = this.known.get(ref)?.some(({ order }) => order < asked.order) ?? false;
     if (wasKnown && this.find(ref) && !this.mayBeStale(asked))
@@ -245,7 +249,7 @@ export class ApiChecker implements HistoryListener {
       );
   }
 
-  /** Was there a deposed leader at any time while the answer was awaited. */
+  /** Returns true if a deposed leader existed at any time while the request was pending. */
   private mayBeStale({ at }: Asked): boolean {
     return this.deposed.size > 0 || this.lastDeposed >= at;
   }

@@ -1,7 +1,8 @@
 /**
- * What users can bring about, held against what the API promises: names are unique, what is in use is not removed, published ports are
- * one service's, managers are not removed, an update remembers the spec before it and begins anew. And each part of the swarm writes
- * only what is its own. Source: `docker service|secret|config|network|node --help`, `design/store.md`, `design/topology.md`.
+ * Checks committed writes against the rules of the API. Names are unique, objects in use and managers are not removed,
+ * and a published port belongs to one service. An update saves the previous spec and resets the update status. Each
+ * subsystem writes only its own fields.
+ * Source: `docker service|secret|config|network|node --help`, `design/store.md`, `design/topology.md`.
  */
 import type { Cluster } from '../../engine/cluster.ts';
 import type { Config, Network, Node, PortConfig, Secret, Service, StoreObject } from '../../engine/store/objects.ts';
@@ -10,7 +11,7 @@ import { Violation } from './violation.ts';
 
 const RUNNING = 512;
 
-/** What each writer may change of an object that is there; `meta` changes with every write. */
+/** The fields of an existing object that each writer may change. `meta` changes with every write. */
 const OWN: Readonly<Record<'node' | 'service', Readonly<Record<string, readonly string[]>>>> = {
   node: {
     controlapi: ['spec'],
@@ -38,9 +39,12 @@ const OWN: Readonly<Record<'node' | 'service', Readonly<Record<string, readonly 
 export class DoorChecker implements HistoryListener {
   private readonly cluster: Cluster;
   private readonly history: CommittedHistory;
-  /** Of the entry that is looked at: whoever leads it knows who is a member. */
+  /** The term of the entry being checked. Its leader knows the Raft membership. */
   private term = 0;
-  /** Members of the raft group, by node, as at the entry before: who has joined since was none when this one was written. */
+  /**
+   * Node IDs of the Raft members as of the previous entry. A node that has joined since was not a member when this
+   * entry was written.
+   */
   private members: ReadonlySet<string> = new Set();
 
   constructor(cluster: Cluster, history: CommittedHistory) {
@@ -114,13 +118,13 @@ export class DoorChecker implements HistoryListener {
         );
   }
 
-  /** Only a node that has been demoted, and has left the raft group, can be removed; with force too. */
+  /** A node can be removed only after it is demoted and has left the Raft group, even with force. */
   private checkNoManager({ id, spec, description }: Node): void {
     if (spec.desiredRole === 'manager' && this.members.has(id) && this.isMember(id))
       throw new Violation('A3 managers are demoted first', `manager ${description?.hostname} is removed`);
   }
 
-  /** A role is what was asked for; who is a member of the raft group is no worker: it is taken out first. */
+  /** A role changes only to the desired role, and a node leaves the Raft group before it becomes a worker. */
   private checkRole(node: Node, old: Node): void {
     if (node.role === old.role) return;
     const name = node.description?.hostname;
@@ -185,7 +189,7 @@ export class DoorChecker implements HistoryListener {
 
   // ---- nodes
 
-  /** The last manager stays one. */
+  /** The last manager cannot be demoted. */
   private checkNode(node: Node, old: Node): void {
     if (node.spec.desiredRole !== 'worker' || old.spec.desiredRole !== 'manager') return;
     for (const other of this.history.tables.node.values()) if (other.id !== node.id && other.role === 'manager') return;
@@ -197,7 +201,7 @@ function inUse(what: string, { spec }: Service): Violation {
   return new Violation('A2 what is in use stays', `${what} is removed, service ${spec.annotations.name} has it`);
 }
 
-/** Ports with a number of their own. */
+/** Returns the ports that ask for a specific published number. */
 function fixed(ports: readonly PortConfig[]): PortConfig[] {
   return ports.filter(({ publishedPort }) => publishedPort !== 0);
 }

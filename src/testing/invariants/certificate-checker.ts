@@ -1,6 +1,7 @@
 /**
- * The certificate authority: a certificate says what its node is and lasts as long as the swarm is set to, nobody joins without a token
- * that is valid now, a new root takes over when every node has a certificate by it, and brings new tokens.
+ * Checks the certificate authority. A certificate names its node and role and has the configured lifetime. Joining
+ * needs a currently valid token. A new root takes over once it has signed every node's certificate, and replaces the
+ * join tokens.
  * Source: `docker swarm ca --help`, `docker swarm join-token --help`, `docker swarm update --help` (cert-expiry).
  */
 import type { Cluster as World } from '../../engine/cluster.ts';
@@ -8,15 +9,15 @@ import type { Cluster, Node } from '../../engine/store/objects.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
 import { Violation } from './violation.ts';
 
-/** 90 days, where none is set. */
+/** The default lifetime of 90 days. */
 const USUAL_EXPIRY = 90 * 24 * 3600 * 1_000_000;
 
 export class CertificateChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   private readonly world: World;
-  /** Events until the first look: nodes that were in the swarm by then have been seen by nobody. */
+  /** The number of events before the first check. Nodes that joined by then were not observed joining. */
   private readonly formedBy: number;
-  /** Tokens that somebody has asked to join with. */
+  /** Tokens that have been used in a join request. */
   private readonly asked = new Set<string>();
 
   constructor(world: World, history: CommittedHistory) {

@@ -1,7 +1,7 @@
 /**
- * What the swarm has decided, in order: the entries of the raft log as soon as some manager has committed them, played into
- * tables of the checkers' own. The rules are held against this history, not against the leader's memory, so that it does not
- * matter who leads, and every change is seen once, with what was there before and with the subsystem that wrote it.
+ * Replays Raft entries into the checkers' own tables as soon as any manager has committed them. Checkers read this
+ * history instead of the leader's memory, so they do not depend on who leads. They see each change once, with the old
+ * object and the subsystem that wrote it.
  */
 import type { Cluster } from '../../engine/cluster.ts';
 import type { StoreEntry } from '../../engine/manager/manager.ts';
@@ -17,7 +17,7 @@ export interface Change {
   readonly action: 'create' | 'update' | 'remove';
   readonly kind: ObjectKind;
   readonly id: string;
-  /** As it is now; of a removed one what it was last. */
+  /** The object after the change, or its last version if it was removed. */
   readonly object: StoreObject;
   readonly old: StoreObject | undefined;
 }
@@ -27,12 +27,12 @@ export interface CommittedEntry {
   readonly index: number;
   readonly term: number;
   readonly writer: string;
-  /** When it was seen to be committed, truly: machines' clocks may be wrong. */
+  /** The simulation time at which the commit was observed. Machine clocks may differ from it. */
   readonly at: Micros;
   readonly changes: readonly Change[];
 }
 
-/** Hears of each write twice: while the tables are as they were, and when they have changed. */
+/** Receives each write twice: before and after it is applied to the tables. */
 export interface HistoryListener {
   before?(entry: CommittedEntry): void;
   after?(entry: CommittedEntry): void;
@@ -50,22 +50,22 @@ export class CommittedHistory {
     secret: new Map(),
     config: new Map(),
   };
-  /** Index of the last write, and of the last entry of any kind that was looked at. */
+  /** The index of the last write. The next field is the index of the last examined entry of any kind. */
   written = 0;
   private looked = 0;
   /** Machines whose clocks have been wrong at some time. */
   readonly everWrong = new Set<string>();
   /** Machines whose disks have been full at some time. */
   readonly everFull = new Set<string>();
-  /** When some clock was last set, or began to run at another rate. */
+  /** When any clock was last set or changed its rate. */
   clocksChangedAt: Micros = Number.NEGATIVE_INFINITY;
   /** When the limit of task histories was last changed, by the leader's clock. */
   historyLimitSetAt: Micros = Number.NEGATIVE_INFINITY;
-  /** When each object was last written, truly. */
+  /** When each object was last written, in simulation time. */
   private readonly changed = new Map<string, Micros>();
   /** When tasks were deleted. */
   private readonly deleted = new Map<string, Micros>();
-  /** `SERVICE/NODE` of tasks that were deleted while no history was kept. */
+  /** `SERVICE/NODE` of tasks that were deleted while the history limit was 0. */
   private readonly reapedBare = new Set<string>();
   private readonly byService = new Map<string, Map<string, Task>>();
   private readonly byNode = new Map<string, Map<string, Task>>();
@@ -75,7 +75,10 @@ export class CommittedHistory {
   private readonly roster: Roster;
   private readonly committed: ReadonlyMap<number, { readonly entry: Entry }>;
 
-  /** `committed`: entries by index as others have seen them, for those that a log was rid of as soon as they were committed. */
+  /**
+   * `committed` has the entries that other checkers saw, by index. It covers entries that were compacted as soon as
+   * they were committed.
+   */
   constructor(cluster: Cluster, roster: Roster, committed: ReadonlyMap<number, { readonly entry: Entry }>) {
     this.cluster = cluster;
     this.roster = roster;
@@ -87,28 +90,28 @@ export class CommittedHistory {
     });
   }
 
-  /** Whether all clocks have always been right: what one machine writes can be compared with what another one writes. */
+  /** True if no clock has ever been wrong, so that timestamps from different machines are comparable. */
   get hasTrueClocks(): boolean {
     return this.everWrong.size === 0;
   }
 
-  /** To be heard of from the first write on, before `observe` is called. */
+  /** Adds a listener. Call before `observe`, so that it receives the first write. */
   listen(listener: HistoryListener): void {
     if (listener.before) this.befores.push(listener.before.bind(listener));
     if (listener.after) this.afters.push(listener.after.bind(listener));
   }
 
-  /** Takes up what has been committed since the last call. */
+  /** Applies the entries committed since the last call. */
   observe(): void {
     for (const { raft } of this.roster.running) if (raft.log.commit > this.looked) this.takeUp(raft.log);
   }
 
-  /** Who leads in a term, as long as it runs. */
+  /** Returns the machine that leads in a term, if it is still running. */
   leaderOf(term: number): string | undefined {
     return this.roster.running.find(({ raft }) => raft.role === 'leader' && raft.term === term)?.name;
   }
 
-  /** Time as a machine measures it for its own timers; without one the true time. */
+  /** Returns the time that a machine's timers measure, or simulation time if no machine is given. */
   timeOf(machine: string | undefined): Micros {
     return machine === undefined ? this.cluster.now : this.cluster.hardware.monotonicClock(machine);
   }
@@ -119,14 +122,14 @@ export class CommittedHistory {
   }
 
   /**
-   * With a history limit of 0 a task that has failed may be deleted before it is restarted. The global orchestrator does not hear of
-   * deletions (`swarmkit: global/global.go Run`): the node has none until it, or the service, changes.
+   * With a history limit of 0, a failed task may be deleted before it is restarted. The global orchestrator ignores
+   * deletions (`swarmkit: global/global.go Run`), so the node has no task until it or the service changes.
    */
   wasReapedBare(service: Service, node: Node): boolean {
     return this.reapedBare.has(`${service.id}/${node.id}`);
   }
 
-  /** When an object was last written, by no machine's clock. */
+  /** Returns when an object was last written, in simulation time. */
   changedAt({ id, meta }: StoreObject): Micros {
     return this.changed.get(id) ?? meta.updatedAt;
   }
@@ -139,7 +142,7 @@ export class CommittedHistory {
     return this.byNode.get(id)?.values() ?? [];
   }
 
-  /** The tasks of the place of one replica: a slot number, or a node for services that run once per node. */
+  /** Returns the tasks of one replica: those with the same slot number or, for global services, on the same node. */
   tasksOfSlot(service: Service, { slot, nodeId }: Pick<Task, 'slot' | 'nodeId'>): Task[] {
     const { kind } = service.spec.mode;
     const perNode = kind === 'global' || kind === 'global-job';
@@ -158,7 +161,7 @@ export class CommittedHistory {
     }
   }
 
-  /** The log was cut off before anybody looked: what the most advanced manager has is taken on trust. */
+  /** Copies the store of the most advanced manager unchecked, because the log was compacted before the first check. */
   private adopt(): void {
     let best: { applied: number; version: number; tables: Tables } | null = null;
     for (const { swarm } of this.cluster.machines) {

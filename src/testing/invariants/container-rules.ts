@@ -1,6 +1,6 @@
 /**
- * S14: a task's container is what its service asks for: image, command, environment, limits, health check, mounts, secrets and configs with
- * what is in them, published ports of the host, addresses on its networks, and the labels by which others find it.
+ * S14: a task's container matches its spec: image, command, environment, limits, health check, mounts, secrets and
+ * configs with their contents, host ports, network addresses and identifying labels.
  * Source: `docker service create --help`.
  */
 import { Buffer } from 'node:buffer';
@@ -9,12 +9,12 @@ import type { FileReference, Task } from '../../engine/store/objects.ts';
 
 const DEFAULT_GRACE = 10_000_000;
 
-/** What is in secrets and configs, by id, in base64; null for a template. */
+/** The base64 contents of secrets and configs by id; null for a template. */
 export type FileData = ReadonlyMap<string, string | null>;
 
-/** What is not as asked, or null. To be asked when it starts. */
+/** Describes how a container differs from its task's spec, or returns null. Call when the container starts. */
 export function notAsAsked(task: Task, config: ContainerConfig, machine: string, data: FileData): string | null {
-  // The templates that simulated users write.
+  // Expands only the templates that simulated users write.
   const filled = (text: string): string =>
     text
       .replace('{{.Task.Slot}}', String(task.slot || task.nodeId))
@@ -84,7 +84,7 @@ export function notAsAsked(task: Task, config: ContainerConfig, machine: string,
   return null;
 }
 
-/** One variable for each kind of generic resource that it was given. */
+/** Returns one environment variable for each kind of generic resource assigned to the task. */
 function resourcesOf({ spec, assignedGeneric }: Task): string[] {
   return spec.reservations.generic.map(
     ({ kind }) =>
@@ -92,7 +92,7 @@ function resourcesOf({ spec, assignedGeneric }: Task): string[] {
   );
 }
 
-/** Where they lie, what is in them (null for a template), and whose they are. */
+/** Describes each file's path, contents (null for a template) and owner. */
 function filesOf(references: readonly FileReference[], folder: string, data: FileData): unknown[][] {
   return references.map(({ id, target, mode, uid, gid }) => {
     const path = target.startsWith('/') ? target : `${folder}${target}`;

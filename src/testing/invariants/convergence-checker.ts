@@ -1,7 +1,7 @@
 /**
- * What must be once nothing is broken any more and nobody asks for anything: everything that is wanted and possible runs, nothing else
- * does, nobody waits without a reason, every part knows the same. S4, S5, S6, S10, S13, S14, N7, N8. What is wanted is read from the
- * committed history, what is from the machines. Each rule gives what is wrong, or null.
+ * S4, S5, S6, S10, S13, S14, N7, N8: the state that a swarm must reach once faults and commands stop. Everything that
+ * is desired and feasible runs, nothing else does, no task waits without a reason, and all components agree. Desired
+ * state comes from the committed history and actual state from the machines. Each rule returns a violation or null.
  *
  * Source: `design/orchestrators.md`, `design/task_model.md`.
  */
@@ -26,14 +26,14 @@ const ASSIGNED = 192;
 const RUNNING = 512;
 const COMPLETE = 576;
 const REMOVE = 800;
-/** Longer than any wait that has a reason: a minute for an old task to stop, restart delays, health checks. */
+/** Longer than any legitimate wait: a minute for an old task to stop, restart delays, health checks. */
 const STUCK = 90_000_000;
-/** The reaper gathers for a quarter of a second; a task that is restarted without delay may end dozens of times meanwhile. */
+/** The reaper batches for 250 ms, in which a task without a restart delay may end dozens of times. */
 const REAPED = 1_000_000;
-/** Orders and reports are on their way for so long: what tasks that changed just now need or have is not judged. */
+/** Assignments and status reports may be in flight this long, so tasks that changed more recently are skipped. */
 const JUST_NOW = 5_000_000;
 
-/** The first rule that does not hold, or null. */
+/** Returns the first violated convergence rule, or null. */
 export function unrest(cluster: Cluster, history: CommittedHistory): Violation | null {
   return (
     nodesAsWanted(cluster, history) ??
@@ -53,19 +53,19 @@ export function unrest(cluster: Cluster, history: CommittedHistory): Violation |
 
 // ---- nodes
 
-/** Every machine in the swarm is ready and has the role that is wanted, by its certificate too. */
+/** Every machine in the swarm is ready and has its desired role, also in its certificate. */
 function nodesAsWanted(cluster: Cluster, { tables }: CommittedHistory): Violation | null {
   for (const { name, swarm } of cluster.machines) {
     const { identity, localState } = swarm.state;
     if (!identity) continue;
     const node = tables.node.get(identity.nodeId);
     const wrong = (what: string): Violation => new Violation('nodes come to rest', `node ${name} ${what}`);
-    // A node that was removed by force goes on by itself; it is no part of the swarm.
+    // A force-removed node keeps running but is not part of the swarm.
     if (!node) continue;
     if (localState !== 'active') return wrong(`is ${localState}`);
     if (node.status.state !== 'ready') return wrong(`is ${node.status.state}`);
     if (node.role !== node.spec.desiredRole) return wrong(`is not yet a ${node.spec.desiredRole}`);
-    // Who was refused a new certificate several times waits up to an hour before it asks again.
+    // After several failed renewals a node backs off for up to an hour.
     if (swarm.state.renewing && swarm.state.renewalFailures > 0) continue;
     if (identity.role !== node.role)
       return new Violation('N8 certificates', `node ${name} has a certificate as ${identity.role}`);
@@ -75,7 +75,7 @@ function nodesAsWanted(cluster: Cluster, { tables }: CommittedHistory): Violatio
   return null;
 }
 
-/** A worker has nothing of the managers' log, in which all secrets are. */
+/** A worker's disk holds no Raft log, because the log contains all secrets. */
 function disksForget({ machines }: Cluster): Violation | null {
   for (const { name, swarm, hardwareState } of machines) {
     if (swarm.state.identity?.role !== 'worker') continue;
@@ -86,8 +86,8 @@ function disksForget({ machines }: Cluster): Violation | null {
 }
 
 /**
- * N8: who a node is, whom it trusts and where it finds managers would all outlast a power cut. Not where a disk was full: what could not
- * be written is not tried again. `swarmkit: node/node.go persistentRemotes.save`
+ * N8: a node's identity, trusted root and manager list would survive a power cut. Machines whose disk was ever full are
+ * exempt, because a failed write is not retried. `swarmkit: node/node.go persistentRemotes.save`
  */
 function disksRemember({ machines }: Cluster, { everFull }: CommittedHistory): Violation | null {
   for (const { name, swarm, hardwareState } of machines) {
@@ -139,7 +139,7 @@ function replicasRun(history: CommittedHistory, service: Service, replicas: numb
     const running = tasks.filter(isRunning);
     if (running.length > mostInSlot(service)) return wrong(`${running.length} tasks run in slot ${slot}`);
     const isEmpty = running.length === 0 && !mayBeEmpty(history, service, tasks);
-    // History of a slot that is used no more stays until the service is looked at again.
+    // The history of an unused slot stays until the service is next reconciled.
     if (isEmpty && tasks.some(({ desiredState }) => desiredState <= COMPLETE))
       return wrong(`none runs in slot ${slot}: ${describe(tasks)}`);
     if (!isEmpty) filled++;
@@ -149,13 +149,13 @@ function replicasRun(history: CommittedHistory, service: Service, replicas: numb
   return running > replicas ? wrong(`${running} tasks run`) : null;
 }
 
-/** A job whose tasks can complete has as many completions as asked for, or still works on it. */
+/** A job whose tasks can complete has reached its number of completions or is still running. */
 function jobCompletes(history: CommittedHistory, service: Service, total: number): Violation | null {
   const tasks = [...history.tasksOfService(service.id)].filter((task) => task.jobIteration === service.jobIteration);
   const completed = tasks.filter(({ status }) => status.state === COMPLETE).length;
   const isBusy = tasks.some(({ desiredState, status }) => desiredState <= COMPLETE && status.state !== COMPLETE);
   const { condition, maxAttempts } = service.spec.task.restart;
-  // Where attempts are used up nothing more is begun.
+  // A job starts no more tasks once its restart attempts are used up.
   const isGivenUp =
     (condition === 'none' || maxAttempts > 0) &&
     tasks.some(({ status }) => status.state > RUNNING && status.state !== COMPLETE);
@@ -191,22 +191,25 @@ function globalRuns(history: CommittedHistory, service: Service): Violation | nu
   return null;
 }
 
-/** An update that is paused, or waits for room, has left slots in which it started the new task first: both may be restarted. */
+/**
+ * Returns the most live tasks that a slot may have. A paused or blocked start-first update leaves two, and both may be
+ * restarted.
+ */
 function mostInSlot(service: Service): number {
   const { update, rollback } = service.spec;
   return isHalfway(service) && [update?.order, rollback?.order].includes('start-first') ? 2 : 1;
 }
 
 /**
- * Is an update at work, or paused. Who asks for the same once more wipes its status, and the update goes on without one: whether it is
- * paused then nobody can tell.
+ * Returns true if an update is in progress or paused. Submitting the same spec again clears the status while the update
+ * continues, and then it is impossible to tell whether it is paused.
  */
 export function isHalfway({ updateStatus, spec, previousSpec }: Service): boolean {
   if (updateStatus) return !updateStatus.state.endsWith('completed');
   return previousSpec !== null && jsonOf(spec) === jsonOf(previousSpec);
 }
 
-/** Is there a reason why no task of the slot runs. */
+/** Returns true if the slot has a legitimate reason to have no running task. */
 function mayBeEmpty(history: CommittedHistory, service: Service, tasks: readonly Task[]): boolean {
   if (
     isIll(history, service.spec.task) ||
@@ -217,7 +220,7 @@ function mayBeEmpty(history: CommittedHistory, service: Service, tasks: readonly
   const newest = newestOf(live.length > 0 ? live : tasks);
   if (!newest) return false;
   if (isOnSmallNetwork(history, newest) || isHeldByMesh(history, newest)) return true;
-  // Tasks of a node that has no room for them are rejected again and again: at any moment the newest one may be new.
+  // A node without enough resources rejects its tasks repeatedly, so the newest task may be new at any time.
   const node = isPerNode(service) ? history.tables.node.get(newest.nodeId) : undefined;
   if (node && whyUnfit(history, newest, node) !== null) return true;
   if (newest.desiredState <= COMPLETE && newest.status.state <= PENDING) return waitsForRoom(history, newest);
@@ -227,10 +230,10 @@ function mayBeEmpty(history: CommittedHistory, service: Service, tasks: readonly
   return condition === 'none' || (condition === 'on-failure' && newest.status.state === COMPLETE) || maxAttempts > 0;
 }
 
-/** No node can have the task: each for a reason that the rules of placement give; or there is no address left for it. */
+/** Returns true if the placement rules exclude every node, or no address is left for the task. */
 export function waitsForRoom(history: CommittedHistory, task: Task): boolean {
   const service = history.tables.service.get(task.serviceId);
-  // Whether the service has a reason to wait is asked of the service.
+  // A separate rule checks whether the service itself has a reason to wait.
   if (task.status.state === NEW)
     return (
       (service !== undefined && !hasEndpoint(history, service)) ||
@@ -244,8 +247,9 @@ export function waitsForRoom(history: CommittedHistory, task: Task): boolean {
 }
 
 /**
- * Tasks of one version that wait are all judged by one of them (`swarmkit: scheduler.go scheduleTaskGroup`). One that got its addresses late has
- * the ports of a newer spec, and waits for those of the others.
+ * The scheduler filters all pending tasks of one spec version by a single one of them (`swarmkit: scheduler.go
+ * scheduleTaskGroup`). A task that was allocated late has the ports of a newer spec, but waits for the other tasks'
+ * ports.
  */
 export function isInUnequalGroup(history: CommittedHistory, task: Task): boolean {
   return [...history.tasksOfService(task.serviceId)].some(
@@ -257,7 +261,7 @@ export function isInUnequalGroup(history: CommittedHistory, task: Task): boolean
   );
 }
 
-/** Is there no address left on one of the task's networks. */
+/** Returns true if one of the task's networks has no free address. */
 function addressesRunOut(history: CommittedHistory, task: Task): boolean {
   return task.spec.networks.some(({ target }) => {
     const network = history.tables.network.get(target);
@@ -265,7 +269,7 @@ function addressesRunOut(history: CommittedHistory, task: Task): boolean {
   });
 }
 
-/** What runs there may lack the address that its node needs, and end, so that there is one for a moment. */
+/** On a small network a task may fail because its node gets no address, which briefly frees the task's own. */
 function isOnSmallNetwork({ tables }: CommittedHistory, { spec }: Task): boolean {
   return spec.networks.some(({ target }) => {
     const network = tables.network.get(target);
@@ -273,7 +277,7 @@ function isOnSmallNetwork({ tables }: CommittedHistory, { spec }: Task): boolean
   });
 }
 
-/** Tasks that a paused update has left keep the mesh listening on their port, on every node: nobody can have it as a port of the host. */
+/** Tasks left by a paused update keep their ingress port open on every node, so no task can bind it as a host port. */
 function isHeldByMesh({ tables }: CommittedHistory, task: Task): boolean {
   const wanted = hostPortsOf(task);
   return [...tables.task.values()]
@@ -289,7 +293,7 @@ function isSmall(network: Network): boolean {
   return placesOf(network).every(([first, last]) => last - first < 100);
 }
 
-/** A network that was removed while the service was being created, or whose subnet another one has already. */
+/** Returns true if a task's network was removed while the service was being created, or its subnet is taken. */
 function networkGone({ tables }: CommittedHistory, task: Task): boolean {
   return task.spec.networks.some(({ target }) => {
     const network = tables.network.get(target);
@@ -297,7 +301,7 @@ function networkGone({ tables }: CommittedHistory, task: Task): boolean {
   });
 }
 
-/** Networks are given what they ask for, unless another one has it. */
+/** A network gets the subnet that it asks for unless another network has it. */
 export function subnetTaken({ tables }: Pick<CommittedHistory, 'tables'>, { id, spec }: Network): boolean {
   const wanted = spec.ipam?.configs.map(({ subnet }) => subnet).filter((subnet) => subnet !== '') ?? [];
   return [...tables.network.values()].some((other) =>
@@ -308,8 +312,8 @@ export function subnetTaken({ tables }: Pick<CommittedHistory, 'tables'>, { id, 
 }
 
 /**
- * A rollback may ask for a port that another service has been given meanwhile. And a service's own automatic port may take one that it asks
- * for by number: with `-p 80 -p 30000:81` its tasks stay New, on a real swarm too.
+ * A rollback may ask for a port that another service has taken since. A service's automatic port may also take one that
+ * it asks for by number: with `-p 80 -p 30000:81` its tasks stay New, on a real swarm too.
  */
 export function portTaken({ tables }: CommittedHistory, serviceId: string): boolean {
   const wanted = tables.service.get(serviceId)?.spec.endpoint?.ports ?? [];
@@ -328,7 +332,10 @@ export function portTaken({ tables }: CommittedHistory, serviceId: string): bool
   return false;
 }
 
-/** What it is to run fails by itself, or needs a file that was deleted before a rollback asked for it again. */
+/**
+ * Returns true if the task's program fails by design, or needs a secret or config that was deleted before a rollback
+ * asked for it again.
+ */
 function isIll({ tables }: CommittedHistory, { container }: Task['spec']): boolean {
   if ([...container.secrets, ...container.configs].some(({ id }) => !tables.secret.has(id) && !tables.config.has(id)))
     return true;
@@ -358,7 +365,7 @@ function nothingStuck({ now }: Cluster, history: CommittedHistory): Violation | 
   return null;
 }
 
-/** A task that waits, ready, for another one of its slot that has not stopped. */
+/** Returns true if a ready task is waiting for another task of its slot to stop. */
 function isKept(history: CommittedHistory, task: Task): boolean {
   const service = history.tables.service.get(task.serviceId);
   return (
@@ -373,7 +380,7 @@ function historyBounded({ now }: Cluster, history: CommittedHistory): Violation 
   for (const service of history.tables.service.values()) {
     const limit = historyLimitOf(history, service);
     for (const [slot, tasks] of slotsOf(history, service)) {
-      // A slot is looked at when a task is made in it: what ends after that stays.
+      // The reaper examines a slot when a task is created in it, so tasks that end later stay.
       const looked = Math.max(...tasks.map(({ meta }) => meta.createdAt));
       if (looked < history.historyLimitSetAt) continue;
       const ended = tasks.filter(
@@ -393,7 +400,7 @@ function historyBounded({ now }: Cluster, history: CommittedHistory): Violation 
 
 // ---- S14
 
-/** Each agent has the tasks that are its node's, and runs what is to run. */
+/** Each agent has its node's tasks and runs those that should run. */
 function agentsAgree(cluster: Cluster, history: CommittedHistory): Violation | null {
   for (const machine of cluster.machines) {
     const { agent, identity } = machine.swarm.state;
@@ -445,7 +452,7 @@ function agentAgrees(
 
 // ---- N7
 
-/** Nothing is where it is not needed any more. */
+/** No node keeps a secret or config that its tasks no longer need. */
 function filesWhereNeeded(cluster: Cluster, history: CommittedHistory): Violation | null {
   for (const { name, swarm, network } of cluster.machines) {
     const { agent, identity } = swarm.state;
@@ -474,7 +481,7 @@ function filesWhereNeeded(cluster: Cluster, history: CommittedHistory): Violatio
 
 // ---- managers
 
-/** Whoever decides is a manager of the swarm, and the other way round. */
+/** Every Raft member is a manager node, and every manager node is a member. */
 function membersAreManagers({ machines }: Cluster, { tables }: CommittedHistory): Violation | null {
   const leader = machines.find(({ swarm }) => swarm.manager?.isLeading)?.swarm.manager;
   if (!leader) return null;
@@ -492,7 +499,10 @@ function membersAreManagers({ machines }: Cluster, { tables }: CommittedHistory)
   return null;
 }
 
-/** Where all nodes are there no change of the root certificate goes on, and each node has a certificate by the root and trusts it. */
+/**
+ * If all nodes are up, no root rotation is in progress, and each node trusts the root and has a certificate signed by
+ * it.
+ */
 function oneRoot({ machines }: Cluster, { tables }: CommittedHistory): Violation | null {
   const [swarm] = tables.cluster.values();
   const wrong = (what: string): Violation => new Violation('N8 root certificate', what);
@@ -510,7 +520,7 @@ function oneRoot({ machines }: Cluster, { tables }: CommittedHistory): Violation
 
 // ---- S11
 
-/** No update goes on for ever: at rest every task that runs is what its service asks for, unless the update was paused. */
+/** Updates finish: every running task matches its service's spec unless the update was paused. */
 function updatesEnd(history: CommittedHistory): Violation | null {
   for (const service of history.tables.service.values()) {
     const { spec, specVersion, updateStatus } = service;
@@ -532,8 +542,8 @@ function updatesEnd(history: CommittedHistory): Violation | null {
 }
 
 /**
- * Where of the task's own spec only the placement has changed, tasks that are in place stay, also if the ports of the service have changed
- * with it. How a client spelled a spec does not matter.
+ * Returns true if a task differs from its service's spec. If only the placement in the task spec changed, tasks that
+ * still fit stay, even if the service's ports changed too. Differences in the client's JSON spelling are ignored.
  */
 export function isOtherThan(task: Task, { spec }: Service): boolean {
   if (bare(task.spec) !== bare(spec.task)) return true;
@@ -553,7 +563,7 @@ function isRunning({ status, desiredState }: Task): boolean {
   return status.state === RUNNING && desiredState === RUNNING;
 }
 
-/** Tasks by slot number, or by node for services that run once per node. */
+/** Groups tasks by slot number, or by node for global services. */
 export function slotsOf(history: CommittedHistory, service: Service): Map<number | string, Task[]> {
   const slots = new Map<number | string, Task[]>();
   for (const task of history.tasksOfService(service.id)) {
@@ -580,12 +590,12 @@ function describe(tasks: readonly Task[]): string {
     .join('; ');
 }
 
-/** Nodes that a fresh service may use. */
+/** Returns the nodes that are eligible for a new service. */
 export function eligible(history: CommittedHistory): Node[] {
   return [...history.tables.node.values()].filter(
     ({ status, spec }) => status.state === 'ready' && spec.availability === 'active',
   );
 }
 
-/** A task's spec, wherever it is placed and however the client spelled it. */
+/** Serialises a task spec without its placement and the client's JSON spelling. */
 const bare = remembered((spec: Task['spec']) => JSON.stringify({ ...spec, placement: null, present: null }));

@@ -1,7 +1,8 @@
 /**
- * N7, N8, S14 on the wire: what managers tell agents and what agents report, message by message. A secret or config goes only to a
- * node with a task that needs it, and is there before that task is prepared; a task goes to its own node; a removed node gets no
- * session; a certificate says the role that the store has. Source: `design/task_model.md`, `manager/dispatcher`.
+ * N7, N8, S14: checks each message between managers and agents. A secret or config goes only to a node whose task needs
+ * it, and arrives before that task is prepared. A task goes to its own node, a removed node gets no session, and a
+ * certificate has the role in the store.
+ * Source: `design/task_model.md`, `manager/dispatcher`.
  */
 import type { Cluster } from '../../engine/cluster.ts';
 import type { Envelope } from '../../engine/hardware/hardware.ts';
@@ -29,16 +30,21 @@ export class WireChecker {
   private readonly roster: Roster;
   private readonly history: CommittedHistory;
   private readonly tasks = new ToldTasks();
-  /** What each join token stands for, or once did; the swarm as it was when that was last looked up. */
+  /**
+   * The role of every current and former join token. The next field is the swarm object that they were last read from.
+   */
   private readonly tokens = new Map<string, string>();
   private swarm: Swarm | undefined;
-  /** The entry after which `swarm` was looked up. */
+  /** The entry index at which `swarm` was read. */
   private written = -1;
-  /** Tokens by which machines have asked to join, until they have. */
+  /** The tokens in each machine's join requests, until it has joined. */
   private readonly asked = new Map<string, Set<string>>();
-  /** Tasks that daemons found on their disks when they started: files are not kept there, and come after the first report. */
+  /**
+   * Tasks that daemons restored from disk at startup. Their secrets and configs are not persisted and arrive after the
+   * first report.
+   */
   private readonly resumed = new Set<string>();
-  /** What leaders have told by way of another manager. */
+  /** Leader messages that were relayed through another manager. */
   private readonly relayed = new WeakSet<object>();
 
   constructor(cluster: Cluster, roster: Roster, history: CommittedHistory) {
@@ -51,7 +57,7 @@ export class WireChecker {
     });
   }
 
-  /** To be called after every event. */
+  /** Call after every event. */
   observe(): void {
     if (this.written !== this.history.written) this.noteTokens();
     for (const envelope of this.roster.sent) this.look(envelope);
@@ -80,7 +86,7 @@ export class WireChecker {
 
   private told(kind: string, from: string, to: string, payload: unknown): void {
     const manager = this.cluster.machine(from);
-    // Whoever only passes it on has nothing to answer for, even if it believes that it leads.
+    // A manager that only relays a message is not responsible for it, even if it believes that it leads.
     if (!manager?.swarm.state.manager?.leading || this.relayed.has(payload as object)) return;
     if (kind === 'dispatcher.assignments') this.assigned(manager, to, payload as Assignments);
     else if (kind === 'dispatcher.session-message') this.session(manager, to, payload as SessionMessage);
@@ -91,7 +97,7 @@ export class WireChecker {
     const nodeId = this.nodeOfSession(manager, sessionId);
     if (nodeId === null) throw new Violation('N8 sessions', `${to} is given tasks in a session that is not known`);
     const { tables } = manager.swarm.state.manager!.store;
-    // Until its next heartbeat it hears what has become of the tasks it has.
+    // Until its next heartbeat, a node still receives updates of the tasks that it has.
     const isEnd = (change: Assignments['changes'][number]): boolean =>
       change.action === 'remove' || ('task' in change && change.task!.desiredState >= TaskState.shutdown);
     if (!tables.node.has(nodeId) && !changes.every(isEnd))
@@ -127,7 +133,7 @@ export class WireChecker {
 
   private session(manager: Machine, to: string, { node, first }: SessionMessage): void {
     const stored = manager.swarm.state.manager!.store.tables.node.get(node.id);
-    // What is only news of its node may be late: the session of a removed node ends with its next heartbeat.
+    // Node updates may arrive late, because a removed node's session ends only with its next heartbeat.
     if (!first) return;
     if (!stored) throw new Violation('N8 sessions', `${to} is given a session, its node was removed`);
     if (stored.role !== node.role) throw new Violation('N8 sessions', `${to} is told that it is a ${node.role}`);
@@ -147,7 +153,7 @@ export class WireChecker {
     if (node.certificate.role !== reply.role)
       throw new Violation('N8 certificates', `${node.description?.hostname} gets a certificate as ${reply.role}`);
     const tokens = this.asked.get(to);
-    // Who has been there before only renews what it has.
+    // A node that has registered before is only renewing its certificate.
     if (!tokens || node.description) return;
     this.asked.delete(to);
     if (![...tokens].some((token) => this.tokens.get(token) === reply.role))
@@ -163,11 +169,11 @@ export class WireChecker {
     for (const { taskId, status } of updates) {
       const run = agent.tasks.get(taskId);
       const task = run?.task;
-      // Of one that is being taken away the files may be gone already.
+      // A task that is being removed may have lost its files already.
       if (!task || run.removing || status.state < PREPARING || status.state > RUNNING || task.desiredState > RUNNING)
         continue;
       const { tables } = this.history;
-      // So may those of one that the constraint enforcer has ended, which its agent hears later.
+      // So may a task that the constraint enforcer rejected before its agent was told.
       if ((tables.task.get(taskId)?.status.state ?? 0) > RUNNING) continue;
       const { secrets, configs } = task.spec.container;
       // A rollback may ask for files that were deleted meanwhile.
@@ -195,7 +201,7 @@ export class WireChecker {
   }
 }
 
-/** What a session begins with is all that the node is to have: nothing is missing. */
+/** Checks that a session's first assignment message contains everything that the node needs. */
 function checkComplete(to: string, nodeId: string, changes: Assignments['changes'], tasks: Iterable<Task>): void {
   const told = new Set(changes.map((change) => ('task' in change ? change.task.id : '')));
   for (const task of tasks)
@@ -203,7 +209,7 @@ function checkComplete(to: string, nodeId: string, changes: Assignments['changes
       throw broken('S14 agents are told all', task, `is missing in what ${to} is told at the start of its session`);
 }
 
-/** Ids of secrets and configs that tasks of a node need, until they have ended. */
+/** Returns the ids of the secrets and configs that a node's live tasks need. */
 export function filesNeeded(tasks: Iterable<Task>, nodeId: string): Set<string> {
   const needed = new Set<string>();
   for (const task of tasks) {

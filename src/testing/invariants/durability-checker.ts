@@ -1,7 +1,7 @@
 /**
- * I12: nothing is answered before it is durable (Raft 5.1, figure 2), and a member comes back exactly as far as it was written. Each
- * raft message that leaves a machine is held against what that machine's disk would still have after a power cut in the same
- * instant: terms, votes (a candidate's own too), acknowledged entries with their terms, snapshots.
+ * I12: nothing is acknowledged before it is durable (Raft 5.1, figure 2), and a member restarts with exactly the state
+ * that it wrote. Each outgoing Raft message is compared with the data that would survive a power cut at that instant:
+ * terms, votes (including a candidate's own), acknowledged entries with their terms, and snapshots.
  */
 import type { Cluster } from '../../engine/cluster.ts';
 import type { Envelope } from '../../engine/hardware/hardware.ts';
@@ -23,13 +23,13 @@ const unwritten = ({ name, raft }: RunningManager): Written => ({ name, raft, st
 export class DurabilityChecker {
   private readonly cluster: Cluster;
   private readonly roster: Roster;
-  /** The list of running managers that was looked at last. */
+  /** The list of running managers at the last check. */
   private listed: Roster['running'];
-  /** The state of each machine's member, one object for each of its lives. */
+  /** The Raft state of each machine's member. Each incarnation has its own object. */
   private readonly lives = new Map<string, { id: RaftId; state: RaftState }>();
-  /** Up to where each running member took its log for written, when that was last looked at. */
+  /** The stable log index of each running member at the last check. */
   private written: Written[];
-  /** The highest term in which a member has spoken. */
+  /** The highest term in which each member has sent a message. */
   private readonly spoken = new Map<RaftId, number>();
 
   constructor(cluster: Cluster, roster: Roster) {
@@ -40,7 +40,7 @@ export class DurabilityChecker {
     for (const { name, manager } of roster.running) this.lives.set(name, lifeOf(manager.raftNode));
   }
 
-  /** To be called after every event. Throws `Violation`. */
+  /** Call after every event. Throws `Violation`. */
   observe(): void {
     if (this.listed !== this.roster.running) this.checkReturns();
     for (const envelope of this.roster.sentByRaft) this.check(envelope);
@@ -51,7 +51,9 @@ export class DurabilityChecker {
     }
   }
 
-  /** What a member takes for written, and will not write again, is on its disk: the same entry, not only one in that place. */
+  /**
+   * Checks that the entry that a member considers stable is on its disk: the same entry, not just one with that index.
+   */
   private checkWritten(machine: string, { log }: RaftState): void {
     const { stable } = log;
     const entry = log.entries[stable - log.offset - 1];
@@ -67,17 +69,20 @@ export class DurabilityChecker {
       const before = this.lives.get(name);
       if (before?.state === node.raft.state) continue;
       this.lives.set(name, lifeOf(node));
-      // Under another ID it is another member, to whom what the disk has means nothing.
+      // With a new ID it is a different member, and the data on disk does not apply to it.
       if (!before || before.id === node.state.raftId) this.checkReturn(name, node.raft.state);
     }
   }
 
-  /** Term, vote and log are what the disk has kept. A torn write may have left entries of a term without the term: it is taken over. */
+  /**
+   * Checks that a restarted member's term, vote and log match its disk. If a torn write saved entries but not their
+   * term, the member adopts that term.
+   */
   private checkReturn(machine: string, state: RaftState): void {
     const durable = durableRaft(this.cluster.hardware.machine(machine));
     const { hardState } = durable;
     const last = lastDurable(durable);
-    // A member that has never written anything, or one that is alone and campaigns at once.
+    // Skip a member that never wrote anything, and a sole member, which campaigns at once.
     if (hardState.term === 0 || state.role !== 'follower') return;
     const came = (what: string, there: unknown, here: unknown): Violation =>
       new Violation('I12 durable', `${machine} came back with ${what} ${here}, its disk has ${there}`);
@@ -94,7 +99,7 @@ export class DurabilityChecker {
 
   private check({ from, payload }: Envelope): void {
     const { message } = payload as { message?: Message };
-    // Joins are asked for by `raft.` messages too; a pre-vote promises nothing.
+    // Join requests are `raft.` messages too, and a pre-vote promises nothing.
     if (!message || message.type === 'pre-vote-request' || message.type === 'pre-vote-reply') return;
     const durable = durableRaft(this.cluster.hardware.machine(from));
     const { hardState } = durable;
@@ -117,10 +122,12 @@ export class DurabilityChecker {
     if (message.type === 'append-reply' && message.ok) this.checkAcknowledged(message, durable, broken);
   }
 
-  /** A log without the place of its snapshot is an older one: it would be taken for what follows the snapshot. */
+  /**
+   * A log that does not reach its snapshot's index is stale, and would be mistaken for the entries after the snapshot.
+   */
   private checkLogAndSnapshot(machine: string, { entries, snapshot }: DurableRaft): void {
     const [first, last] = [entries[0], entries[entries.length - 1]];
-    // What is being written may put it in order.
+    // A pending write may repair it.
     if (!snapshot || !first || !last || this.cluster.hardware.machine(machine).disk.pending.length > 0) return;
     if (first.index > snapshot.index + 1 || last.index < snapshot.index)
       throw new Violation(
@@ -129,7 +136,7 @@ export class DurabilityChecker {
       );
   }
 
-  /** What is sent now may have been promised to the last leader, while the next one has already replaced it in memory. */
+  /** An acknowledgement may be for the previous leader, while the next one has already replaced the entry in memory. */
   private checkAcknowledged(
     { from: id, index, term: promisedIn }: AppendReply,
     durable: DurableRaft,

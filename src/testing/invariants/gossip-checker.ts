@@ -1,6 +1,6 @@
 /**
- * N6 at all times: who is gone is noticed. A node whose daemon has ended is not believed to be there for ever: others probe it in turn, and
- * give it up when nobody has spoken for it.
+ * N6 at all times: gossip detects failures. Peers probe each other in turn and declare a node whose daemon has stopped
+ * dead once nobody refutes the suspicion.
  * Source: "SWIM: Scalable Weakly-consistent Infection-style Process Group Membership Protocol".
  */
 import type { Cluster } from '../../engine/cluster.ts';
@@ -9,7 +9,7 @@ import type { CommittedHistory } from './committed-history.ts';
 import { Violation } from './violation.ts';
 
 const SECOND = 1_000_000;
-/** A round of probes, and the longest suspicion. */
+/** One round of probes plus the longest suspicion timeout. */
 const TO_NOTICE = 60 * SECOND;
 const LOOK = 2 * SECOND;
 
@@ -17,7 +17,7 @@ export class GossipChecker {
   private readonly cluster: Cluster;
   private readonly history: CommittedHistory;
   private nextLook: Micros = 0;
-  /** Since when somebody believes in somebody who is gone. */
+  /** When each node was first seen to consider a stopped peer alive. */
   private since = new Map<string, Micros>();
 
   constructor(cluster: Cluster, history: CommittedHistory) {
@@ -25,7 +25,7 @@ export class GossipChecker {
     this.history = history;
   }
 
-  /** To be called after every event. */
+  /** Call after every event. */
   observe(): void {
     const { now, machines, kernel } = this.cluster;
     if (now < this.nextLook) return;

@@ -1,7 +1,8 @@
 /**
- * H1: a container's health is what its probes say. One success makes it healthy; exactly so many failures in a row as `retries` make it
- * unhealthy, and those of its start period do not count; probes come an interval apart. Judged by the probes that the daemon keeps, whenever
- * the health changes. Source: `docker service create --help` (health-interval, health-retries, health-start-period).
+ * H1: a container's health follows its probes. One success makes it healthy, and exactly `retries` consecutive failures
+ * make it unhealthy. Failures in the start period do not count, and probes are one interval apart. Each health change
+ * is checked against the daemon's probe log.
+ * Source: `docker service create --help` (health-interval, health-retries, health-start-period).
  */
 import type { Cluster } from '../../engine/cluster.ts';
 import type { Container, Probe } from '../../engine/runtime/container.ts';
@@ -14,13 +15,13 @@ const SECOND = 1_000_000;
 const INTERVAL = 30 * SECOND;
 const START_INTERVAL = 5 * SECOND;
 const RETRIES = 3;
-/** The daemon keeps so many probes: more failures in a row cannot be counted. */
+/** The length of the daemon's probe log. Longer failure streaks cannot be counted. */
 const KEPT = 5;
 
 export class HealthChecker {
   private readonly cluster: Cluster;
   private readonly history: CommittedHistory;
-  /** When each daemon last went on after it was held still: until then its probes were late. */
+  /** When each daemon last resumed after a freeze. Its probes were late until then. */
   private readonly resumed = new Map<string, Micros>();
   private trouble: Violation | null = null;
 
@@ -28,11 +29,11 @@ export class HealthChecker {
     this.cluster = cluster;
     this.history = history;
     cluster.kernel.onEventOf('daemon.resumed', ({ machine }) => this.resumed.set(machine!, cluster.now));
-    // Told where it happens, thrown once the event is over: the engine must not see it.
+    // Record the violation now and throw it after the event, so that it does not unwind through the engine.
     cluster.kernel.onEventOf('container.health', (event) => (this.trouble ??= this.changed(event)));
   }
 
-  /** To be called after every event. */
+  /** Call after every event. */
   observe(): void {
     if (this.trouble) throw this.trouble;
   }

@@ -1,7 +1,7 @@
 /**
- * Heartbeats: a node is taken for down when its leader has missed three of its beats, neither before nor long after; a new leader
- * takes no node for down before each had twice that time to come back, and takes none for ready that does not. A removed node has no
- * session. Beats are counted where they arrive; what is decided is read from the committed history.
+ * Checks heartbeats. The leader marks a node down after three missed heartbeats, not earlier and not much later. A new
+ * leader gives each node twice that time to reconnect, and does not mark a node ready unless it does. A removed node
+ * has no session. Heartbeats are counted on arrival, and decisions are read from the committed history.
  * Source: `docker swarm init --help` (dispatcher-heartbeat: 5 s), `design/topology.md`.
  */
 import type { Cluster } from '../../engine/cluster.ts';
@@ -16,57 +16,60 @@ import { Violation } from './violation.ts';
 const SECOND = 1_000_000;
 const ASSIGNED = 192;
 const RUNNING = 512;
-/** Each period is the swarm's, give or take so much. */
+/** The most that a heartbeat period deviates from the configured one. */
 const JITTER = SECOND / 2;
-/** Until a decision is written and committed. */
+/** Time allowed to write and commit a decision. */
 const TO_DECIDE = 3 * SECOND;
 const LOOK = SECOND;
-/** Kinds of messages between dispatcher and agents, also by way of another manager. */
+/** Matches messages between the dispatcher and agents, direct or relayed. */
 const OF_SESSIONS = /^(relay\.)?dispatcher\./;
 
 type Sessions = Readonly<Record<string, { readonly id: string; readonly heardAt: Micros }>>;
 
-/** What a dispatcher has written down. */
+/** The part of the dispatcher's state that this checker reads. */
 interface Dispatcher {
   readonly sessions: Sessions;
   readonly reports: readonly unknown[];
   readonly orphanTimers: Readonly<Record<string, unknown>>;
 }
 
-/** From when a node's silence is counted, and how long it may last by the period that was set then. */
+/** When a node's silence began, and how long it may last under the heartbeat period of that time. */
 interface Grace {
   readonly from: Micros;
   readonly least: Micros;
   readonly most: Micros;
 }
 
-/** What one leader has heard in its term. */
+/** The heartbeats that one leader has received in its term. */
 interface Term {
   readonly machine: string;
   readonly term: number;
-  /** Of nodes that it has not heard yet. */
+  /** The grace period of nodes that have not contacted this leader yet. */
   readonly unheard: Grace;
-  /** Sessions that it had when it was first looked at: when they were last heard is not known. */
+  /** Sessions that existed at the first check, whose last heartbeat is unknown. */
   readonly unknown: ReadonlySet<string>;
   /** By node. */
   readonly heard: Map<string, Grace>;
-  /** The same without beats of streams that have lost a part: those may be refused, and then do not count. */
+  /** Like the map above, but without heartbeats on streams that lost a message: the dispatcher may refuse those. */
   readonly counted: Map<string, Grace>;
-  /** Since when it runs and had nothing on its hands, at every look. */
+  /** Since when the leader has been running and idle at every check. */
   idleSince: Micros;
 }
 
 export class BeatChecker implements HistoryListener {
-  /** Since when sessions of nodes that were removed have been seen: by manager and node. */
+  /** When a removed node's session was first seen, by manager and node. */
   private readonly removedSince = new Map<string, Micros>();
   private readonly cluster: Cluster;
   private readonly history: CommittedHistory;
   private readonly terms = new Map<string, Term>();
-  /** By node: when it was last given up, and last heard of before that. Until this is committed it may be heard of, and given up, again: so many `times`. */
+  /**
+   * When each node's session last expired, and its last heartbeat before that. It may reconnect and expire again before
+   * this is committed; `times` counts the expiries.
+   */
   private readonly gaveUp = new Map<string, { at: Micros; last: Grace | undefined; times: number }>();
-  /** Machines whose agents have missed something that was sent to them since their session began. */
+  /** Machines whose agents have missed a message in their current session. */
   private readonly torn = new Set<string>();
-  /** By machine: when the next beat of its session is to leave. */
+  /** When each machine's next heartbeat is due. */
   private readonly due = new Map<string, { sessionId: string; at: Micros }>();
   private nextLook: Micros = 0;
 
@@ -105,7 +108,7 @@ export class BeatChecker implements HistoryListener {
     };
   }
 
-  /** An agent beats again as long after the answer as that says. */
+  /** An agent sends its next heartbeat after the period given in the last response. */
   private checkPace({ kind, from, to, payload, departs }: Envelope): void {
     const { sessionId, period, via } = payload as { sessionId: string; period: Micros; via?: string };
     if (kind === 'dispatcher.heartbeat-reply') this.due.set(to, { sessionId, at: this.cluster.now + period });
@@ -114,20 +117,20 @@ export class BeatChecker implements HistoryListener {
     throw new Violation('D4 beats keep their period', `${from} beats ${(departs - due.at) / SECOND} s late`);
   }
 
-  /** An agent does not wait for a beat to go unanswered when it has been told that its session is over. */
+  /** An agent that is told that its session has ended does not wait for a heartbeat to time out. */
   private checkRefused({ to, payload }: Envelope): void {
     const { sessionId } = payload as { sessionId: string };
     if (sessionId !== '' && this.cluster.machine(to)?.swarm.state.agent?.session?.id === sessionId)
       throw new Violation('N8 sessions', `${to} goes on with a session that was refused`);
   }
 
-  /** A beat counts in the session that is open; so does the opening of one. */
+  /** Records a heartbeat of the open session. Opening a session counts as one. */
   private arrived({ kind, from, to, payload }: Envelope, id: string, was: string | undefined): void {
     const machine = this.cluster.machine(to);
     const now = sessionsOf(machine)?.[id]?.id;
     if (!machine || now === undefined) return;
     const isBeat = kind === 'dispatcher.heartbeat' && (payload as { sessionId: string }).sessionId === now;
-    // A beat of a stream that has lost a part may be refused for that, and the session left to run out.
+    // The dispatcher may refuse a heartbeat on a stream that lost a message, and let the session expire.
     if (isBeat && !this.torn.has(from) && !machine.swarm.state.manager!.store.tables.node.has(id))
       throw new Violation('N8 sessions', `${to} goes on with the session of node ${id}, which was removed`);
     const isOpened = kind === 'dispatcher.session' && now !== was;
@@ -137,7 +140,7 @@ export class BeatChecker implements HistoryListener {
     if (!term) return;
     const grace = graceOf(machine, this.cluster.now, 3);
     const [heard, counted] = [term.heard.get(id), term.counted.get(id)];
-    // Of a beat that may have been refused only what allows more is taken.
+    // A heartbeat that may have been refused only widens the allowed range.
     const isSure = !this.torn.has(from);
     if (isSure || !heard || grace.from + grace.most > heard.from + heard.most) term.heard.set(id, grace);
     if (isSure || (counted && grace.from + grace.least < counted.from + counted.least)) term.counted.set(id, grace);
@@ -168,7 +171,9 @@ export class BeatChecker implements HistoryListener {
     return term;
   }
 
-  /** Its time to decide begins now: where nobody else ran either, nothing happened, and no look has seen it held still. */
+  /**
+   * Restarts the leader's time to decide. If everything else was frozen too, no event ran and no check saw the freeze.
+   */
   private resumes(name: string): void {
     this.due.delete(name);
     const term = this.terms.get(name);
@@ -207,7 +212,7 @@ export class BeatChecker implements HistoryListener {
 
   // ---- nor too late
 
-  /** To be called after every event. */
+  /** Call after every event. */
   observe(): void {
     const { now, machines, kernel } = this.cluster;
     if (now < this.nextLook) return;
@@ -234,7 +239,7 @@ export class BeatChecker implements HistoryListener {
           `${machine.name} takes ${description.hostname} for ${status.state}, of which it has heard nothing for ${silent / SECOND} s`,
         );
     }
-    // Ended by its next heartbeat, or by none.
+    // A removed node's session must end at its next heartbeat, or time out.
     for (const id in sessionsOf(machine)) {
       if (tables.node.has(id)) continue;
       const key = `${machine.name}/${id}`;
@@ -245,7 +250,7 @@ export class BeatChecker implements HistoryListener {
     }
   }
 
-  /** Hardly a run lasts the day after which the tasks of a node that is down are given up: that its end is waited for can be seen at once. */
+  /** Checks that a down node has an orphan timer. Few runs last the day after which it fires. */
   private checkCountdown(leader: Machine, nodeId: string): void {
     if (dispatcherOf(leader)?.orphanTimers[nodeId] !== undefined) return;
     for (const task of this.history.tasksOfNode(nodeId))
@@ -272,7 +277,7 @@ function sessionsOf(machine: Machine | undefined): Sessions | undefined {
   return dispatcherOf(machine)?.sessions;
 }
 
-/** What beats and reports of a node change when they are taken. */
+/** Returns the dispatcher state that changes when it accepts a node's heartbeat or report. */
 function effectsOf(machine: Machine | undefined, nodeId: string): string {
   const dispatcher = dispatcherOf(machine);
   return `${dispatcher?.sessions[nodeId]?.heardAt} ${dispatcher?.reports.length}`;
@@ -282,7 +287,7 @@ function nodeOf({ payload }: Envelope): string {
   return (payload as { nodeId?: string }).nodeId ?? '';
 }
 
-/** A leader with nothing to write, and nothing written that is not committed and applied: what it was to decide it has decided. */
+/** Returns true if a leader has nothing to write and has committed and applied all its writes. */
 export function isIdle({ swarm }: Machine): boolean {
   const manager = swarm.state.manager;
   if (!manager?.leading?.started || manager.inFlight !== null || manager.turns.length > 0) return false;

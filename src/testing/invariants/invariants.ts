@@ -1,4 +1,4 @@
-/** All checkers together: what must hold after every event of a simulated world. */
+/** Runs all checkers after every event of a simulation. */
 
 import type { Cluster } from '../../engine/cluster.ts';
 import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
@@ -34,7 +34,6 @@ import { HistoryChecker } from './task-history-checker.ts';
 import { UpdateChecker } from './update-checker.ts';
 
 export class Invariants {
-  /** What the swarm has decided so far. */
   readonly history: CommittedHistory;
   readonly addresses: AddressChecker;
   readonly packets: PacketChecker;
@@ -52,7 +51,7 @@ export class Invariants {
   private readonly cluster: Cluster;
   private readonly raft: RaftChecker;
   private readonly disks: DurabilityChecker | null;
-  /** Storms of the raft group: what runs on the machines is looked at in other profiles, with clocks that are right. */
+  /** True in Raft stress tests. Other profiles check the machines' workloads, with correct clocks. */
   private readonly raftOnly: boolean;
 
   constructor(cluster: Cluster, options: { ignoreDisks?: boolean; ignoreSteps?: boolean; raftOnly?: boolean } = {}) {
@@ -114,18 +113,18 @@ export class Invariants {
     };
   }
 
-  /** To be told of what users ask. */
+  /** Call with every API request. */
   asked(id: number, host: string, request: ApiRequest): void {
     this.api.asked(id, host, request);
     this.keys.asked(host, request);
   }
 
-  /** And of what they are answered; null: nothing. */
+  /** Call with every API response, or with null if none will come. */
   answered(id: number, response: ApiResponse | null): void {
     this.api.answered(id, response);
   }
 
-  /** To be called after every event. Throws `Violation`. */
+  /** Call after every event. Throws `Violation`. */
   observe(): void {
     this.roster.observe();
     if (this.roster.wasIdleGossip) {
@@ -135,7 +134,7 @@ export class Invariants {
     const hasLogMoved = this.raft.observe();
     this.disks?.observe();
     if (this.raft.record.hasForked) return;
-    // These go by what members have committed and applied.
+    // These checkers depend only on committed and applied entries.
     if (hasLogMoved) {
       this.history.observe();
       this.replicas.observe();
@@ -153,12 +152,12 @@ export class Invariants {
     this.packets.observe();
   }
 
-  /** For when there is time: everything on every manager that has caught up. */
+  /** Compares the whole store of every manager that has caught up. This is slow, so call it rarely. */
   compare(): void {
     if (!this.raft.record.hasForked) this.replicas.compare();
   }
 
-  /** As `Cluster.advance`, with a look after every event. */
+  /** Like `Cluster.advance`, but runs the checkers after every event. */
   advance(until: Micros): void {
     const { kernel } = this.cluster;
     while (kernel.runNext(until)) this.observe();

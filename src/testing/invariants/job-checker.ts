@@ -1,7 +1,7 @@
 /**
- * Jobs, as far as S3 and S4 go for them: never more tasks at once than `--max-concurrent`, none in a slot beyond the number of
- * completions, none in a slot that has completed; one per node for global jobs. Source: `docker service create --help` (mode
- * replicated-job, max-concurrent), `design/orchestrators.md`.
+ * S3 and S4 for jobs. A replicated job never runs more than `--max-concurrent` tasks, and starts none in a completed
+ * slot or a slot beyond its number of completions. A global job runs one task per node.
+ * Source: `docker service create --help` (mode replicated-job, max-concurrent), `design/orchestrators.md`.
  */
 import type { Service, Task } from '../../engine/store/objects.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
@@ -12,7 +12,10 @@ const COMPLETE = 576;
 
 export class JobChecker implements HistoryListener {
   private readonly history: CommittedHistory;
-  /** Jobs of which a completed task has failed after all, as its agent's disk had not kept its end: it is restarted beside the others. */
+  /**
+   * Jobs in which a completed task later failed because its agent had not persisted the result. It is restarted in
+   * addition to the others.
+   */
   private readonly undone = new Set<string>();
 
   constructor(history: CommittedHistory) {
@@ -38,7 +41,7 @@ export class JobChecker implements HistoryListener {
     const inPlace = tasks.filter((one) =>
       mode.kind === 'global-job' ? one.nodeId === task.nodeId : one.slot === task.slot,
     );
-    // Who was on a node that was lost then is run again, also if it had completed.
+    // A task whose node was lost at that time runs again, even if it had completed.
     if (inPlace.some(({ status, desiredState }) => status.state === COMPLETE && desiredState <= COMPLETE))
       throw broken('S4 jobs', task, 'is made where a task has completed already');
     if (mode.kind !== 'replicated-job') return;

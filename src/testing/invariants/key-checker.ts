@@ -1,7 +1,8 @@
 /**
- * Keys and tokens. K1: a daemon whose disk is locked runs nothing of the swarm until it is shown that very key. K2: a manager's disk is
- * locked with the key that it knows, a worker's never. K3: the swarm has a key while autolock is on; key and tokens change when that is asked
- * for, and only then. Source: `docker swarm unlock --help`, `unlock-key --help`, `join-token --help`.
+ * Checks autolock keys and join tokens. K1: a locked daemon runs no swarm component until it gets the right key. K2: a
+ * manager's disk is locked with the key that it knows, and a worker's is never locked. K3: the swarm has a key while
+ * autolock is on, and the key and tokens change exactly when requested.
+ * Source: `docker swarm unlock --help`, `unlock-key --help`, `join-token --help`.
  */
 import type { Cluster as World } from '../../engine/cluster.ts';
 import type { Machine } from '../../engine/machine.ts';
@@ -14,7 +15,7 @@ import { Violation } from './violation.ts';
 
 const SECOND = 1_000_000;
 
-/** What can be rotated, by the parameter that asks for it. */
+/** The values that can be rotated, by the query parameter that requests the rotation. */
 const ROTATED: Readonly<Record<string, (cluster: Cluster) => string>> = {
   rotateWorkerToken: ({ joinTokens }) => joinTokens.worker,
   rotateManagerToken: ({ joinTokens }) => joinTokens.manager,
@@ -23,11 +24,11 @@ const ROTATED: Readonly<Record<string, (cluster: Cluster) => string>> = {
 
 export class KeyChecker implements HistoryListener {
   private readonly world: World;
-  /** Daemons that have started on a locked disk and were not shown its key since: that key, by machine. */
+  /** The unlock key of each daemon that started locked and has not been given the key yet. */
   private readonly locked = new Map<Machine, string>();
-  /** Parameters of all updates of the swarm that were asked for. */
+  /** The query parameters of every swarm update request. */
   private readonly updates: Readonly<Record<string, string>>[] = [];
-  /** Of the cluster object, as it was last decided. */
+  /** The last committed version of the cluster object. */
   private version = 0;
   private nextLook: Micros = 0;
 
@@ -36,11 +37,11 @@ export class KeyChecker implements HistoryListener {
     world.kernel.onEventOf('daemon.started', ({ machine }) => this.started(world.machine(machine!)!));
   }
 
-  /** To be told of what users ask. */
+  /** Call with every API request. */
   asked(host: string, { path, query = {}, body }: ApiRequest): void {
     const machine = this.world.machine(host)!;
     if (path === '/swarm/update') this.updates.push(query);
-    // A new cluster by force writes its settings over those that are there, and rotates nothing.
+    // Forcing a new cluster overwrites the settings and rotates nothing.
     if (path === '/swarm/init') this.updates.push({ version: String(this.version) });
     if (path === '/swarm/unlock' && (body as { UnlockKey: string }).UnlockKey === this.locked.get(machine))
       this.locked.delete(machine);
@@ -52,7 +53,7 @@ export class KeyChecker implements HistoryListener {
     else this.locked.delete(machine);
   }
 
-  /** To be called after every event. */
+  /** Call after every event. */
   observe(): void {
     if (this.locked.size > 0) this.checkLocked();
     if (this.world.now < this.nextLook) return;
@@ -81,9 +82,9 @@ export class KeyChecker implements HistoryListener {
     const wrong = (what: string): Violation => new Violation('K3 keys change when asked', what);
     if (cluster.spec.autoLock !== (cluster.unlockKey !== ''))
       throw wrong(`autolock is ${cluster.spec.autoLock}, the key is "${cluster.unlockKey}"`);
-    // A new root brings new tokens.
+    // A root rotation replaces the tokens.
     if (cluster.rootCa.digest !== old.rootCa.digest) return;
-    // Of those who asked on this version one has had their way; managers that write by themselves leave the spec alone.
+    // One of the requests for this version has won. The managers' own writes leave the spec alone.
     const asked =
       cluster.spec === old.spec ? [{}] : this.updates.filter(({ version }) => Number(version) === old.meta.version);
     for (const [parameter, read] of Object.entries(ROTATED)) {

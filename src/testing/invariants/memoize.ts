@@ -1,6 +1,6 @@
-/** Texts of objects that are never edited (those of the store, rows of gossip): made once, however often they are compared. */
+/** Caches string forms of immutable objects, such as store objects and gossip rows, for repeated comparison. */
 
-/** `describe`, asked once for each object. */
+/** Wraps `describe` so that it runs once per object. */
 export function remembered<T extends object>(describe: (value: T) => string): (value: T) => string {
   const known = new WeakMap<T, string>();
   return (value) => {

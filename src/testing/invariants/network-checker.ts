@@ -1,9 +1,9 @@
 /**
- * N4, N6 at rest: what nodes know of each other and of the endpoints of their networks. All that are up believe each other alive; the
- * tables of a network are the same on all of its nodes and hold what really runs; the load balancers lead to the running, healthy
- * tasks of their service, all of them and no others.
+ * N4, N6 once converged: checks the nodes' view of each other and of their networks' endpoints. All running nodes
+ * consider each other alive. A network's tables are equal on all its nodes and list the tasks that really run. Load
+ * balancers lead to exactly the running, healthy tasks of their service.
  *
- * Gossip takes its time, and tasks that fail by themselves come and go for ever: what counts is a difference that stays.
+ * Gossip takes time and failing tasks restart forever, so only a difference that persists is a violation.
  */
 
 import type { Cluster } from '../../engine/cluster.ts';
@@ -18,17 +18,17 @@ import { Violation } from './violation.ts';
 
 const RUNNING = 512;
 const COMPLETE = 576;
-/** What has changed so long ago is known everywhere. */
+/** Gossip spreads a change to every node within this time. */
 const GOSSIP_TIME = 10_000_000;
 /**
- * Tasks that fail at once on many nodes make more rows than gossip can pass on. Who has missed one then has it by a bulk sync, which is due
- * every 30 s and may be with another one who has missed it.
+ * Tasks that crash-loop on many nodes produce more rows than gossip can carry. A node that misses a row gets it from a
+ * bulk sync, which runs every 30 s and may pick a peer that missed it too.
  */
 const FLOOD = { rows: 1000, time: 65_000_000 };
 
 const bare = (address: string): string => address.split('/', 1)[0]!;
 
-/** One thing that somebody knows wrongly: which rule says so, and in words. */
+/** One wrong entry in a node's view: the violated invariant and a description. */
 interface Difference {
   readonly invariant: string;
   readonly what: string;
@@ -37,7 +37,7 @@ interface Difference {
 export class NetworkRest {
   private readonly cluster: Cluster;
   private readonly history: CommittedHistory;
-  /** Since when each difference has been seen without a break. */
+  /** Since when each difference has been seen continuously. */
   private since = new Map<string, Micros>();
 
   constructor(cluster: Cluster, history: CommittedHistory) {
@@ -45,7 +45,7 @@ export class NetworkRest {
     this.history = history;
   }
 
-  /** To be called every second or so. The first difference that has stayed, or null. */
+  /** Returns the first difference that has persisted, or null. Call about once a second. */
   look(): Violation | null {
     const { now } = this.cluster;
     const seen = new Map<string, Micros>();
@@ -60,7 +60,10 @@ export class NetworkRest {
     return lasting && new Violation(lasting.invariant, lasting.what);
   }
 
-  /** Whether a difference that was there at `moment` is there still, by the last look: it may yet turn out to stay. */
+  /**
+   * Returns true if a difference that existed at the given time was still there at the last check, and so may become a
+   * violation.
+   */
   hasDoubtsFrom(moment: Micros): boolean {
     return [...this.since.values()].some((since) => since <= moment);
   }
@@ -72,7 +75,7 @@ export class NetworkRest {
     yield* this.naming();
   }
 
-  /** N4: names and balancers lead to the running tasks of the service, all of them and no others. */
+  /** N4: DNS names and load balancers lead to exactly the running tasks of their service. */
   private *naming(): Generator<Difference> {
     const { history } = this;
     const known = this.cluster.machines.map((machine) => ({ machine, endpoints: endpointsOn(machine) }));
@@ -90,7 +93,7 @@ export class NetworkRest {
           const { told, balanced } = on(networkId);
           if (!addresses[0] || task.status.state !== RUNNING || task.desiredState > COMPLETE) continue;
           told.add(bare(addresses[0]));
-          // One that was made before the service had a virtual IP is not behind it.
+          // A task created before the service had a virtual IP is not behind it.
           const isBalanced = task.endpoint?.virtualIps.some((vip) => vip.networkId === networkId);
           if (isBalanced) balanced.add(bare(addresses[0]));
         }
@@ -103,7 +106,7 @@ export class NetworkRest {
   }
 }
 
-/** Where a service runs on a network: under its names, and behind its virtual IP. */
+/** The expected task addresses of a service on one network, in DNS and behind its virtual IP. */
 interface Wanted {
   readonly told: Set<string>;
   readonly balanced: Set<string>;
@@ -114,7 +117,7 @@ function isFlooded({ network }: Machine): boolean {
   return false;
 }
 
-/** Everybody knows everybody, and nobody believes in somebody who is not there. */
+/** Every node knows every running node, and considers no absent node alive. */
 function* membership(machines: readonly Machine[]): Generator<Difference> {
   const invariant = 'N6 members';
   const names = new Map(machines.map(({ name, network }) => [network.state.db.membership.name, name]));
@@ -130,7 +133,10 @@ function* membership(machines: readonly Machine[]): Generator<Difference> {
   }
 }
 
-/** The rows of a network that can be seen on a node: not deleted, of members that are there and take part. */
+/**
+ * Returns the rows of a network that are visible on a node: those that are not deleted and whose owner is a live
+ * participant.
+ */
 export function visibleRows({ tables, membership }: NetworkDbState, network: string): TableEntry[] {
   const rows: TableEntry[] = [];
   for (const row of tables.get(network)?.entries.values() ?? []) {
@@ -145,7 +151,7 @@ export function visibleRows({ tables, membership }: NetworkDbState, network: str
   return rows;
 }
 
-/** N6: tables on all nodes of a network are equal: each node is held against the first one. */
+/** N6: a network's tables are equal on all its nodes. Each node is compared with the first. */
 function* tables(machines: readonly Machine[]): Generator<Difference> {
   const first = new Map<string, { machine: string; rows: Set<string> }>();
   for (const { name, network } of machines)
@@ -165,12 +171,12 @@ function* tables(machines: readonly Machine[]): Generator<Difference> {
     }
 }
 
-/** Rows are never edited, and all machines hold the same ones. */
+/** Rows are immutable and shared between machines, so their text can be cached. */
 const rowInWords = remembered(({ table, key, ltime, node }: TableEntry) => `${table} ${key} ${ltime} of ${node}`);
 
 const NOWHERE: ReadonlySet<string> = new Set();
 
-/** The addresses that a node knows services at: by the networks that it has, then by service. */
+/** Returns the service endpoint addresses that a node knows, by network and then by service. */
 function endpointsOn({ network: { state } }: Machine): Map<string, Map<string, Set<string>>> {
   const networks = new Map<string, Map<string, Set<string>>>();
   for (const network of state.present.keys()) {

@@ -1,8 +1,8 @@
 /**
- * Rules of packets, by the hops that watched requests leave behind. A load balancer chooses only whom its own node's tables show as
- * enabled and of the service that was asked for, so that a request reaches somebody who is not running and healthy only where
- * gossip had not yet told; a packet is delivered only to a container on the network that it was sent on, or by a port that
- * the container publishes; every request ends in an answer or in a drop with place and reason.
+ * Checks packets by the hops that traced requests record. A load balancer picks only backends that its node's tables
+ * list as enabled for the requested service, so a request reaches a stopped or unhealthy task only if gossip is behind.
+ * A packet is delivered only to a container on its network or through a port that the container publishes. Every
+ * request ends with a response, or with a drop that has a location and a reason.
  */
 import type { Cluster } from '../../engine/cluster.ts';
 import type { TableEntry } from '../../engine/network/gossip/messages.ts';
@@ -13,7 +13,7 @@ import type { CommittedHistory } from './committed-history.ts';
 import { visibleRows } from './network-checker.ts';
 import { Violation } from './violation.ts';
 
-/** What a balancer decided for a flow. */
+/** The backend that a load balancer chose for a flow. */
 interface Choice {
   readonly machine: string;
   readonly network: string;
@@ -21,7 +21,10 @@ interface Choice {
   readonly task: string | null;
 }
 
-/** A service's name stands for its virtual IP, or without one for its tasks, as `tasks.NAME` does; not for those that are going. */
+/**
+ * A service name resolves to its virtual IP or, without one, to its tasks, as `tasks.NAME` does. Disabled tasks are
+ * left out.
+ */
 function addressesOf(name: string, rows: readonly TableEntry[]): Set<string> {
   const addresses = new Set<string>();
   for (const row of rows) {
@@ -35,7 +38,7 @@ function addressesOf(name: string, rows: readonly TableEntry[]): Set<string> {
   return addresses;
 }
 
-/** Flows of programs give up after a minute, unless they say otherwise. */
+/** Programs time out their flows after a minute by default. */
 const LONGEST_FLOW = 61_000_000;
 
 export class PacketChecker {
@@ -43,9 +46,9 @@ export class PacketChecker {
   private readonly cluster: Cluster;
   private readonly history: CommittedHistory;
   private readonly choices = new Map<number, Choice>();
-  /** Ports through which a flow came in: `tcp/8080` as published. */
+  /** The published port through which each flow entered, such as `tcp/8080`. */
   private readonly doors = new Map<number, string>();
-  /** Who has been chosen since all had their turn. A daemon that starts anew has new balancers. */
+  /** The backends chosen so far in each balancer's current round. A restarted daemon has new balancers. */
   private readonly rounds = new WeakMap<
     VirtualService,
     { readonly among: readonly Destination[]; readonly had: Set<string> }
@@ -56,17 +59,17 @@ export class PacketChecker {
     this.cluster = cluster;
     this.history = history;
     cluster.kernel.onEvent((event) => {
-      // Told where it happens, thrown once the event is over: the engine must not see it.
+      // Record the violation now and throw it after the event, so that it does not unwind through the engine.
       if (event.kind.startsWith('packet.')) this.trouble ??= this.look(event);
     });
   }
 
-  /** To be called after every event. */
+  /** Call after every event. */
   observe(): void {
     if (this.trouble) throw this.trouble;
   }
 
-  /** Requests that should have ended. */
+  /** Returns a violation if a request should have ended by now. */
   overdue(): Violation | null {
     for (const { id, state, askedAt, timeout } of this.cluster.fabric.state.flows.values())
       if (state !== 'held' && this.cluster.now - askedAt > Math.min(timeout, LONGEST_FLOW) + 1_000_000)
@@ -122,8 +125,8 @@ export class PacketChecker {
   }
 
   /**
-   * Round robin: while the same ones can be chosen, nobody has a second turn before all others have had one. Who was away for a moment is
-   * another one.
+   * Round robin: while the backends stay the same, none is chosen twice before all have been chosen. A backend that was
+   * removed and added again counts as new.
    */
   private takesTurns(machine: string, balancer: VirtualService, choice: string): Violation | null {
     const among = balancer.destinations.filter(({ weight }) => weight > 0);
@@ -143,7 +146,7 @@ export class PacketChecker {
 
   // ---- names
 
-  /** A container is told what its node has heard of the first of its networks that has the name. */
+  /** A DNS answer matches the node's tables for the first of the container's networks that has the name. */
   private named({ flow: id, machine, answer = [] }: Hop): Violation | null {
     const flow = this.cluster.fabric.state.flows.get(id);
     if (flow?.origin.kind !== 'container') return null;
@@ -163,7 +166,7 @@ export class PacketChecker {
     return null;
   }
 
-  /** What a node has heard of an endpoint. */
+  /** Returns a node's gossip row for an endpoint. */
   private rowOf(
     machine: string,
     network: string,
@@ -195,7 +198,7 @@ export class PacketChecker {
     return this.wrongNetwork(flow, sandbox, address, port) ?? this.wrongService(flow, sandbox);
   }
 
-  /** A packet comes by a network that client and server share, or by a port that the server publishes. */
+  /** A packet arrives over a network that client and server share, or through a port that the server publishes. */
   private wrongNetwork(flow: number, sandbox: Sandbox, address: string, port: string): Violation | null {
     if (sandbox.host || address.startsWith('127.')) return null;
     const own = sandbox.interfaces.find((one) => one.address === address);
@@ -218,7 +221,7 @@ export class PacketChecker {
     return wrong(`from ${client.name}, which is not on ${own.networkName}`);
   }
 
-  /** Who was chosen for a service is of the service, unless the address has another owner now and gossip had not told. */
+  /** The chosen backend belongs to the service, unless its address was reassigned and gossip is behind. */
   private wrongService(flow: number, sandbox: Sandbox): Violation | null {
     const choice = this.choices.get(flow);
     if (!choice || sandbox.task === choice.task) return null;

@@ -1,7 +1,7 @@
 /**
- * S6, S7, S9: at the moment of its assignment a task fits its node, which is ready and active; what is reserved on a node is
- * never more than it has. What is held against the rules is the swarm as it was committed right before the assignment: nobody
- * writes in between. A task that waits is told the true reasons.
+ * S6, S7, S9: a task is assigned only to a ready, active node that it fits, and a node's reservations never exceed its
+ * resources. A pending task's message gives the true reasons. The rules use the committed state just before the
+ * assignment, because no other write comes in between.
  */
 import type { Node, Task } from '../../engine/store/objects.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
@@ -30,7 +30,7 @@ export class PlacementChecker implements HistoryListener {
       if (why) throw broken('S6 S9 only ready nodes get tasks', task, `is assigned although ${why}`);
       if (task.status.err !== '') throw broken(EXPLAINED, task, `is assigned, and still says: ${task.status.err}`);
     }
-    // While it assigns, the scheduler counts only the nodes that it has asked since one took a task.
+    // In a batch with assignments, the scheduler counts only the nodes that it filtered since the last success.
     const isExact = entry.writer === 'scheduler' && assigned(entry).next().done;
     for (const { action, object } of entry.changes) {
       if (object.kind !== 'task') continue;
@@ -39,7 +39,7 @@ export class PlacementChecker implements HistoryListener {
     }
   }
 
-  /** A service that runs once per node begins only on nodes that it goes to. Replacements are held back, and not meant here. */
+  /** A global service starts tasks only on eligible nodes. Delayed replacements are not checked here. */
   private checkPreassigned(task: Task): void {
     if (task.nodeId === '' || task.desiredState < RUNNING) return;
     const why = unsatisfied(task.spec.placement.constraints, this.nodeOf(task));
@@ -59,7 +59,7 @@ export class PlacementChecker implements HistoryListener {
     if (task.status.err !== wanted) throw broken(EXPLAINED, task, `is told "${task.status.err}", not "${wanted}"`);
   }
 
-  /** Several tasks of one entry share a node: the rest is looked at when all of them are there. */
+  /** Checks the limits that several tasks of one entry share, once the entry is applied. */
   after(entry: CommittedEntry): void {
     for (const task of assigned(entry)) {
       const node = this.nodeOf(task);
@@ -69,7 +69,9 @@ export class PlacementChecker implements HistoryListener {
     }
   }
 
-  /** It has as many generic resources as it asked for, and none by name that another task on its node has. */
+  /**
+   * A task gets as many generic resources as it asked for, and no named resource that another task on its node holds.
+   */
   private checkGeneric(task: Task): void {
     for (const { kind, value } of task.spec.reservations.generic)
       if (amount(task.assignedGeneric, kind) !== value)

@@ -1,6 +1,7 @@
 /**
- * Where a task may run, stated a second time: readiness, constraints, platform, plugins, room, host ports, number per node.
- * Source: `docker service create` (placement, reservations), `design/scheduler.md`. Nothing here asks the engine.
+ * An independent implementation of the scheduler's filters: readiness, constraints, platform, plugins, resources, host
+ * ports and replicas per node. It calls no engine code.
+ * Source: `docker service create` (placement, reservations), `design/scheduler.md`.
  */
 
 import type { Node, Resources, Service, Task } from '../../engine/store/objects.ts';
@@ -11,10 +12,12 @@ const PENDING = 64;
 const RUNNING = 512;
 const COMPLETE = 576;
 
-/** Tasks that leave less room on a node for others; `except` is one of them, if it is there already. */
+/** Lists the tasks that use a node's resources, leaving out the task `except`. */
 type Occupants = (history: CommittedHistory, node: string, except?: string) => Iterable<Task>;
 
-/** Why this node may not get this task, or null. `taken`: whose room it cannot have. */
+/**
+ * Returns why the task cannot be placed on the node, or null. `taken` lists the tasks that already use its resources.
+ */
 export function whyUnfit(
   history: CommittedHistory,
   task: Task,
@@ -30,11 +33,11 @@ export function whyUnfit(
 
 interface Demand {
   readonly why: (history: CommittedHistory, task: Task, node: Node, taken: Occupants) => string | null;
-  /** What a task that waits is told of the nodes that fail here first: `1 node`, `2 nodes`. */
+  /** Builds a pending task's message from the count of nodes that fail this filter first: `1 node`, `2 nodes`. */
   readonly says: (nodes: string) => string;
 }
 
-/** In the order in which a node is asked. */
+/** The filters, in the scheduler's order. */
 const DEMANDS: readonly Demand[] = [
   { why: (_, __, node) => notReady(node), says: (nodes) => `${nodes} not available for new tasks` },
   { why: noRoom, says: (nodes) => `insufficient resources on ${nodes}` },
@@ -48,7 +51,9 @@ const DEMANDS: readonly Demand[] = [
   { why: tooMany, says: () => 'max replicas per node limit exceed' },
 ];
 
-/** Why none of these nodes takes the task, in docker's words, the most frequent reason first; null if one takes it. */
+/**
+ * Returns Docker's message for why none of the nodes fits the task, most frequent reason first, or null if one fits.
+ */
 export function explanationOf(history: CommittedHistory, task: Task, nodes: readonly Node[]): string | null {
   const firsts = nodes.map((node) => DEMANDS.find(({ why }) => why(history, task, node, occupants) !== null));
   if (firsts.includes(undefined)) return null;
@@ -65,7 +70,7 @@ export function notReady({ status, spec, description }: Node): string | null {
   return spec.availability === 'active' ? null : `node ${name} is on ${spec.availability}`;
 }
 
-/** Tasks that take room on a node: given to it, and not ended. */
+/** Yields the tasks that are assigned to a node and have not ended. */
 export function* occupants(history: CommittedHistory, node: string, except = ''): Generator<Task> {
   for (const task of history.tasksOfNode(node)) {
     const { state } = task.status;
@@ -74,8 +79,8 @@ export function* occupants(history: CommittedHistory, node: string, except = '')
 }
 
 /**
- * With those that the node is promised to: a service that runs once per node has its next task there as soon as one has ended, before
- * tasks that may go anywhere.
+ * Yields a node's occupants and its preassigned tasks. A global service's next task claims the node ahead of tasks that
+ * can go anywhere.
  */
 export function* claimants(history: CommittedHistory, node: string, except = ''): Generator<Task> {
   for (const task of history.tasksOfNode(node)) {
@@ -88,7 +93,7 @@ export function* claimants(history: CommittedHistory, node: string, except = '')
 
 // ---- constraints
 
-/** The first of the constraints that the node does not satisfy, or null. */
+/** Returns the first constraint that the node does not satisfy, or null. */
 export function unsatisfied(constraints: readonly string[], node: Node): string | null {
   const broken = constraints.find((constraint) => !satisfies(constraint, node));
   return broken === undefined ? null : `node ${node.description?.hostname} does not satisfy ${broken}`;
@@ -104,7 +109,7 @@ function satisfies(constraint: string, node: Node): boolean {
   return same === equal >= 0;
 }
 
-/** What a node has under a key such as `node.labels.zone`; null for a key that means nothing. */
+/** Returns a node's value for a key such as `node.labels.zone`, or null for an unknown key. */
 export function attributeOf(key: string, node: Node): string | null {
   const lower = key.toLowerCase();
   const { description } = node;
@@ -128,14 +133,14 @@ export function attributeOf(key: string, node: Node): string | null {
   }
 }
 
-/** Is the address in the block (or the same as the address). */
+/** Returns true if the address is in the CIDR block, or equals `block` if that is a plain address. */
 export function isIn(address: string, block: string): boolean {
   const [base = '', length = '32'] = block.split('/');
   const size = 2 ** (32 - Number(length));
   return Math.floor(numberOf(address) / size) === Math.floor(numberOf(base) / size);
 }
 
-/** An address as a number; a mask length behind it is left out. */
+/** Converts an address to a number, ignoring any prefix length. */
 export function numberOf(address: string): number {
   let value = numbers.get(address);
   if (value !== undefined) return value;
@@ -145,7 +150,7 @@ export function numberOf(address: string): number {
   return value;
 }
 
-/** All runs use the same few thousand addresses. */
+/** A cache. It stays small because all runs use the same few thousand addresses. */
 const numbers = new Map<string, number>();
 
 function wrongPlatform({ spec }: Task, { description }: Node): string | null {
@@ -177,14 +182,14 @@ function missingPlugin({ tables }: CommittedHistory, task: Task, { description }
 
 // ---- room
 
-/** What would be taken of the node together with this task, if that is more than it has. */
+/** Describes the node's reservations including this task if they exceed its resources, or returns null. */
 function noRoom(history: CommittedHistory, task: Task, node: Node, taken: Occupants): string | null {
   const reservations = [task.spec.reservations];
   for (const other of taken(history, node.id, task.id)) reservations.push(heldBy(other, node));
   return overbooked(reservations, node);
 }
 
-/** What a task takes of a node: not the named items that the node has lost since. */
+/** Returns a task's reservations without the named resources that its node has lost since. */
 function heldBy({ spec: { reservations }, assignedGeneric }: Task, node: Node): Resources {
   if (assignedGeneric.length === 0) return reservations;
   return {
@@ -193,12 +198,15 @@ function heldBy({ spec: { reservations }, assignedGeneric }: Task, node: Node): 
   };
 }
 
-/** Is this named item one of the node's. */
+/** Returns true if the node has this named resource. */
 export function hasItem({ description }: Node, { kind, value }: Resources['generic'][number]): boolean {
   return description?.resources.generic.some((one) => one.kind === kind && one.value === value) ?? false;
 }
 
-/** Of generic resources only the kinds of the first reservation count: a node may come back with fewer than its tasks hold. */
+/**
+ * Only the generic resource kinds of the first reservation count, because a node may return with fewer than its tasks
+ * hold.
+ */
 function overbooked(reservations: readonly Resources[], { description }: Node): string | null {
   const has = description?.resources;
   const sum = (of: (resources: Resources) => number): number => reservations.reduce((total, one) => total + of(one), 0);
@@ -215,12 +223,12 @@ function overbooked(reservations: readonly Resources[], { description }: Node): 
   return null;
 }
 
-/** A count of a kind, or the number of its named items. */
+/** Returns the discrete count of a resource kind, or the number of its named items. */
 export function amount(generic: Resources['generic'], kind: string): number {
   return generic.reduce((sum, one) => sum + (one.kind !== kind ? 0 : typeof one.value === 'number' ? one.value : 1), 0);
 }
 
-/** Ports of the host itself that a task takes: `tcp/8080`. */
+/** Returns the host ports that a task binds, such as `tcp/8080`. */
 export function hostPortsOf({ endpoint }: Task): string[] {
   const ports = endpoint?.ports.filter((port) => port.publishMode === 'host' && port.publishedPort !== 0) ?? [];
   return ports.map(({ protocol, publishedPort }) => `${protocol}/${publishedPort}`);
@@ -238,7 +246,7 @@ function hostPortTaken(history: CommittedHistory, task: Task, node: Node, taken:
 
 function tooMany(history: CommittedHistory, task: Task, node: Node): string | null {
   const limit = task.spec.placement.maxReplicas;
-  // Tasks that are not to run any more are given a node all the same, to end there.
+  // Tasks that should no longer run are still assigned a node, where they shut down.
   if (limit === 0 || task.desiredState > COMPLETE) return null;
   let there = 0;
   for (const other of occupants(history, node.id, task.id))
@@ -248,7 +256,7 @@ function tooMany(history: CommittedHistory, task: Task, node: Node): string | nu
     : `${there} tasks of the service are on ${node.description?.hostname} already, ${limit} may be`;
 }
 
-/** Does a service run once per node. */
+/** Returns true for global services and global jobs. */
 export function isPerNode({ spec }: Service): boolean {
   return spec.mode.kind === 'global' || spec.mode.kind === 'global-job';
 }

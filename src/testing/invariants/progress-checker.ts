@@ -1,10 +1,10 @@
 /**
- * S13 at all times: a leader that has nothing on its hands has done what there is to do. What follows from the store alone, without waiting
- * for any machine, is done within moments: tasks that fit somewhere have a node, those of lost nodes are given up, scaled and global
- * services have the slots that they are to have, what was to be removed is removed, roles are as wanted. What only waits for a delay to pass
- * is done when it has passed.
+ * S13 at all times: an idle leader has no work left. Work that depends only on the store is done within seconds: tasks
+ * that fit get a node, tasks on lost nodes are shut down, replicated and global services get their slots, removals
+ * finish and roles change. Delayed work is done once its delay is over.
  *
- * Looked at every second: what is still to be done after some seconds, with a leader that was never seen busy, is forgotten.
+ * The check runs every second. Work that is still pending after several seconds under a continuously idle leader is a
+ * violation.
  * Source: `design/orchestrators.md`, `design/task_model.md`, `design/scheduler.md`.
  */
 import type { Cluster } from '../../engine/cluster.ts';
@@ -36,15 +36,15 @@ const ASSIGNED = 192;
 const RUNNING = 512;
 const COMPLETE = 576;
 const REMOVE = 800;
-/** The scheduler waits up to a second for more to come, the reaper a quarter; role changes are tried again every five. */
+/** The scheduler batches for up to 1 s and the reaper for 250 ms. Role changes are retried every 5 s. */
 const SOON = 4 * SECOND;
 const LOOK = SECOND;
 
-/** Something that is still to be done, by what is known to be decided. */
+/** Pending work that follows from the committed state. */
 interface Duty {
   readonly key: string;
   readonly what: string;
-  /** A moment that has to come, or a delay that has to pass, before it is due. */
+  /** The time at which the work becomes due. The next field gives a delay instead. */
   readonly until?: Micros;
   readonly longest?: Micros;
 }
@@ -55,12 +55,15 @@ export class IdleChecker {
   private readonly ledger: SlotLedger;
   private readonly verdicts: VerdictChecker;
   private nextLook: Micros = 0;
-  /** Of the leader that has the duties. */
+  /** The term of the leader that owes the work. */
   private term = 0;
   private since = new Map<string, Micros>();
-  /** The last term whose leader was seen handing on. Raft drops what is proposed meanwhile, and nobody but the next leader does it again. */
+  /**
+   * The last term with a leadership transfer. Raft drops proposals during a transfer, and only the next leader repeats
+   * them.
+   */
   private handedOn = 0;
-  /** What is still to be done follows from what was decided, and is the same until the next write. */
+  /** The pending work, cached until the next write. */
   private known: { written: number; duties: readonly Duty[] } | null = null;
 
   constructor(cluster: Cluster, history: CommittedHistory, ledger: SlotLedger, verdicts: VerdictChecker) {
@@ -68,11 +71,11 @@ export class IdleChecker {
     this.history = history;
     this.ledger = ledger;
     this.verdicts = verdicts;
-    // Where nobody else ran either, nothing happened, and no look has seen it held still.
+    // If everything else was frozen too, no event ran and no check saw the freeze.
     cluster.kernel.onEventOf('daemon.resumed', () => this.since.clear());
   }
 
-  /** To be called after every event. */
+  /** Call after every event. */
   observe(): void {
     const { now } = this.cluster;
     if (now < this.nextLook) return;
@@ -87,7 +90,7 @@ export class IdleChecker {
     if (leader) this.look(now, term);
   }
 
-  /** The one leader there is, if it knows all that was decided and has nothing to do. */
+  /** Returns the only leader if it has applied all committed entries and is idle. */
   private idleLeader(): Machine | null {
     const { machines, kernel } = this.cluster;
     const leaders = machines.filter(({ swarm }) => swarm.state.manager?.leading);
@@ -140,7 +143,7 @@ export class IdleChecker {
   }
 
   private dutyToTask(task: Task, service: Service | undefined): string | null {
-    // The place of a user's container belongs to no service.
+    // The attachment task of a standalone container belongs to no service.
     if (task.spec.attachment) return null;
     const { state } = task.status;
     if (task.desiredState === REMOVE && (state < ASSIGNED || state > RUNNING))
@@ -156,10 +159,10 @@ export class IdleChecker {
     const node = this.history.tables.node.get(task.nodeId);
     if (task.nodeId === '') return null;
     if (!node || isLost(node)) return 'is wanted on a node that is lost or drained';
-    // The tasks of a node that is paused are left alone.
+    // Tasks on a paused node are left alone.
     if (!isOpen(node)) return null;
-    // Replicas are moved by the update that has brought the constraints, which may take its time, or be paused; where the new
-    // task starts first, the old one stays if that fails.
+    // Replicas are moved by the update that changed the constraints, which may be slow or paused. With start-first, the
+    // old task stays if the new one fails.
     const isMoved = kind === 'global' || !(isHalfway(service) || this.ledger.mayOverlap(service.id));
     if (unsatisfied(service.spec.task.placement.constraints, node) && isMoved)
       return 'is wanted on a node that its service does not go to';
@@ -178,7 +181,10 @@ export class IdleChecker {
     return null;
   }
 
-  /** It may have to wait for a port that another one has, or for a network that is full, gone, or without a subnet. */
+  /**
+   * Returns true if the service waits for a port that is taken, or for a network that is full, removed or without a
+   * subnet.
+   */
   private waitsForEndpoint(service: Service): boolean {
     const { history } = this;
     return (
@@ -190,12 +196,12 @@ export class IdleChecker {
     );
   }
 
-  /** Does it run by another spec than its service asks for, where an update has ended or there was none. */
+  /** Returns true if the task runs an outdated spec although no update is in progress. */
   private isForgotten(task: Task, service: Service): boolean {
     const node = this.history.tables.node.get(task.nodeId);
     if (task.specVersion === service.specVersion || task.status.state !== RUNNING || !node || !isOpen(node))
       return false;
-    // Where the new task starts first, the old one stays if that fails.
+    // With start-first, the old task stays if the new one fails.
     return !isHalfway(service) && !this.ledger.mayOverlap(service.id) && isOtherThan(task, service);
   }
 
@@ -207,12 +213,12 @@ export class IdleChecker {
     for (const node of nodes)
       if (node && whyUnfit(history, task, node) === null && this.hasPlace(task, node))
         return `fits on ${node.description?.hostname}, and waits`;
-    // A global job's task is restarted on its node even if that was removed, and nobody is there to be asked.
+    // A global job's task is restarted on its node even if that node was removed, and then there is no node to filter.
     const isAsked = task.nodeId === '' || history.tables.node.has(task.nodeId);
     return isAsked && task.status.err === '' ? 'waits, and is not told why' : null;
   }
 
-  /** Tasks that are on their way out keep the place of one of so many per node until they have ended. */
+  /** Stopping tasks count towards the maximum replicas per node until they have ended. */
   private hasPlace({ serviceId, spec }: Task, node: Node): boolean {
     const { maxReplicas } = spec.placement;
     if (maxReplicas === 0) return true;
@@ -266,7 +272,7 @@ export class IdleChecker {
     return null;
   }
 
-  /** Has the node been there, and able to take tasks, since before the job was begun. */
+  /** Returns true if the node has been able to take tasks since before the job started. */
   private wasThere(service: Service, node: Node): boolean {
     if (!isOpen(node) || unsatisfied(service.spec.task.placement.constraints, node) !== null) return false;
     return this.history.changedAt(node) < this.history.changedAt(service);
@@ -278,11 +284,14 @@ function dutyTo(object: Task | Service, { what, until, longest }: Wait): Duty {
     object.kind === 'task'
       ? `task ${object.id} (${object.serviceAnnotations.name}.${object.slot})`
       : `service ${object.spec.annotations.name}`;
-  // The next update has its own time, also if no look came in between.
+  // The spec version is in the key so that the next update gets its own deadline, even if no check ran in between.
   return { key: `${object.id} ${object.specVersion} ${what}`, what: `${name} ${what}`, until, longest };
 }
 
-/** Are there completions of a job that no task works on, though more tasks may run. Where one was given up nothing more need begin. */
+/**
+ * Returns true if a job has completions left to start and may run more tasks. After a task is given up, it need not
+ * start any.
+ */
 function goesOn({ spec: { mode }, jobIteration }: Service, tasks: readonly Task[]): boolean {
   if (mode.kind !== 'replicated-job') return false;
   const own = tasks.filter((task) => task.jobIteration === jobIteration);

@@ -1,7 +1,8 @@
 /**
- * The rules of Raft (figure 3 of the paper, and what follows from it), watched from outside after every event. A second statement of
- * the rules: it reads members' recorded state, their disks and the messages that leave, and calls no engine code. The rules themselves
- * are in `raft/`: elections (I1, I2, I9), the log (I3-I7, I10), replication (I8, I11), members and snapshots (I13, I14), leadership (R1-R7), single messages (R8).
+ * Checks Raft's guarantees (figure 3 of the paper, and their consequences) after every event. It reads the members'
+ * state, their disks and their outgoing messages, and calls no engine code. The rules are in `raft/`: elections (I1,
+ * I2, I9), the log (I3-I7, I10), replication (I8, I11), membership and snapshots (I13, I14), leadership (R1-R7) and
+ * message handling (R8).
  */
 import type { Cluster } from '../../engine/cluster.ts';
 import type { Message, RaftId } from '../../engine/raft/types.ts';
@@ -16,7 +17,7 @@ import { ReplicationRules } from './raft/replication-rules.ts';
 import type { Roster } from './running-managers.ts';
 
 export class RaftChecker {
-  /** Looks taken at members whose state had changed. */
+  /** The number of checks of members whose state had changed. */
   checks = 0;
   readonly record: RaftRecord;
   private readonly roster: Roster;
@@ -26,11 +27,11 @@ export class RaftChecker {
   private readonly membership: MembershipRules;
   private readonly leadership: LeadershipRules;
   private readonly handling: HandlingRules | null;
-  /** The list of running managers whose members are looked at while they handle messages. */
+  /** The list of running managers whose message handling is instrumented. */
   private watched: Roster['running'] | null = null;
   private readonly seen = new Map<RaftId, SeenMember>();
 
-  /** `ignoreSteps`: does not look at how members handle single messages. */
+  /** `ignoreSteps` turns off the check of how members handle each message. */
   constructor(cluster: Cluster, roster: Roster, ignoreSteps = false) {
     this.roster = roster;
     this.handling = ignoreSteps ? null : new HandlingRules();
@@ -42,7 +43,7 @@ export class RaftChecker {
     this.leadership = new LeadershipRules(this.record);
   }
 
-  /** To be called after every event. Returns whether the state of a member is another one. Throws `Violation`. */
+  /** Call after every event. Returns true if a member's state has changed. Throws `Violation`. */
   observe(): boolean {
     const { checks } = this;
     if (this.handling && this.watched !== this.roster.running) {
@@ -98,7 +99,7 @@ export class RaftChecker {
   }
 
   private begins({ id, machine }: Member): void {
-    // A member that comes back with an empty disk has to answer for what it promised.
+    // A member that returns with an empty disk is still bound by its earlier promises.
     this.record.lost.delete(id);
     this.record.machineOf.delete(id);
     this.record.machineOf.set(id, machine);

@@ -1,7 +1,8 @@
 /**
- * What is chosen where something could be chosen. S8: a task goes to the node that has the fewest tasks of its service, then the fewest
- * at all, of those that fit; a node on which the service has failed again and again comes last. Scaling down takes from the fullest
- * nodes, from one node those that do not run, then the highest slots; scaling up takes the lowest free slots.
+ * Checks the scheduler's and orchestrator's choices. S8: a task goes to the eligible node with the fewest tasks of its
+ * service, then the fewest tasks overall. A node on which the service has failed repeatedly ranks last. Scaling down
+ * removes tasks from the fullest nodes, and within a node first those that are not running, then the highest slots.
+ * Scaling up uses the lowest free slots.
  * Source: `design/scheduler.md`, `design/orchestrators.md`.
  */
 import type { Node, Service, Task } from '../../engine/store/objects.ts';
@@ -19,7 +20,7 @@ const COMPLETE = 576;
 const FAILED = 704;
 const REJECTED = 768;
 const REMOVE = 800;
-/** So many failures within so long make a node the last choice. */
+/** A node ranks last after this many failures within the window below. */
 const MOST_FAILURES = 5;
 const FAILURES_COUNT: Micros = 5 * 60 * 1_000_000;
 const UNSURE: Micros = 1_000_000;
@@ -27,7 +28,7 @@ const UNSURE: Micros = 1_000_000;
 export class ChoiceChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   private readonly ledger: SlotLedger;
-  /** When tasks failed by the leader's clock, by node and service with its version; a new leader begins to count anew. */
+  /** Task failure times on the leader's clock, by node, service and spec version. A new leader starts over. */
   private failures = new Map<string, Micros[]>();
   private term = 0;
   private leader: string | undefined;
@@ -64,8 +65,8 @@ export class ChoiceChecker implements HistoryListener {
   }
 
   /**
-   * Where several tasks are placed at once each changes what the next one finds: of those only new services are judged. Those that had their
-   * node before come first: they count, and what they take is taken.
+   * In a batch each placement affects the next, so batches are checked only for new services. Preassigned tasks are
+   * placed first and count towards their node's load.
    */
   private checkAssignments({ changes }: CommittedEntry): void {
     const assigned: Task[] = [];
@@ -80,14 +81,17 @@ export class ChoiceChecker implements HistoryListener {
     else if (assigned.every(({ serviceId }) => serviceId === first.serviceId)) this.checkEven(assigned);
   }
 
-  /** The first tasks of a service, placed together: no node has two more than one that could take another, and the emptier ones have more. */
+  /**
+   * Checks a service's first batch: no node has two tasks more than a node that could take another, and emptier nodes
+   * get the extra tasks.
+   */
   private checkEven(placed: readonly Task[]): void {
-    // One that is not to run any more is given a node all the same, and does not count there.
+    // A task that should no longer run is still assigned a node, but does not count towards its load.
     if (placed.some(({ desiredState }) => desiredState > COMPLETE)) return;
     const [first] = placed;
     const all = [...this.history.tasksOfService(first!.serviceId)];
     if (all.some(({ nodeId, id }) => nodeId !== '' && !placed.some((task) => task.id === id))) return;
-    // Nodes on which it has failed often come last, and the round through the nodes stops at the one before them.
+    // Nodes with repeated failures rank last, and the scheduler's round stops before them.
     for (const id of this.history.tables.node.keys())
       if ((this.failures.get(keyOf(first!, id))?.length ?? 0) >= MOST_FAILURES) return;
     const onNode = (id: string): number => placed.filter(({ nodeId }) => nodeId === id).length;
@@ -98,7 +102,7 @@ export class ChoiceChecker implements HistoryListener {
     const asked: Task = { ...first!, id: '', nodeId: '', desiredState: COMPLETE };
     for (const node of this.history.tables.node.values()) {
       if (whyUnfit(this.history, asked, node) !== null) continue;
-      // Without a history of tasks a service looks new that has failed there again and again.
+      // With no task history, a service that has failed repeatedly on the node looks new.
       if (this.load(first!, node).atMost > 0) continue;
       for (const task of placed) {
         const more = onNode(task.nodeId) - onNode(node.id);
@@ -116,7 +120,7 @@ export class ChoiceChecker implements HistoryListener {
     const chosen = this.history.tables.node.get(task.nodeId);
     if (!chosen) return;
     const best = this.load(task, chosen);
-    // The filters do not ask whether it is still to run.
+    // The filters ignore the desired state.
     const asked: Task = { ...task, nodeId: '', desiredState: COMPLETE };
     for (const node of this.history.tables.node.values()) {
       if (node === chosen || whyUnfit(this.history, asked, node) !== null) continue;
@@ -131,7 +135,10 @@ export class ChoiceChecker implements HistoryListener {
     }
   }
 
-  /** Failures that count for sure and at most, of one that is failing; tasks of the service, and tasks at all. */
+  /**
+   * Returns a node's rank inputs: lower and upper bounds of its recent failures, its tasks of the service, and all its
+   * tasks.
+   */
   private load(task: Task, { id }: Node): { surely: number; atMost: number; tasks: readonly number[] } {
     const times = this.failures.get(keyOf(task, id)) ?? [];
     const now = this.decidedAt(task);
@@ -148,7 +155,10 @@ export class ChoiceChecker implements HistoryListener {
     };
   }
 
-  /** By the leader's clock. An entry may be committed minutes after it was written: by a later leader, once there is a majority again. */
+  /**
+   * Returns the decision time on the leader's clock. A later leader may commit the entry minutes afterwards, once
+   * quorum returns.
+   */
   private decidedAt({ meta }: Task): Micros {
     const { history, leader } = this;
     const isTrue = leader === undefined ? history.hasTrueClocks : !history.everWrong.has(leader);
@@ -157,7 +167,10 @@ export class ChoiceChecker implements HistoryListener {
 
   // ---- slots
 
-  /** Of services in which each slot has one task, on a node: what is done with the others is told elsewhere. */
+  /**
+   * Checks which tasks a scale-down removes, for services with one assigned task per slot. Other checkers cover the
+   * rest.
+   */
   private checkVictims({ changes }: CommittedEntry): void {
     const gone = new Set<string>();
     const services = new Set<string>();
@@ -179,7 +192,7 @@ export class ChoiceChecker implements HistoryListener {
   }
 
   private checkVictimsOf({ id, spec }: Service, gone: ReadonlySet<string>): void {
-    // Slots that are at rest, with nothing but history, count as well where tasks may not be restarted.
+    // If restarts are limited, slots that have only finished tasks count too.
     const { condition, maxAttempts } = spec.task.restart;
     if (condition !== 'any' || maxAttempts > 0) return;
     const live = [...this.history.tasksOfService(id)].filter(({ desiredState }) => desiredState <= RUNNING);
@@ -194,8 +207,8 @@ export class ChoiceChecker implements HistoryListener {
   }
 
   /**
-   * Nobody begins anything on a node that is lost, drained or paused, but updates that are under way: those replace what they found when
-   * they began, also where it was stopped since, because of the node, and is not to be restarted.
+   * No task is created on a down, drained or paused node, except by a running update. An update replaces the tasks that
+   * it found at its start, even one that has since been stopped for good because of its node.
    */
   private checkNewNodes({ changes }: CommittedEntry): void {
     for (const { kind, action, object } of changes) {
@@ -203,7 +216,7 @@ export class ChoiceChecker implements HistoryListener {
       const node = this.history.tables.node.get(task.nodeId);
       const { how, replaces } = this.ledger.record(task.id) ?? {};
       if (kind !== 'task' || action !== 'create') continue;
-      // What has failed while it was held back is made anew without another look at the node.
+      // A task that fails during its restart delay is replaced without another check of the node.
       const isRestart = how === 'restart' && task.jobIteration === null && replaces?.desiredState === RUNNING;
       if (how !== 'new' && !isRestart) continue;
       if (task.nodeId === '' || this.isUpdated(task) || this.isRunAgain(task)) continue;
@@ -216,7 +229,7 @@ export class ChoiceChecker implements HistoryListener {
     }
   }
 
-  /** What has failed of a job is run again where it was, whatever has become of the node. */
+  /** A job's failed task is retried on the same node, whatever that node's state. */
   private isRunAgain({ id, nodeId, serviceId, jobIteration }: Task): boolean {
     if (jobIteration === null) return false;
     return [...this.history.tasksOfNode(nodeId)].some(
@@ -224,7 +237,7 @@ export class ChoiceChecker implements HistoryListener {
     );
   }
 
-  /** An update holds its tasks back at first, and makes them only where one of another spec was. */
+  /** An update creates delayed tasks, and only in place of tasks with another spec. */
   private isUpdated(task: Task): boolean {
     const service = this.history.tables.service.get(task.serviceId);
     if (task.desiredState !== READY || !service) return false;
@@ -236,7 +249,7 @@ export class ChoiceChecker implements HistoryListener {
       const task = object as Task;
       const service = this.history.tables.service.get(task.serviceId);
       if (kind !== 'task' || action !== 'create' || service?.spec.mode.kind !== 'replicated') continue;
-      // What waits at first takes the place of another one.
+      // A task that starts out delayed is a replacement.
       if (task.desiredState !== RUNNING || this.ledger.record(task.id)?.how !== 'new') continue;
       const used = new Set<number>();
       for (const { slot, desiredState } of this.history.tasksOfService(task.serviceId))
@@ -249,8 +262,8 @@ export class ChoiceChecker implements HistoryListener {
 }
 
 /**
- * Tasks in the order in which they are kept when a service is scaled down: each counts as the n-th of its node, those that run before
- * those that do not, lower slots before higher ones; the lower the count the longer it is kept. Those without a node go first.
+ * Sorts tasks by how long a scale-down keeps them. Each task is numbered within its node, running tasks and lower slots
+ * first, and lower numbers are kept longer. Unassigned tasks are removed first.
  */
 function inOrderOfKeeping(tasks: readonly Task[]): Task[] {
   const bySlot = tasks.toSorted((a, b) => Number(isRunning(b)) - Number(isRunning(a)) || a.slot - b.slot);

@@ -1,7 +1,8 @@
 /**
- * S9 for tasks that managers declare ended, of which no agent has said so. The constraint enforcer rejects a task only on an active node
- * that its service no longer goes to, or that has too little for all that is there; and when such a node is written, it has to (S7). The
- * dispatcher gives up the tasks of a node only when that has been down for a day. Source: `design/task_model.md`, `docker node update --help` (availability).
+ * S9 for tasks that a manager ends without an agent's report. The constraint enforcer rejects a task only on an active
+ * node that no longer meets the service's constraints or lacks resources for its tasks, and must do so when such a node
+ * is written (S7). The dispatcher orphans a node's tasks only after the node has been down for a day.
+ * Source: `design/task_model.md`, `docker node update --help` (availability).
  */
 import type { Node, Task } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
@@ -18,7 +19,10 @@ export class VerdictChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   /** When each node last went down, by the clock of the leader that wrote it. */
   private readonly downSince = new Map<string, Micros>();
-  /** By node, where one of them did not belong there: the tasks that it had when it was last written, with the versions of their services. */
+  /**
+   * For each node that had a misplaced task when it was last written: its tasks at that time, with their services'
+   * versions.
+   */
   private readonly suspects = new Map<string, ReadonlyMap<string, number>>();
 
   constructor(history: CommittedHistory) {
@@ -45,11 +49,11 @@ export class VerdictChecker implements HistoryListener {
     }
   }
 
-  /** Why one of the tasks that were on a node when it was last written is still to be rejected, or null. */
+  /** Returns why one of the tasks that a node had at its last write must still be rejected, or null. */
   owedOn(node: Node): string | null {
     const suspects = this.suspects.get(node.id);
     if (!suspects) return null;
-    // What a service has asked for since is its update's business.
+    // Later changes to a service are handled by its update, not by the enforcer.
     const tasks = this.liveOn(node).filter((task) => suspects.get(task.id) === this.versionOfService(task));
     for (const task of tasks) {
       const why = this.whyMisplaced(task, node, tasks);
@@ -74,7 +78,10 @@ export class VerdictChecker implements HistoryListener {
     return [...this.history.tasksOfNode(id)].filter(isLive);
   }
 
-  /** Why a task, one of `all` on an active node, may have to go. Where there is too little for all, any that takes of it may. */
+  /**
+   * Returns why a task on an active node may be rejected. If the node lacks a resource for `all`, any task that
+   * reserves it may be.
+   */
   private whyMisplaced(task: Task, node: Node, all: readonly Task[]): string | null {
     if (node.spec.availability !== 'active') return null;
     const { placement } = this.history.tables.service.get(task.serviceId)?.spec.task ?? task.spec;

@@ -1,9 +1,9 @@
 /**
- * I15, I17: every manager's store is what the committed history makes of it, at whatever entry it has applied last; each write
- * starts from the newest state, so versions grow and no change is based on an old one. Source: `design/store.md`.
+ * I15, I17: every manager's store equals the committed history at its applied index. Each write starts from the newest
+ * state, so versions increase and no change is based on a stale one. Source: `design/store.md`.
  *
- * A store that follows is looked at where the entry has changed it; one that has begun anew (a restart, a snapshot) is looked at
- * as a whole once it has caught up.
+ * Normally only the objects that an entry changed are compared. After a restart or snapshot, the whole store is
+ * compared once it has caught up.
  */
 import type { Cluster } from '../../engine/cluster.ts';
 import type { StoreEntry } from '../../engine/manager/manager.ts';
@@ -18,7 +18,7 @@ interface Followed {
   store: StoreState;
   tables: StoreState['tables'];
   version: number;
-  /** It has begun anew, and has not been looked at as a whole since. */
+  /** True if the store was rebuilt and has not been compared in full since. */
   unseen: boolean;
 }
 
@@ -59,7 +59,7 @@ export class ReplicaChecker implements HistoryListener {
     }
   }
 
-  /** I15. To be called after every event. */
+  /** I15. Call after every event. */
   observe(): void {
     if (this.listed !== this.roster.running) this.followRunning();
     for (const seen of this.followed) {
@@ -84,7 +84,7 @@ export class ReplicaChecker implements HistoryListener {
     );
   }
 
-  /** Everything on every manager that has caught up. */
+  /** Compares the whole store of every manager that has caught up. */
   compare(): void {
     for (const { name, swarm } of this.cluster.machines) {
       const store = swarm.manager?.state.store;
@@ -127,7 +127,7 @@ export class ReplicaChecker implements HistoryListener {
   }
 }
 
-/** Objects are shared as a rule; after a restore they are equal copies. */
+/** Objects are usually shared. After a restore they are equal copies. */
 function same(a: StoreObject | null, b: StoreObject | null): boolean {
   return a === b || (a !== null && b !== null && JSON.stringify(a) === JSON.stringify(b));
 }

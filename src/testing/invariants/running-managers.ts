@@ -1,6 +1,6 @@
 /**
- * Which managers run and what has just been sent: looked up once after every event, for all checkers. While nobody has started or
- * stopped, `running` is the same list.
+ * Collects the running managers and newly sent messages once per event, for all checkers. `running` stays the same
+ * array until a manager starts or stops.
  */
 import type { Cluster } from '../../engine/cluster.ts';
 import type { Envelope } from '../../engine/hardware/hardware.ts';
@@ -11,20 +11,20 @@ import type { RaftState } from '../../engine/raft/state.ts';
 export interface RunningManager {
   readonly name: string;
   readonly manager: Manager;
-  /** Of this life of its raft member. */
+  /** The state of this incarnation of its Raft member. */
   readonly raft: RaftState;
 }
 
 export class Roster {
   /** In the order of the machines. */
   running: readonly RunningManager[] = [];
-  /** Messages that have left since the last look, oldest first; not those of gossip. */
+  /** Messages sent since the last check, oldest first, without gossip. */
   sent: readonly Envelope[] = NONE;
-  /** Those of them that go between members of the raft group. */
+  /** The subset of `sent` that passes between Raft members. */
   sentByRaft: readonly Envelope[] = NONE;
   /**
-   * Since the last look there was nothing but gossip that told nobody anything new: one of its timers or packets, which sent no other
-   * message and left nothing in the trace. Half of all events are so, and they do not reach managers or agents.
+   * True if the last event was a gossip timer or packet that carried no news, sent no other message and left no trace
+   * event. Half of all events are like this, and they do not affect managers or agents.
    */
   wasIdleGossip = false;
   private readonly cluster: Cluster;
@@ -40,12 +40,12 @@ export class Roster {
     this.look();
   }
 
-  /** To be told when a packet of gossip arrives. */
+  /** Call when a gossip packet arrives. */
   gossipArrives(): void {
     this.hasGossipArrived = true;
   }
 
-  /** To be called after every event, before the checkers. */
+  /** Call after every event, before the checkers. */
   observe(): void {
     const { kernel } = this.cluster;
     this.sent = this.leaving ?? NONE;

@@ -1,7 +1,8 @@
 /**
- * S3, S12: one task per slot is meant to run (two while an update starts the new one first); a replacement starts only when its
- * delay is over and the task before it has stopped; restarts stay within the policy. Source: `design/task_model.md`,
- * `docker service create --help` (restart-condition, restart-delay, restart-max-attempts, restart-window).
+ * S3, S12: a slot has one task that should run, or two during a start-first update. A replacement starts only after its
+ * delay and after its predecessor has stopped. Restarts stay within the restart policy.
+ * Source: `design/task_model.md`, `docker service create --help` (restart-condition, restart-delay,
+ * restart-max-attempts, restart-window).
  */
 import type { Service, Task } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
@@ -14,10 +15,13 @@ import { broken } from './task-checker.ts';
 const RUNNING = 512;
 const COMPLETE = 576;
 const REMOVE = 800;
-/** Timers of clocks that run at another rate are rounded. */
+/** Tolerance for timer rounding on clocks that run fast or slow. */
 const ROUNDED = 1000;
 
-/** Restarts of a slot under one spec. `more`: so many more may have been counted that cannot be told from updates, or from times before a rollback. */
+/**
+ * A slot's restarts under one spec. The engine may have counted up to `more` others, which cannot be told apart from
+ * updates or from restarts before a rollback.
+ */
 interface Restarts {
   readonly specVersion: number;
   readonly made: TaskRecord[];
@@ -27,10 +31,10 @@ interface Restarts {
 export class SlotChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   private readonly ledger: SlotLedger;
-  /** Restarts by service and slot, of the leader in power and the spec that is in force there. */
+  /** Restarts by service and slot, under the current leader and the slot's current spec. */
   private restarts = new Map<string, Restarts>();
   private term = 0;
-  /** Tasks that an update has found waiting, and kept in place of another one: they start when that one has stopped. */
+  /** Waiting tasks that an update kept as the replacement for another task. They start when that task has stopped. */
   private readonly kept = new Set<string>();
 
   constructor(history: CommittedHistory, ledger: SlotLedger) {
@@ -74,12 +78,12 @@ export class SlotChecker implements HistoryListener {
       throw broken('S3 one task per slot', task, `is one of ${meant.length} that are meant to run in the slot`);
   }
 
-  /** S12: does the policy allow the restart. */
+  /** S12: checks that the restart policy allows this restart. */
   private checkRestart(service: Service, task: Task): void {
     const record = this.ledger.record(task.id)!;
     const { replaces } = record;
     const key = keyOf(service, task);
-    // Another spec: restarts are counted anew, also by one that a rollback has brought back.
+    // A new spec resets the restart count, even a spec that a rollback restored.
     if (record.how === 'replacement' || record.how === 'update') {
       const isBack = (replaces?.specVersion ?? 0) > task.specVersion;
       const known = this.restarts.get(key);
@@ -88,7 +92,8 @@ export class SlotChecker implements HistoryListener {
       this.restarts.set(key, { specVersion: task.specVersion, made: [], more });
     }
     if (record.how !== 'restart' || !replaces) return;
-    // A rollback counts no slot whose task has ended, and fills it as one that is missing. `swarmkit: restart.go UpdatableTasksInSlot`
+    // A rollback ignores a slot whose task has ended, and refills it as a missing slot. `swarmkit: restart.go
+    // UpdatableTasksInSlot`
     if (task.desiredState === RUNNING && service.updateStatus?.state === 'rollback_started') return;
     const { condition, maxAttempts, delay } = replaces.spec.restart;
     const isJob = replaces.jobIteration !== null;
@@ -112,7 +117,7 @@ export class SlotChecker implements HistoryListener {
       );
   }
 
-  /** Restarts of the slot before this task ended that count for it. */
+  /** Returns bounds on the number of earlier restarts that count against this task. */
   private counted(key: string, task: Task): { least: number; most: number } {
     const known = this.restarts.get(key);
     if (known?.specVersion !== task.specVersion) return { least: 0, most: 0 };
@@ -126,13 +131,13 @@ export class SlotChecker implements HistoryListener {
   }
 
   /**
-   * S12: what has ended, and may be restarted, is: no slot is given up with it. The same write may scale the service down, and take
-   * the replacement away that it has just made.
+   * S12: an ended task is restarted whenever the policy allows it. The same write may scale the service down and remove
+   * the new replacement.
    */
   private checkReplaced(service: Service, task: Task, old: Task, index: number): void {
     const { condition, maxAttempts } = task.spec.restart;
     if (service.spec.mode.kind !== 'replicated' || condition === 'none') return;
-    // Where the new task of an update starts first, a slot has two that may be restarted.
+    // During a start-first update, a slot has two tasks that may be restarted.
     if (this.ledger.mayOverlap(service.id)) return;
     if (task.status.state <= RUNNING || old.desiredState > RUNNING || task.desiredState <= COMPLETE) return;
     if (condition === 'on-failure' && task.status.state === COMPLETE) return;
@@ -144,8 +149,8 @@ export class SlotChecker implements HistoryListener {
   }
 
   /**
-   * What a new leader takes for restarts, since nobody tells it: in each slot all tasks of the newest spec that are still there, but the
-   * first. After a rollback that spec is not the one in force, and nothing is known of the restarts under that one.
+   * Reconstructs restart counts as a new leader does: in each slot, all remaining tasks of the newest spec except the
+   * first. After a rollback the newest spec is not the current one, whose restarts are then unknown.
    */
   private found(): Map<string, Restarts> {
     const bySlot = new Map<string, Restarts>();
@@ -163,7 +168,7 @@ export class SlotChecker implements HistoryListener {
     return bySlot;
   }
 
-  /** S3, S12: is it time for a replacement to start. */
+  /** S3, S12: checks that a replacement does not start too early. */
   private checkStart(service: Service, task: Task, { at: truly }: CommittedEntry): void {
     const record = this.ledger.record(task.id);
     if (!record) return;
@@ -171,9 +176,9 @@ export class SlotChecker implements HistoryListener {
     if (!this.kept.has(task.id)) this.checkDelay(task, record, now);
     // A new leader does not know what its predecessor was waiting for.
     if (record.term !== this.term) return;
-    // Beside a task that an update has started first, one that is kept waits for that one alone.
+    // In a start-first update, a kept task waits only for the task that it replaces.
     if (this.ledger.mayOverlap(service.id) && (record.how !== 'restart' || this.kept.has(task.id))) return;
-    // What had ended is not waited for; an outdated task may have been stopped in the same write.
+    // A task that had already ended is not waited for. An outdated task may have been stopped in the same write.
     if (record.how === 'restart' && record.replaces!.status.state > RUNNING) return;
     const others = [...this.history.tasksOfSlot(service, task)].filter(
       (other) => other.id !== task.id && other.status.state <= RUNNING && other.desiredState > COMPLETE,
@@ -190,7 +195,10 @@ export class SlotChecker implements HistoryListener {
       );
   }
 
-  /** A task is told to stop: the others of its slot, but for its own replacement, may have been kept in its place. */
+  /**
+   * When a task is told to stop, marks the others in its slot, except its own replacement, as possibly kept in its
+   * place.
+   */
   private noteKept(task: Task): void {
     const service = this.history.tables.service.get(task.serviceId);
     for (const { id, desiredState } of service ? this.history.tasksOfSlot(service, task) : [])
@@ -203,7 +211,7 @@ export class SlotChecker implements HistoryListener {
     now: { at: Micros; truly: Micros },
   ): void {
     if (how !== 'restart' || !replaces || fromDrained) return;
-    // The delay of either: a new leader takes that of the replacement.
+    // Either task's delay may apply, because a new leader uses the replacement's.
     const delay = Math.min(replaces.spec.restart.delay, task.spec.restart.delay);
     if (this.ledger.passed(created, now) < delay - ROUNDED)
       throw broken(

@@ -1,7 +1,7 @@
 /**
- * Why each task was made, read from the committed history: a write that makes a task in a slot says by what else it does to that
- * slot whether it is a restart (the task before has ended, or its node is lost), an update (a healthy task of an older spec goes)
- * or a new replica. With the moments at which tasks were told to stop, ran and ended this is what the rules of slots need.
+ * Infers from the committed history why each task was created. The other changes to its slot in the same write show
+ * whether it is a restart (its predecessor ended or lost its node), an update (a healthy task of an older spec is
+ * stopped) or a new replica. The slot rules use this, along with when each task was told to stop, ran and ended.
  */
 import type { Node, Service, Task } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
@@ -12,7 +12,7 @@ const RUNNING = 512;
 const COMPLETE = 576;
 const A_MOMENT: Micros = 1_000_000;
 
-/** When something was decided: where in the log, by the clock of the leader that wrote it, and truly. */
+/** When a decision was made: its log index, the time on the leader's clock, and simulation time. */
 export interface Moment {
   readonly index: number;
   readonly at: Micros;
@@ -23,18 +23,24 @@ export interface TaskRecord {
   readonly id: string;
   readonly serviceId: string;
   readonly created: Moment;
-  /** Term of the leader that made it: what a leader remembers ends with it. */
+  /** The term of the leader that created the task. A leader's in-memory state ends with its term. */
   readonly term: number;
-  /** `replacement`: the task before has ended and is of an older spec, so that a restart or an update may have made it. */
+  /**
+   * `replacement` means that the predecessor had ended and had an older spec, so either a restart or an update may be
+   * the cause.
+   */
   readonly how: 'new' | 'restart' | 'update' | 'replacement';
-  /** The task whose place it takes, as it was then. */
+  /** The task that it replaces, as it was at that time. */
   readonly replaces: Task | null;
-  /** That one was told to stop in the same write. An update that starts first does so only when the new one runs. */
+  /**
+   * True if the predecessor was told to stop in the same write. A start-first update does that only once the new task
+   * runs.
+   */
   readonly stopsIt: boolean;
-  /** The node of that one was drained, or down: its replacement need not wait. */
+  /** True if the predecessor's node was drained, or (next field) down. The replacement then need not wait. */
   readonly fromDrained: boolean;
   readonly fromDown: boolean;
-  /** When it was told to stop, with the node that it had then; when it ran, and ended. */
+  /** When it was told to stop, with its node at that time. The next fields say when it ran and ended. */
   stopped: (Moment & { readonly nodeId: string }) | null;
   ran: Moment | null;
   ended: Moment | null;
@@ -43,9 +49,15 @@ export interface TaskRecord {
 export class SlotLedger implements HistoryListener {
   private readonly history: CommittedHistory;
   private readonly records = new Map<string, TaskRecord>();
-  /** Services that have ever been updated with `start-first`: two tasks of a slot may run, also when an update is given up. */
+  /**
+   * Services that have ever had a `start-first` update. Two tasks of a slot may run, even after the update is
+   * abandoned.
+   */
   private readonly startFirst = new Set<string>();
-  /** When a node was last down, and last down or drained: what was begun because of that is finished when it is back. */
+  /**
+   * When each node was last down, and (next field) last down or drained. Rescheduling that this triggered continues
+   * after the node returns.
+   */
   private readonly down = new Map<string, Moment>();
   private readonly lost = new Map<string, Moment>();
 
@@ -58,8 +70,8 @@ export class SlotLedger implements HistoryListener {
   }
 
   /**
-   * The longest that may have passed between two moments, by true time or by the clock of who wrote them down. Nobody can tell if a clock
-   * was changed in between: timers go by how it ran at each moment.
+   * Returns the most time that may have passed between two decisions, in simulation time or on the leader's clock. It
+   * is unknown if a clock changed in between, because timers follow the clock's rate at each instant.
    */
   passed(from: Moment, to: Omit<Moment, 'index'>): Micros {
     if (this.history.clocksChangedAt >= from.truly) return Number.POSITIVE_INFINITY;
@@ -110,7 +122,8 @@ export class SlotLedger implements HistoryListener {
     const { tables } = this.history;
     const service = tables.service.get(task.serviceId);
     const others = service ? [...this.history.tasksOfSlot(service, task)] : [];
-    // What a job lacks it begins anew, to be run at once, also where a task has just ended that may not be restarted any more.
+    // A job fills a missing completion with a task that starts at once, even in a slot whose task has just used up its
+    // restarts.
     const isBegun = task.jobIteration !== null && task.desiredState === COMPLETE;
     const live = others.filter(
       (other) => !isBegun && other.desiredState <= COMPLETE && other.jobIteration === task.jobIteration,
@@ -138,7 +151,10 @@ export class SlotLedger implements HistoryListener {
     });
   }
 
-  /** Its node is back, and it is restarted all the same: a moment later, or, if it was held back, when its delay is over. */
+  /**
+   * A task is still restarted after its node has returned: right afterwards or, if it was delayed, when its delay is
+   * over.
+   */
   private wasLost({ id, nodeId, desiredState }: Task, now: Micros): boolean {
     const [lost, record] = [this.lost.get(nodeId), this.records.get(id)];
     if (!lost || !record || lost.index <= record.created.index) return false;
@@ -156,12 +172,14 @@ export class SlotLedger implements HistoryListener {
   }
 }
 
-/** When a manager last heard of the task, by its own clock; before any has, when it was given its state. */
+/**
+ * Returns when a manager last received the task's status, on that manager's clock, or else the status's own timestamp.
+ */
 export function heardOfAt({ status }: Task): Micros {
   return status.appliedAt ?? status.timestamp;
 }
 
-/** Has the task ended, or is its node gone, down or drained: then it is to be replaced. */
+/** Returns true if the task must be replaced: it has ended, or its node is removed, down or drained. */
 export function isOver(task: Task, node: Node | undefined): boolean {
   if (task.status.state > RUNNING) return true;
   if (task.nodeId === '') return false;
@@ -172,7 +190,7 @@ function isLost({ status, spec }: Node): boolean {
   return status.state === 'down' || spec.availability === 'drain';
 }
 
-/** Is a task that was held back let go by this change. */
+/** Returns true if this change lets a delayed task start. */
 export function isLetGo(task: Task, old: Task | undefined): boolean {
   return old?.desiredState === READY && task.desiredState > READY && task.desiredState <= COMPLETE;
 }

@@ -1,6 +1,7 @@
 /**
- * I14: a manager makes a snapshot when it has applied as many entries since its last one as the swarm's settings say, no sooner and no
- * later, and keeps as many behind it as they say. Source: `swarmkit: manager/state/raft/storage.go triggerSnapshot`.
+ * I14: a manager takes a snapshot exactly when it has applied the configured number of entries since its last one, and
+ * retains the configured number of entries before it.
+ * Source: `swarmkit: manager/state/raft/storage.go triggerSnapshot`.
  */
 import type { Cluster } from '../../engine/cluster.ts';
 import type { RaftState } from '../../engine/raft/state.ts';
@@ -9,7 +10,7 @@ import { Violation } from './violation.ts';
 
 const RULE = 'I14 snapshots as set';
 
-/** Where a member's log stood at the last look. */
+/** A member's log position at the last check. */
 interface Seen {
   readonly running: RunningManager;
   applied: number;
@@ -22,7 +23,7 @@ export class SnapshotChecker {
   private readonly roster: Roster;
   private listed: Roster['running'] = [];
   private seen: Seen[] = [];
-  /** Machines that have been given a snapshot in this event. */
+  /** Machines that have received a snapshot in this event. */
   private readonly restored = new Set<string>();
 
   constructor(cluster: Cluster, roster: Roster) {
@@ -31,7 +32,7 @@ export class SnapshotChecker {
     cluster.kernel.onEventOf('raft.snapshot.restored', ({ machine }) => this.restored.add(machine!));
   }
 
-  /** To be called after every event. Throws `Violation`. */
+  /** Call after every event. Throws `Violation`. */
   observe(): void {
     if (this.listed !== this.roster.running) {
       this.listed = this.roster.running;

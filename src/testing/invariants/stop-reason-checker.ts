@@ -1,7 +1,7 @@
 /**
- * S9: no healthy task is stopped without a reason. A task that is told to stop while it could go on has lost its node, is of a
- * spec that asks for something else, does not fit any more, is one too many, or its service is gone; a change of leader is none of these. Scaling down
- * leaves as many slots as replicas are asked for, and never more than are asked for are made.
+ * S9: a healthy task is stopped only if it lost its node, has an outdated spec, no longer fits, is surplus, or its
+ * service was removed. A leader change is not a reason. Scaling down leaves exactly as many slots as replicas, and
+ * scaling up never creates more.
  */
 import type { Service, Task } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
@@ -15,9 +15,9 @@ import { broken } from './task-checker.ts';
 const READY = 384;
 const COMPLETE = 576;
 const REMOVE = 800;
-/** What was begun when a node was lost may be written when it is back. */
+/** A reaction to a node's loss may be written this long after the node has returned. */
 const TURN = 1_000_000;
-/** Or with the writer's very next turn, which slow disks and lossy links put off. */
+/** It may also come with the writer's next write, which slow disks and lossy links delay by up to this long. */
 const LATE_TURN = 30_000_000;
 
 export class ReasonChecker implements HistoryListener {
@@ -44,7 +44,9 @@ export class ReasonChecker implements HistoryListener {
     }
   }
 
-  /** Does a loss of the node count still: what is held back is replaced only when its delay is over. */
+  /**
+   * Returns true if the node's loss is recent enough to be the reason. A delayed task is replaced only after its delay.
+   */
   private lostOfLate(was: Task, now: { at: Micros; truly: Micros }, writer: string): boolean {
     const lost = this.ledger.lastLost(was.nodeId);
     if (!lost) return false;
@@ -106,14 +108,17 @@ export class ReasonChecker implements HistoryListener {
   }
 }
 
-/** Another number of replicas changes no task; another placement only those that have no node yet, or none that fits. */
+/**
+ * A change of the replica count outdates no task. A placement change outdates only tasks that are unassigned or no
+ * longer fit.
+ */
 function isOutdated(task: Task, service: Service): boolean {
   if (task.specVersion === service.specVersion) return false;
   const isMoved = jsonOf(task.spec.placement) !== jsonOf(service.spec.task.placement);
   return isOtherThan(task, service) || (isMoved && task.nodeId === '');
 }
 
-/** Only replicated services have tasks that are too many. */
+/** Only replicated services can have surplus tasks. */
 function isSurplus({ spec }: Service, task: Task): boolean {
   return spec.mode.kind === 'replicated' && task.desiredState <= COMPLETE;
 }

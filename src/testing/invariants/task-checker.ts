@@ -1,7 +1,7 @@
 /**
- * S1, S2: the life of a task in the committed history. States and desired states only rise; each step is made by the part that
- * may make it; an assigned task has a node and keeps it. Source: SwarmKit's TLA+ model (`design/tla`: `TransitionsOK`, `Inv`),
- * `design/task_model.md`.
+ * S1, S2: checks each task's lifecycle in the committed history. Its state and desired state only advance, each
+ * transition is made by the responsible subsystem, and an assigned task has a node and keeps it.
+ * Source: SwarmKit's TLA+ model (`design/tla`: `TransitionsOK`, `Inv`), `design/task_model.md`.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { StoreObject, Task } from '../../engine/store/objects.ts';
@@ -18,10 +18,10 @@ const REJECTED = 768;
 const REMOVE = 800;
 const ORPHANED = 832;
 
-/** Parts of a manager that write what others ask for. */
+/** The subsystems that write on behalf of users or nodes. */
 const ASKED: readonly string[] = ['controlapi', 'dispatcher', 'ca', 'resourceapi'];
 const ORCHESTRATORS: readonly string[] = ['replicated', 'global', 'jobs'];
-/** Who cares for a service of each mode. */
+/** The orchestrator responsible for each service mode. */
 const ORCHESTRATOR_OF = {
   replicated: 'replicated',
   global: 'global',
@@ -31,7 +31,7 @@ const ORCHESTRATOR_OF = {
 
 export class TaskChecker implements HistoryListener {
   private readonly history: CommittedHistory;
-  /** Ids of tasks that were, so that none comes twice. */
+  /** Every task id seen so far, to detect reuse. */
   private readonly known = new Set<string>();
 
   constructor(history: CommittedHistory) {
@@ -61,7 +61,7 @@ export class TaskChecker implements HistoryListener {
     if (writer !== own) throw broken('S1 task states', task, `is made by ${writer}, not by ${own}`);
   }
 
-  /** The reaper deletes what has stopped, or has never been given to a node. */
+  /** The reaper deletes only tasks that have stopped or were never assigned. */
   private checkRemoval({ writer }: CommittedEntry, task: Task): void {
     if (writer === 'resourceapi' && task.spec.attachment) return;
     if (writer !== 'task-reaper' && !ORCHESTRATORS.includes(writer))
@@ -100,7 +100,7 @@ export class TaskChecker implements HistoryListener {
         throw broken('S1 task states', task, `gets its addresses from ${writer}`);
   }
 
-  /** Who may make which step. */
+  /** Checks that the writer may make this transition. */
   private checkAuthor(writer: string, task: Task, was: number): void {
     const { state, appliedBy } = task.status;
     const wrong = (): Violation => broken('S1 task states', task, `is put from ${was} to ${state} by ${writer}`);
@@ -125,7 +125,7 @@ export class TaskChecker implements HistoryListener {
   }
 }
 
-/** Users and nodes may ask for what is so already, and tell it; by itself no part of a manager writes what it has read. */
+/** Users and nodes may cause writes that change nothing. A manager's own subsystems never do. */
 function checkNews({ writer, changes }: CommittedEntry): void {
   if (ASKED.includes(writer)) return;
   for (const { kind, id, action, object, old } of changes)
@@ -147,7 +147,7 @@ function isEnforced(writer: string, state: number): boolean {
   return writer === 'constraint-enforcer' && state === REJECTED;
 }
 
-/** Says of which task something is wrong: `task ID (web.3) ...`. */
+/** Builds a violation that names the task: `task ID (web.3) ...`. */
 export function broken(invariant: string, task: Task, what: string): Violation {
   const { id, serviceAnnotations, slot } = task;
   return new Violation(invariant, `task ${id} (${serviceAnnotations.name}.${slot}) ${what}`);

@@ -1,5 +1,5 @@
 /**
- * S10 where history is cut: the oldest reports of a slot go first, and just so many that the limit is met.
+ * S10: the reaper deletes a slot's oldest tasks first, and only as many as the history limit requires.
  * Source: `docker swarm update --help` (task-history-limit), `design/task_model.md`.
  */
 import type { Service, Task } from '../../engine/store/objects.ts';
@@ -37,7 +37,10 @@ export class HistoryChecker implements HistoryListener {
   }
 }
 
-/** Tasks that a slot keeps, the running one included; infinite where all are kept. Attempts that are limited override the swarm's. */
+/**
+ * Returns how many tasks a slot retains, including the running one, or infinity for no limit. A limit on restart
+ * attempts overrides the swarm's setting.
+ */
 export function historyLimitOf({ tables }: CommittedHistory, { spec }: Service): number {
   const [cluster] = tables.cluster.values();
   const { maxAttempts } = spec.task.restart;

@@ -1,7 +1,8 @@
 /**
- * S11: rolling updates. Never more slots at once than `parallelism`, and none again before `delay`; with `start-first` a slot
- * that runs goes on running; once more tasks have failed than the ratio allows, no more are replaced and the failure action
- * is taken; a rollback restores the spec before, exactly. Source: `docker service update --help`, `design/orchestrators.md`.
+ * S11: rolling updates. At most `parallelism` slots change at once, and the next waits for `delay`. With `start-first`,
+ * a running slot keeps running. Once failures exceed the ratio, replacement stops and the failure action is taken. A
+ * rollback restores the previous spec exactly.
+ * Source: `docker service update --help`, `design/orchestrators.md`.
  */
 import type { Node, Service, ServiceSpec, Task, UpdateConfig } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
@@ -25,13 +26,18 @@ const DEFAULTS: UpdateConfig = {
   order: 'stop-first',
 };
 
-/** The leader judges by when it has applied what was reported, which a slow disk puts off. */
+/** The leader times a failure from when it applies the report, which a slow disk delays by up to this long. */
 const UNSURE = 1_000_000;
 
 const FAILURE = 'due to failure or early termination of task ID';
-/** What an update that has ended may begin again, when a slot has become dirty: a node that fits no more, a second task. */
+/**
+ * An update in these states may resume when a slot becomes dirty, because its node no longer fits or it has a second
+ * task.
+ */
 const ENDED = ['completed', 'rollback_completed'];
-/** From which states an update comes to each, and what it then says: a rollback is paused in the words of the action taken. */
+/**
+ * The allowed predecessors and the message of each update state. A paused rollback's message names the action taken.
+ */
 const STEPS: Readonly<Record<string, { from: readonly (string | null)[]; says: readonly string[] }>> = {
   updating: { from: [null], says: ['update in progress'] },
   paused: { from: ['updating', ...ENDED], says: [`update paused ${FAILURE}`] },
@@ -41,16 +47,16 @@ const STEPS: Readonly<Record<string, { from: readonly (string | null)[]; says: r
   rollback_completed: { from: ['rollback_started'], says: ['rollback completed'] },
 };
 
-/** What one leader has replaced because of one version of the spec. */
+/** The replacements that one leader made for one spec version. */
 interface Campaign {
   readonly key: string;
-  /** Tasks that were made. */
+  /** The tasks that the update created. */
   readonly tasks: string[];
   readonly failed: Set<string>;
-  /** Slots of the service when it began, no fewer than have to be changed, and those with a task of another spec, no more than that. */
+  /** Bounds on the number of slots to change: all slots at the start and (next field) those with an outdated task. */
   readonly slots: number;
   readonly outdated: number;
-  /** More have failed than the ratio allows. */
+  /** True once failures exceed the ratio. */
   exhausted: boolean;
 }
 
@@ -58,23 +64,23 @@ export class UpdateChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   private readonly ledger: SlotLedger;
   private readonly campaigns = new Map<string, Campaign>();
-  /** What each service was asked to be before its present spec. */
+  /** Each service's previous spec. */
   private readonly previous = new Map<string, { spec: ServiceSpec; before: ServiceSpec | null }>();
   /**
-   * Services that were rolled back to the very spec they had, as after an update that changed nothing. An update that is under way has the
-   * same aim and goes on, with the settings of updates, though the status tells of a rollback: which of the two is at work cannot be seen.
-   * The same holds the other way round, for an update that changes nothing in the midst of a rollback.
+   * Services that were rolled back to an identical spec, as after a no-op update. A running update has the same target
+   * and continues with the update config although the status says rollback, so it is unknown which config applies. The
+   * same holds for a no-op update during a rollback.
    */
   private readonly rolledNowhere = new Set<string>();
-  /** By service and version of its spec: tasks that have ended, and were made by an update or by a restart, nobody can tell. */
+  /** The number of ended tasks that either an update or a restart may have created, by service and spec version. */
   private readonly endedReplacements = new Map<string, number>();
-  /** Tasks that were held back in a slot with nothing left to run: updates make such. */
+  /** Delayed tasks created in a slot with no runnable task. Updates create these. */
   private readonly revivals = new Set<string>();
-  /** When nodes that were down or drained were last ready for tasks again: the orchestrator may not have heard of it yet. */
+  /** When each down or drained node last became available again. The orchestrator may not have seen that yet. */
   private readonly backAt = new Map<string, Micros>();
-  /** Slots that run, of services whose tasks change with the entry. */
+  /** The running slots of the services whose tasks the entry changes. */
   private runningBefore = new Map<string, Set<number>>();
-  /** Slots with nothing but a task of another spec, of services that get a task with the entry. */
+  /** The slots that have only an outdated task, for the services that get a new task in the entry. */
   private outdatedBefore = new Map<string, Set<number>>();
 
   constructor(history: CommittedHistory, ledger: SlotLedger) {
@@ -128,7 +134,7 @@ export class UpdateChecker implements HistoryListener {
           'S11 rollback restores',
           `${nameOf(service)} is rolled back to another spec than it had before`,
         );
-      // By it the tasks of that spec are known, and their restarts counted.
+      // The spec version identifies a spec's tasks and keys their restart counts.
       if (isRollback && service.specVersion !== old.previousSpecVersion)
         throw new Violation('S11 rollback restores', `${nameOf(service)} is rolled back, but not to its version`);
       if (writer !== 'controlapi' && !isRollback)
@@ -141,7 +147,7 @@ export class UpdateChecker implements HistoryListener {
 
   // ---- the status
 
-  /** An update takes the way that its status tells: it begins, and ends well, or by the failure action that was asked for. */
+  /** Checks update status transitions: an update starts, then completes or takes the configured failure action. */
   private statusChanged(entry: CommittedEntry, service: Service, old: Service): void {
     const from = old.updateStatus?.state ?? null;
     const { state, message } = service.updateStatus ?? { state: null, message: '' };
@@ -163,7 +169,7 @@ export class UpdateChecker implements HistoryListener {
     else this.checkAction(old, state, message, own, config, wrong);
   }
 
-  /** What was replaced has run for the time that it is watched, if the same leader has begun it. */
+  /** Checks that the new tasks ran for the monitor period, if the same leader started the update. */
   private checkWatched(
     { at: truly }: CommittedEntry,
     campaign: Campaign | null,
@@ -180,7 +186,7 @@ export class UpdateChecker implements HistoryListener {
     }
   }
 
-  /** The action is the one that was asked for, and taken because of a task of the update that has ended, of enough of them. */
+  /** Checks that the action is the configured one, and that enough of the update's tasks had ended to trigger it. */
   private checkAction(
     { id: serviceId, specVersion: version, updateStatus }: Service,
     state: string,
@@ -197,16 +203,16 @@ export class UpdateChecker implements HistoryListener {
     const task = this.history.tables.task.get(id);
     if (task && task.status.state <= RUNNING) throw wrong('and that task goes on');
     if (task && task.specVersion !== version) throw wrong('and that task is not of its spec');
-    // One that was made in place of a task that had ended may have been made by a restart as well: what else is not known is not judged.
+    // A replacement for an ended task may also come from a restart, so the remaining checks do not apply.
     if (!campaign?.tasks.includes(id)) return;
-    // What began anew after its end is about the slots that were dirty then.
+    // An update that resumed after it ended covers only the slots that were dirty then.
     if (ENDED.includes(updateStatus?.state ?? '')) return;
     const perhaps = this.endedReplacements.get(`${serviceId}/${version}`) ?? 0;
     const ended = campaign.tasks.filter((one) => this.ledger.record(one)?.ended !== null).length + perhaps;
     const slots = Math.max(campaign.tasks.length + perhaps, campaign.outdated);
     if (ended / slots <= maxFailureRatio)
       throw wrong(`${ended} of ${slots} tasks have ended, ${maxFailureRatio} is the ratio allowed`);
-    // With a delay as long as the time for which tasks are watched, they are until after it.
+    // If the delay is at least the monitor period, tasks are monitored until just after the delay.
     const watched = delay >= monitor ? delay + 1_000_000 : monitor;
     const { ran, ended: end } = this.ledger.record(id) ?? {};
     if (ran && end && this.history.hasTrueClocks && end.truly - ran.truly > watched + UNSURE)
@@ -215,7 +221,7 @@ export class UpdateChecker implements HistoryListener {
 
   // ---- tasks that were replaced
 
-  /** Returns whether an update begins with it. */
+  /** Returns true if this task starts an update. */
   private taskMade(entry: CommittedEntry, task: Task): boolean {
     const record = this.ledger.record(task.id);
     const service = this.history.tables.service.get(task.serviceId);
@@ -245,8 +251,8 @@ export class UpdateChecker implements HistoryListener {
   }
 
   /**
-   * An update begins with as many slots as it may change at a time; some may have been restarted in the same write. It has begun before if
-   * there are tasks of the new spec already.
+   * An update starts with as many slots as its parallelism allows, though some may have been restarted in the same
+   * write. If tasks of the new spec exist, it started earlier.
    */
   private checkBegin({ tasks, outdated }: Campaign, { changes, index }: CommittedEntry): void {
     const task = this.history.tables.task.get(tasks[0]!)!;
@@ -256,7 +262,7 @@ export class UpdateChecker implements HistoryListener {
     for (const { id, specVersion } of this.history.tasksOfService(task.serviceId))
       if (specVersion === task.specVersion && this.ledger.record(id)?.created.index !== index) return;
     const service = this.history.tables.service.get(task.serviceId)!;
-    // The same was asked for once more: the update goes on under another version.
+    // The same spec was submitted again, so the update continues under a new version.
     if (!service.updateStatus && isHalfway(service)) return;
     const { parallelism } = configOf(service);
     const most = parallelism === 0 ? outdated : Math.min(parallelism, outdated);
@@ -323,7 +329,7 @@ export class UpdateChecker implements HistoryListener {
     if (this.rolledNowhere.has(serviceId)) return;
     const service = this.history.tables.service.get(serviceId);
     if (service?.spec.mode.kind !== 'replicated' || configOf(service).order !== 'start-first') return;
-    // A slot that is dirty again after a rollback is updated as by an update, not by a rollback.
+    // A slot that becomes dirty after a rollback has completed uses the update config.
     const isOver = service.updateStatus?.state === 'rollback_completed';
     if (isOver && (service.spec.update ?? DEFAULTS).order !== 'start-first') return;
     this.runningBefore.set(serviceId, this.runningSlots(serviceId));
@@ -336,7 +342,7 @@ export class UpdateChecker implements HistoryListener {
     return slots;
   }
 
-  /** Who stops the task that ran in a slot because of its spec has started another one in its place. */
+  /** With start-first, a slot's running task is stopped for an update only after its replacement has started. */
   private checkStartFirst({ writer, changes, index, at }: CommittedEntry): void {
     if (writer !== 'replicated') return;
     for (const [serviceId, before] of this.runningBefore) {
@@ -353,9 +359,9 @@ export class UpdateChecker implements HistoryListener {
   }
 
   /**
-   * The slot had another task of the new spec already: an update keeps that one, whether it runs yet or not, also if it only waits
-   * for its restart. One that is restarted in the very same write counts if no update had made what it replaces: else the update gives
-   * up the task that ran because its own has failed.
+   * Returns true if the slot already had another task of the new spec. An update keeps that task even if it is not
+   * running yet or awaits a restart. A task restarted in the same write counts only if its predecessor did not come
+   * from an update; otherwise the update is dropping the running task because its own has failed.
    */
   private hasOther({ id, serviceId, slot }: Task, index: number): boolean {
     for (const other of this.history.tasksOfService(serviceId)) {
@@ -374,7 +380,7 @@ export class UpdateChecker implements HistoryListener {
   }
 }
 
-/** Tasks are taken from such a node. */
+/** Returns true if the node is down or drained, so that its tasks are rescheduled. */
 function isOff({ status, spec }: Node): boolean {
   return status.state === 'down' || spec.availability === 'drain';
 }
@@ -387,7 +393,7 @@ function nameOf({ spec }: Service): string {
   return `service ${spec.annotations.name}`;
 }
 
-/** Specs as they are written down: how the client spelled them does not matter. */
+/** Compares specs, ignoring the client's JSON spelling. */
 function equal(a: ServiceSpec, b: ServiceSpec | null): boolean {
   return a === b || (b !== null && JSON.stringify(a) === JSON.stringify(b));
 }

@@ -1,10 +1,10 @@
-/** A broken invariant: which one, and in words what was seen. Thrown by checkers, caught by the simulation's runner. */
+/** A violated invariant, with its name and a description. Checkers throw it and the simulation catches it. */
 export class Violation extends Error {
   override name = 'Violation';
   readonly invariant: string;
 
   constructor(invariant: string, message: string) {
-    // Many are made only to say what is not at rest yet, and nobody reads where.
+    // Skip the stack trace: many violations only report that the swarm has not converged yet.
     const { stackTraceLimit } = Error;
     Error.stackTraceLimit = 0;
     super(`${invariant}: ${message}`);

@@ -1,10 +1,10 @@
 /**
- * I1 election safety: at most one leader per term, ever. I2 vote ledger: a member votes for at most one candidate per term, across
- * restarts. A leader has the votes of a majority of the members as it knows them. (Raft 5.2)
+ * I1, election safety: a term never has more than one leader. I2: a member votes for at most one candidate per term,
+ * even across restarts. A leader has the votes of a majority of its configuration. (Raft 5.2)
  *
- * I9: nobody who lacks a committed entry could win: it is not at least as up to date as a majority of the members. (Raft 5.4.1)
- * (`MoreUpToDateCorrectInv` of etcd's model says so of each single voter; with five members that does not hold: an entry may be
- * committed in a later term than the last one that some voter has heard of.)
+ * I9: a member that lacks a committed entry cannot win, because its log is not as up to date as a majority's. (Raft
+ * 5.4.1) `MoreUpToDateCorrectInv` in etcd's model claims this for each voter. That is false with five members: an entry
+ * may be committed in a later term than some voter has seen.
  */
 import type { Message, RaftId } from '../../../engine/raft/types.ts';
 import { Violation } from '../violation.ts';
@@ -18,13 +18,13 @@ export class ElectionRules {
     this.record = record;
   }
 
-  /** A message that has just left. A vote is given by the answer that leaves, not by what was only meant. */
+  /** Checks an outgoing message. A vote counts when the response is sent, not when it is decided. */
   sent(message: Message): void {
     if (message.type === 'vote-reply' && message.granted) this.voted(message.from, message.term, message.to);
   }
 
   changed({ id, state }: Member, seen: SeenMember): void {
-    // The own vote counts from the moment on in which the candidate counts it.
+    // A candidate's own vote counts as soon as the candidate counts it.
     if (state.role === 'candidate' && state.votes.has(id)) this.voted(id, state.term, id);
     const sameTerm = seen.life === state && seen.term === state.term;
     if (sameTerm && seen.vote !== null && state.vote !== seen.vote)
@@ -66,7 +66,7 @@ export class ElectionRules {
     if (!members.has(id)) throw new Violation('I13 membership', `${id} leads term ${term} and is no member`);
   }
 
-  /** I9, to be asked when something has been committed or lost. */
+  /** I9. Call when an entry has been committed or lost. */
   checkUpToDate(): void {
     const { record } = this;
     const top = record.committed.get(record.highestCommitted);

@@ -1,6 +1,7 @@
 /**
- * What a message does to whoever gets it, told a second time: figure 2 of the Raft paper, with the guards of the thesis that etcd has
- * (disregard of votes while a leader is heard, pre-votes, transfer). Worked out from the member's state before the message.
+ * An independent model of how a member handles a message: figure 2 of the Raft paper, plus the thesis extensions that
+ * etcd has (ignoring votes while a leader is active, pre-vote, leadership transfer). It computes the outcome from the
+ * member's state before the message.
  */
 import type { RaftState } from '../../../engine/raft/state.ts';
 import type {
@@ -16,20 +17,23 @@ import type {
 } from '../../../engine/raft/types.ts';
 import { lastOf, majority, termIn } from './raft-record.ts';
 
-/** A member, as far as a message can change it. */
+/** The part of a member's state that a message can change. */
 export interface Picture {
   readonly term: number;
   readonly vote: RaftId | null;
   readonly leader: RaftId | null;
   readonly role: Role;
-  /** Ticks since its patience began. */
+  /** Ticks since the election timer was reset. */
   readonly patience: number;
   readonly last: number;
   readonly commit: number;
   readonly answer: Answer | null;
 }
 
-/** What an answer says: yes or no, the term of a vote or the place in the log, and where the logs may still agree. */
+/**
+ * The expected response: accepted or rejected, the vote's term or the log index, and a hint of where the logs may still
+ * match.
+ */
 export interface Answer {
   readonly type: Message['type'];
   readonly yes?: boolean;
@@ -43,7 +47,7 @@ export function pictureOf(state: RaftState, answer: Answer | null): Picture {
   return { term, vote, leader, role, patience, last: log.offset + log.entries.length, commit: log.commit, answer };
 }
 
-/** Whether this is the answer expected. */
+/** Returns true if the message is the expected response. */
 export function says(message: Message, { type, yes, at, hint, hintTerm }: Answer): boolean {
   if (message.type !== type) return false;
   if (message.type === 'vote-reply' || message.type === 'pre-vote-reply')
@@ -57,7 +61,7 @@ const REMOVED: Answer = { type: 'member-removed' };
 const HEARD: Answer = { type: 'heartbeat-reply' };
 const holds = (at: number): Answer => ({ type: 'append-reply', yes: true, at });
 
-/** How the member looks after the message. */
+/** Returns the member's expected state after the message. */
 export function expectedAfter(state: RaftState, config: RaftConfig, message: Message): Picture {
   const before = pictureOf(state, null);
   if (state.configuration.removed.has(message.from)) return { ...before, answer: REMOVED };
@@ -77,7 +81,7 @@ export function expectedAfter(state: RaftState, config: RaftConfig, message: Mes
   return afterHandling(state, config, moved, message);
 }
 
-/** It hears its leader, and does not want another one (thesis 4.2.3). */
+/** Returns true if the member has heard from its leader recently, and so ignores vote requests (thesis 4.2.3). */
 function isContent({ leader, patience }: Picture, config: RaftConfig, message: VoteRequest | PreVoteRequest): boolean {
   const isSent = message.type === 'vote-request' && message.force;
   return leader !== null && patience < config.electionTicks && !isSent;
@@ -134,7 +138,7 @@ function isUpToDate(state: RaftState, { lastIndex, lastTerm }: VoteRequest | Pre
   return lastTerm === mine.term ? lastIndex >= mine.index : lastTerm > mine.term;
 }
 
-/** The first answer of each member stands; a majority decides, for or against. */
+/** Counts a vote response. Each member's first response stands, and a majority decides either way. */
 function counted(
   state: RaftState,
   { id }: RaftConfig,
@@ -153,7 +157,10 @@ function counted(
   return { ...now, role: 'follower', leader: null, patience: 0 };
 }
 
-/** May ask for votes: a member with all that it knows to be committed about the members in force. */
+/**
+ * Returns true if the member may campaign: it is in the configuration and has applied every committed membership
+ * change.
+ */
 export function mayLead({ notifiedRemoved: toldRemoved, log, configuration }: RaftState, { id }: RaftConfig): boolean {
   if (toldRemoved || log.pendingSnapshot !== null || !configuration.members.has(id)) return false;
   return !log.entries.some(({ index, type }) => type === 'conf' && index > log.applied && index <= log.commit);
@@ -185,7 +192,7 @@ function appended(state: RaftState, now: Picture, { prevIndex, prevTerm, entries
   };
 }
 
-/** With the last place where the logs may agree: terms only grow along a log. */
+/** Builds a rejection with the last index at which the logs may match. Terms never decrease along a log. */
 function refusalOfAppend(state: RaftState, { last }: Picture, at: number, prevTerm: number): Answer {
   let hint = Math.min(at, last);
   while (hint > 0 && (termIn(state, hint) ?? 0) > prevTerm) hint--;

@@ -1,7 +1,7 @@
 /**
- * R8: a member does with each message and at each tick what Raft says, no more and no less: its term, vote, role, log and commit index
- * afterwards, its answer, and what it sends as a leader. Rules about what must never be are broken by few slips, and late; this
- * one is broken by the first step that is wrong, also by one that does no harm but costs time.
+ * R8: a member handles each message and tick exactly as Raft specifies. The check covers its term, vote, role, log,
+ * commit index, response, and the messages that it sends as leader. Safety rules catch few mutants, and late. This rule
+ * fails at the first wrong step, even one that only costs time.
  */
 import type { Raft } from '../../../engine/raft/raft.ts';
 import type { RaftState } from '../../../engine/raft/state.ts';
@@ -11,7 +11,7 @@ import { expectedAfter, mayLead, type Picture, pictureOf, says } from './expecte
 import { lastOf, termIn } from './raft-record.ts';
 import { type DueAtTick, LeaderTime } from './tick-rules.ts';
 
-/** The name of this rule. */
+/** The invariant's name in violations. */
 export const HANDLING = 'R8 messages are handled as Raft says';
 
 const ANSWERS: ReadonlySet<Message['type']> = new Set([
@@ -25,7 +25,7 @@ const ANSWERS: ReadonlySet<Message['type']> = new Set([
 export class HandlingRules {
   private readonly watched = new WeakSet<Raft>();
 
-  /** Looks on from now on. To be called for each member that runs. */
+  /** Instruments a member from now on. Call for each running member. */
   watch(raft: Raft): void {
     if (this.watched.has(raft)) return;
     this.watched.add(raft);
@@ -73,7 +73,7 @@ function inWords(message: Message): string {
   return JSON.stringify(message, (key, value) => (key === 'data' || key === 'context' ? undefined : value));
 }
 
-/** The member after a message, and what it has sent since there were `sent` messages. */
+/** Compares a member, and its outgoing messages from index `sent` on, with the expected outcome. */
 function compare(raft: Raft, message: Message, expected: Picture, sent: number): void {
   const { state } = raft;
   let answers = 0;
@@ -88,7 +88,7 @@ function compare(raft: Raft, message: Message, expected: Picture, sent: number):
   if (answers !== (expected.answer ? 1 : 0)) throw wrong(raft, `gives ${answers} answers to ${inWords(message)}`);
   const found = pictureOf(state, expected.answer);
   if (isSame(expected, found)) return;
-  // A leader's own commit index goes by what all have acknowledged.
+  // A leader's commit index depends on all members' acknowledgements.
   for (const key of KEYS)
     if (expected[key] !== found[key] && !(key === 'commit' && found.role === 'leader'))
       throw wrong(raft, `has as its ${key} ${found[key]}, not ${expected[key]}, after ${inWords(message)}`);
@@ -96,7 +96,7 @@ function compare(raft: Raft, message: Message, expected: Picture, sent: number):
 
 const KEYS = ['term', 'role', 'vote', 'leader', 'patience', 'last', 'commit'] as const satisfies (keyof Picture)[];
 
-/** In all of `KEYS`: by name it takes a fraction of the time, and this is asked after every message. */
+/** Compares all of `KEYS`. Naming the fields is much faster than a loop, and this runs after every message. */
 function isSame(a: Picture, b: Picture): boolean {
   const isSamePlace = a.term === b.term && a.role === b.role && a.vote === b.vote && a.leader === b.leader;
   return isSamePlace && a.patience === b.patience && a.last === b.last && a.commit === b.commit;
@@ -107,7 +107,7 @@ function checkContent(raft: Raft, message: Message): void {
     throw wrong(raft, `says what does not fit what it knows: ${inWords(message)}`);
 }
 
-/** What is said must be true of whoever says it. */
+/** Returns true if a message agrees with its sender's state. */
 function isTrue({ state, config }: Raft, message: Message): boolean {
   const { log } = state;
   switch (message.type) {
@@ -142,7 +142,7 @@ function hasSent({ state }: Raft, to: RaftId, type: Message['type'], sent: numbe
   return false;
 }
 
-/** To all other members; but `mayWait`: to none that has to answer first. */
+/** Checks that a message went to all other members. With `mayWait`, members that must respond first are exempt. */
 function checkSentToAll(raft: Raft, type: Message['type'], sent: number, mayWait = false): void {
   for (const id of raft.state.configuration.members.keys())
     if (id !== raft.config.id && !hasSent(raft, id, type, sent) && !(mayWait && isHeldBack(raft, id)))
@@ -154,7 +154,10 @@ function isHeldBack({ state, config }: Raft, id: RaftId): boolean {
   return progress?.state !== 'replicate' || progress.inflight.length >= config.maxInflight;
 }
 
-/** A leader's tick: heartbeats when they are due, and only then; after an election time who has not answered counts as silent. */
+/**
+ * Checks a leader's tick: it sends heartbeats exactly when due, and after an election timeout treats members that have
+ * not responded as inactive.
+ */
 function checkLeading(raft: Raft, { heartbeats, look, stays }: DueAtTick, sent: number): void {
   const { state, config } = raft;
   if ((state.role === 'leader') !== stays)
@@ -169,7 +172,7 @@ function checkLeading(raft: Raft, { heartbeats, look, stays }: DueAtTick, sent: 
     throw wrong(raft, 'takes members for active that have not answered since its last look');
 }
 
-/** Raft 5.2: after an election time of silence it asks for votes, and not before. */
+/** Raft 5.2: a member campaigns when its election timeout expires, and not before. */
 function checkPatience(raft: Raft, isImpatient: boolean, sent: number): void {
   const { state, config } = raft;
   const { electionTicks } = config;
@@ -181,7 +184,7 @@ function checkPatience(raft: Raft, isImpatient: boolean, sent: number): void {
   else if (state.messages.length > sent) throw wrong(raft, 'asks for votes too early');
 }
 
-/** Raft 5.3: what an answer tells a leader is kept, and who lacks something is sent it. */
+/** Raft 5.3: a leader records each response and sends the entries that the follower lacks. */
 function checkHeard(raft: Raft, message: Message, matchBefore: number, sent: number): void {
   const { state } = raft;
   const { from, type, term } = message;

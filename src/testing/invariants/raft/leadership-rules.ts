@@ -1,13 +1,14 @@
 /**
- * What keeps a good leader in office and takes a bad one out (Raft 5.2; thesis 4.2.3, 6.2, 9.6), by what really arrived:
+ * Checks leader stability against the messages that really arrived (Raft 5.2; thesis 4.2.3, 6.2, 9.6):
  *
- * - an election is begun only after an election time without a leader's word, a vote given, or a start of one's own (or if told to);
- * - no vote is given away from a leader that is heard, unless that leader asked for it;
- * - a leader that reaches no majority steps down within two election times (CheckQuorum), and no leader steps down that does;
- * - with pre-vote, terms rise only if a majority hears no leader;
- * - who serves leads, and is caught up.
+ * - a member campaigns only when told to, or an election timeout after its last leader message, vote, campaign or
+ * start;
+ * - a member that hears from its leader grants no vote, except in a leadership transfer;
+ * - a leader steps down within two election timeouts of losing its quorum (CheckQuorum), and not while it has one;
+ * - with pre-vote, the term rises only if a majority hears from no leader;
+ * - a manager that serves requests is the leader and has caught up.
  *
- * Times are counted in ticks of the member's own clock, and a tick less than the rule says, since a timer begins between two ticks.
+ * Times are in ticks of the member's own clock, less one tick because a timer starts between two ticks.
  */
 import type { Envelope } from '../../../engine/hardware/hardware.ts';
 import { RAFT_TIMING } from '../../../engine/manager/raft-node.ts';
@@ -17,29 +18,29 @@ import { Violation } from '../violation.ts';
 import type { SeenMember } from './observed-member.ts';
 import { type Member, majority, type RaftRecord, termIn } from './raft-record.ts';
 
-/** What has reached one member of late. */
+/** The recent contacts of one member. */
 interface Heard {
-  /** When this life began. */
+  /** When this incarnation started. */
   began: Micros;
-  /** The last word of a leader of its term, and that term. */
+  /** When it last heard from the leader of its term. The next field is that term. */
   leader: Micros;
   leaderTerm: number;
-  /** When it last gave a vote to another. */
+  /** When it last voted for another member. */
   voted: Micros;
   /** When it last began an election. */
   campaigned: Micros;
-  /** The term in which it was told to lead. */
+  /** The term in which leadership was transferred to it. */
   told: number;
-  /** Since when it leads. */
+  /** When it became leader. */
   leads: Micros;
-  /** As leader: when each member was last heard in this term; added ones since they are members. */
+  /** For a leader: when each member last responded in this term, or when it was added. */
   peers: Map<RaftId, Micros>;
-  /** Until when its daemon was held still. */
+  /** When its daemon was last frozen. */
   still: Micros;
 }
 
 const NEVER = Number.NEGATIVE_INFINITY;
-/** An answer counts for so long. `swarmkit: transport/peer.go` */
+/** How long a health check response stays valid. `swarmkit: transport/peer.go` */
 const HEALTH_TIME: Micros = 3_000_000;
 
 const answers = ({ type }: Message): boolean => type === 'append-reply' || type === 'heartbeat-reply';
@@ -47,15 +48,15 @@ const answers = ({ type }: Message): boolean => type === 'append-reply' || type 
 export class LeadershipRules {
   private readonly record: RaftRecord;
   private readonly heard = new Map<RaftId, Heard>();
-  /** Candidacies that a leader asked for, by candidate and term. */
+  /** Campaigns started by a leadership transfer, by candidate and term. */
   private readonly forced = new Set<string>();
-  /** Who was asked for a pre-vote and heard no leader just then, by candidate and the term that it would move to. */
+  /** The members that had no active leader when asked for a pre-vote, by candidate and proposed term. */
   private readonly unled = new Map<string, Set<RaftId>>();
-  /** The fastest clock that each machine has had. */
+  /** The highest clock rate that each machine has had. */
   private readonly fastest = new Map<string, number>();
   private nextLook: Micros = 0;
   private readonly serving = new Map<string, object>();
-  /** When a machine last answered to another one that it is there. */
+  /** When each machine last answered another's health check. */
   private readonly answered = new Map<string, Micros>();
   private readonly firstLook: Micros;
 
@@ -119,7 +120,7 @@ export class LeadershipRules {
     else if (role === 'leader' && message.term === term && answers(message)) heard.peers.set(message.from, this.now);
   }
 
-  /** Ticks of an election time, and what one of them takes at most and at least. */
+  /** Returns the election timeout in ticks, and the longest and shortest duration of a tick. */
   private timing(machine: string): { ticks: number; longest: Micros; shortest: Micros } {
     const { cluster } = this.record;
     const { tick, electionTicks } = RAFT_TIMING[cluster.start.profile];
@@ -134,7 +135,7 @@ export class LeadershipRules {
   changed(member: Member, seen: SeenMember): void {
     const { id, state } = member;
     const heard = this.of(id);
-    // Of what was before the first look nothing is known.
+    // Nothing is known about the time before the first check.
     if (seen.life === null) heard.began = NEVER;
     else if (seen.life !== state)
       this.heard.set(id, { ...heard, began: this.now, leader: NEVER, told: 0, peers: new Map() });
@@ -176,14 +177,17 @@ export class LeadershipRules {
     else this.unled.set(key, new Set([member.id]));
   }
 
-  /** Has the leader of its term spoken to it within an election time. */
+  /** Returns true if the member has heard from the leader of its term within an election timeout. */
   private isLed({ id, machine, state }: Member): boolean {
     const { leader, leaderTerm } = this.of(id);
     const { ticks, shortest } = this.timing(machine);
     return state.leader !== null && leaderTerm === state.term && this.now - leader < (ticks - 1) * shortest;
   }
 
-  /** With pre-vote: a majority, itself included, was asked and heard no leader then. Old leaders may be heard again since. */
+  /**
+   * With pre-vote, a term rises only if a majority including the candidate had no active leader when asked. An old
+   * leader may have been heard since.
+   */
   private movesOn({ id, state }: Member, seen: SeenMember): void {
     if (!this.record.cluster.start.preVote || this.of(id).told === seen.term) return;
     const { members } = state.configuration;
@@ -208,7 +212,7 @@ export class LeadershipRules {
     );
   }
 
-  /** Who cannot hear others must not be elected by them: it is asked whether it is there before it gets a vote. */
+  /** A candidate that others cannot reach must not be elected, so a voter health-checks it before granting a vote. */
   private checkReachable(machine: string, candidate: RaftId): void {
     const other = this.record.machineOf.get(candidate);
     if (other === undefined || this.now - (this.answered.get(`${machine} ${other}`) ?? NEVER) < HEALTH_TIME) return;
@@ -219,9 +223,10 @@ export class LeadershipRules {
   }
 
   /**
-   * A member is taken out only if those that are left, and have answered of late, are a majority without it. SwarmKit counts whoever took the
-   * last message it was sent (`raft.go CanRemoveMember`, `transport/peer.go`), as this leader knows it when the removal is proposed, not who
-   * is there in truth: so an election time's grace is given here. A candidate's wish for a vote is no answer.
+   * A member is removed only if the remaining members that responded recently form a majority. SwarmKit counts every
+   * member that accepted its last message (`raft.go CanRemoveMember`, `transport/peer.go`). That is the leader's view
+   * when it proposes the removal and may be stale, so this check allows an election timeout. A vote request does not
+   * count as a response.
    */
   private checkRemoval({ id, machine, state }: Member, seen: SeenMember): void {
     const { log, configuration } = state;
@@ -232,7 +237,7 @@ export class LeadershipRules {
       const { raftId } = entry.change;
       const left = new Map([...configuration.members].filter(([peer]) => peer !== raftId));
       const { ticks, longest } = this.timing(machine);
-      // Who was held still goes by what it had heard before.
+      // A leader that was frozen acts on the responses from before the freeze.
       if (this.now - this.of(id).still < 2 * ticks * longest) continue;
       if (this.reached(id, left, this.of(id), ticks * longest) >= majority(left.size)) continue;
       throw new Violation(
@@ -242,12 +247,12 @@ export class LeadershipRules {
     }
   }
 
-  /** CheckQuorum looks at the last election time; a member that was only just added counts. */
+  /** CheckQuorum considers the last election timeout. A member that was just added counts as active. */
   private steppedDown({ id, machine, state }: Member, heard: Heard): void {
     const { members } = state.configuration;
     if (state.notifiedRemoved || !members.has(id)) return;
     const { ticks, shortest } = this.timing(machine);
-    // Whom it had heard before the first look is not known.
+    // Responses before the first check are unknown.
     if (this.now - this.firstLook < ticks * shortest) return;
     const reached = this.reached(id, members, heard, (ticks - 1) * shortest);
     if (reached < majority(members.size) || this.now - heard.still < 2 * ticks * shortest) return;
@@ -263,7 +268,9 @@ export class LeadershipRules {
     return reached;
   }
 
-  /** I16: who serves reads and writes leads, and has applied all that was committed before its term. */
+  /**
+   * I16: a manager that serves reads and writes is the leader and has applied all entries committed before its term.
+   */
   private checkServing(): void {
     for (const { name, manager, raft: state } of this.record.roster.running) {
       const { leading } = manager.state;
@@ -277,7 +284,7 @@ export class LeadershipRules {
     }
   }
 
-  /** Every now and then: who leads must reach a majority. */
+  /** Checks periodically that each leader can reach a majority. */
   observe(members: readonly Member[]): void {
     this.checkServing();
     if (this.now < this.nextLook) return;
@@ -298,7 +305,7 @@ export class LeadershipRules {
     }
   }
 
-  /** When the machine's clock last got its present rate. */
+  /** Returns when the machine's clock rate last changed. */
   private clockChanged(machine: string): Micros {
     return this.record.cluster.hardware.state.machines[machine]!.clock.since;
   }

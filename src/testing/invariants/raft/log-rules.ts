@@ -1,8 +1,9 @@
 /**
- * I3 leader append-only, I4 log matching, I5 origin: an entry of a term is first in the log of that term's leader, I6 leader
- * completeness, I7 state machine safety, I10 only forward. (Raft 5.3, 5.4; figure 3)
+ * I3 leader append-only, I4 log matching, I5 origin (an entry first appears in the log of its term's leader), I6 leader
+ * completeness, I7 state machine safety and I10 monotonic indexes. (Raft 5.3, 5.4; figure 3)
  *
- * Matching is kept by a ledger of entries with the term before each: by induction the same entry stands for the same prefix.
+ * Log matching is checked by recording each entry with its predecessor's term: by induction, equal entries imply equal
+ * prefixes.
  */
 import type { RaftState } from '../../../engine/raft/state.ts';
 import type { Entry } from '../../../engine/raft/types.ts';
@@ -17,7 +18,7 @@ export class LogRules {
     this.record = record;
   }
 
-  /** Returns whether the log has lost entries that it had. */
+  /** Returns true if the log has lost entries. */
   changed(member: Member, seen: SeenMember): boolean {
     const { id, state } = member;
     const { log } = state;
@@ -33,7 +34,7 @@ export class LogRules {
     return truncated;
   }
 
-  /** Returns whether an entry that was there is not any more. */
+  /** Returns true if a previously seen entry is gone. */
   private checkEntries({ id, state }: Member, seen: SeenMember, last: number): boolean {
     const { log } = state;
     const stillLeads = state.role === 'leader' && seen.role === 'leader' && seen.term === state.term;
@@ -83,8 +84,8 @@ export class LogRules {
   }
 
   /**
-   * What was committed in earlier terms is in the new leader's log; log matching carries that from the last of it to the rest.
-   * A candidate that gets its votes late may lead a term when a later one has committed entries already: it need not have those.
+   * Checks that a new leader has the last entry committed in earlier terms; log matching implies the rest. A candidate
+   * whose votes arrive late may win after a later term has committed entries, and need not have those.
    */
   private checkComplete({ id, state: { term, log } }: Member, last: number): void {
     const { committed, highestCommitted } = this.record;
@@ -100,7 +101,10 @@ export class LogRules {
     );
   }
 
-  /** Entries that the member has committed since the last look. Returns those that nobody had committed before. */
+  /**
+   * Records the entries that the member committed since the last check. Returns those that no member had committed
+   * before.
+   */
   newlyCommitted({ id, state: { log, term } }: Member, seen: SeenMember): Entry[] {
     const { record } = this;
     const fresh: Entry[] = [];
@@ -131,7 +135,10 @@ export class LogRules {
     return fresh;
   }
 
-  /** Entries that were committed and cut off in one event: they were seen before, and each tells the term of the one before it. */
+  /**
+   * Recovers entries that were committed and compacted in one event. They were recorded earlier, each with its
+   * predecessor's term.
+   */
   private cutOff(offset: number, offsetTerm: number): Map<number, Entry> {
     const found = new Map<number, Entry>();
     let term = offsetTerm;
@@ -145,7 +152,7 @@ export class LogRules {
   }
 }
 
-/** Within one life nothing goes back (what was not durable may be forgotten by a restart). */
+/** Term and indexes never decrease within one incarnation. A restart may lose state that was not durable. */
 function onlyForward(id: string, { term, log: { commit, applied } }: RaftState, seen: SeenMember): void {
   const back = (what: string, from: number, to: number): Violation =>
     new Violation('I10 only forward', `${id} went from ${what} ${from} back to ${to}`);

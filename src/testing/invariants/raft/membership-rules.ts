@@ -1,7 +1,8 @@
 /**
- * I13: at most one change of the members is under way; none is accepted before an entry of the leader's own term is committed; the
- * members in force are those of the last applied change; nobody is told to lead that is leaving. (Raft thesis 4; raft-dev 2015)
- * I14: a snapshot stands for exactly the applied prefix: index and term, members, removed members. (Raft 7)
+ * I13: at most one membership change is pending, and none is accepted before the leader has committed an entry of its
+ * own term. The active configuration is that of the last applied change. Leadership is never transferred to a member
+ * that is being removed. (Raft thesis 4; raft-dev 2015)
+ * I14: a snapshot represents exactly the applied prefix: index, term, members and removed members. (Raft 7)
  */
 import type { Configuration } from '../../../engine/raft/configuration.ts';
 import type { RaftState } from '../../../engine/raft/state.ts';
@@ -18,14 +19,14 @@ export class MembershipRules {
     RaftId,
     { at: Micros; removed: ReadonlySet<RaftId>; before: ReadonlySet<RaftId> }
   >();
-  /** Made before their sender knew of a removal, and waiting for its disk since. */
+  /** Messages that were created before their sender knew of a removal, and have been waiting for its disk. */
   private readonly older = new WeakSet<Message>();
 
   constructor(record: RaftRecord) {
     this.record = record;
   }
 
-  /** Before the entries of this look are recorded: a change of the members that its leader has just appended. */
+  /** Checks a membership change that a leader has just appended. Call before the new entries are recorded. */
   appended({ id, state }: Member, seen: SeenMember): void {
     if (state.role !== 'leader' || seen.life === null) return;
     const { log, term } = state;
@@ -71,7 +72,10 @@ export class MembershipRules {
     }
   }
 
-  /** Whom a member took for removed before the event that is over: what it sent with the change it sent before. */
+  /**
+   * Returns the removals that a member knew before the last event. Messages sent in the same event as a change precede
+   * it.
+   */
   private knewRemoved(id: RaftId): ReadonlySet<RaftId> {
     const known = this.removals.get(id);
     return known ? (known.at === this.record.cluster.now ? known.before : known.removed) : new Set();
@@ -116,14 +120,14 @@ export class MembershipRules {
       throw wrong(`has the removed members ${list(removed)}, the log ${list(known.removed)}`);
   }
 
-  /** A leader hands over only to a member that stays one. To be called after every event. */
+  /** A leader transfers leadership only to a member that stays. Call after every event. */
   checkHeir({ id, state: { leadTransferee, configuration, log } }: Member): void {
     if (leadTransferee === null) return;
     if (configuration.members.has(leadTransferee) && !isLeaving(log, leadTransferee)) return;
     throw new Violation('I13 membership', `${id} hands over to ${leadTransferee}, which is leaving the group`);
   }
 
-  /** A message that has just left. */
+  /** Checks an outgoing message. */
   sent(message: Message): void {
     if (this.knewRemoved(message.from).has(message.to) && message.type !== 'member-removed' && !this.older.has(message))
       throw new Violation(
@@ -139,7 +143,7 @@ export class MembershipRules {
   }
 }
 
-/** Is there a removal of the member that is not applied yet. */
+/** Returns true if the log has an unapplied removal of the member. */
 function isLeaving({ entries, applied }: RaftState['log'], id: RaftId): boolean {
   return entries.some((entry) => entry.index > applied && isRemovalOf(entry, id));
 }

@@ -1,10 +1,10 @@
-/** What was last seen of one member, so that a look costs little while nothing has changed. */
+/** A member's state at the last check, which makes checks cheap while nothing changes. */
 import type { RaftState } from '../../../engine/raft/state.ts';
 import type { Entry, RaftId, Role, Snapshot } from '../../../engine/raft/types.ts';
 import type { Member } from './raft-record.ts';
 
 export interface SeenMember {
-  /** The state of one life of the member: a restart makes another. Null before the first look. */
+  /** The state object of the member's incarnation; a restart creates a new one. Null before the first check. */
   life: RaftState | null;
   term: number;
   role: Role;
@@ -15,7 +15,7 @@ export interface SeenMember {
   applied: number;
   configurationIndex: number;
   snapshot: Snapshot | null;
-  /** Entries by index, as far as looked at. */
+  /** The entries examined so far, by index. */
   readonly entries: Map<number, Entry>;
 }
 

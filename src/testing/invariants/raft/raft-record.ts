@@ -1,10 +1,10 @@
 /**
- * What has been seen of a raft group so far, from outside: who led which term, who voted for whom, which entries there are and which
- * are committed, what the members of the group were after each change. It outlives restarts and removals of members, so that two
- * breaches at different times count too. The rules (the other files of this folder) read and write it.
+ * The observed history of a Raft group: leaders by term, votes, entries, commits and configurations. It outlives
+ * restarts and removals of members, so it also catches conflicts between events far apart in time. The rules in this
+ * folder read and write it.
  *
- * Identity: entries are immutable and shared between simulated machines, so that `===` is the usual case; after a restore they are
- * equal copies.
+ * Entries are immutable and shared between simulated machines, so `===` usually holds. After a restore they are equal
+ * copies.
  */
 import type { Cluster } from '../../../engine/cluster.ts';
 import type { MachineHardware } from '../../../engine/hardware/hardware.ts';
@@ -13,7 +13,7 @@ import type { Entry, HardState, RaftId, Snapshot } from '../../../engine/raft/ty
 import type { Roster } from '../running-managers.ts';
 import type { SeenMember } from './observed-member.ts';
 
-/** The members of the group from one committed change on. */
+/** The group's members after one committed change. */
 export interface KnownConfiguration {
   readonly index: number;
   readonly members: ReadonlySet<RaftId>;
@@ -37,11 +37,11 @@ export interface Member {
   readonly id: RaftId;
   readonly machine: string;
   readonly state: RaftState;
-  /** What was seen of it at the last look. */
+  /** Its state at the last check. */
   seen: SeenMember | null;
 }
 
-/** What a disk holds of a member: what would be left after a power cut now. */
+/** The part of a member's state that would survive a power cut now. */
 export interface DurableRaft {
   readonly hardState: HardState;
   readonly entries: readonly Entry[];
@@ -52,7 +52,7 @@ export class RaftRecord {
   readonly leaderOfTerm = new Map<number, RaftId>();
   /** By voter and term. */
   readonly voteOf = new Map<string, RaftId>();
-  /** Who voted for a candidate in a term. */
+  /** The voters, by candidate and term. */
   readonly votersFor = new Map<string, Set<RaftId>>();
   /** By term, then index. */
   private readonly entries = new Map<number, Map<number, KnownEntry>>();
@@ -63,13 +63,13 @@ export class RaftRecord {
   configurations: KnownConfiguration[] = [];
   /** The machine that last ran a member. */
   readonly machineOf = new Map<RaftId, string>();
-  /** Members whose disk was lost: nobody can hold anything against them, unless they come back. */
+  /** Members whose disk was lost. They are exempt from checks unless they return. */
   readonly lost = new Set<RaftId>();
-  /** Members of a group that a new one was made of by force. */
+  /** Members left behind by `--force-new-cluster`. */
   readonly forsaken = new Set<RaftId>();
   readonly cluster: Cluster;
   private members: Member[] = [];
-  /** The list of running managers that `members` was made of. */
+  /** The list of running managers from which `members` was built. */
   private listed: Roster['running'] | null = null;
   readonly roster: Roster;
 
@@ -77,13 +77,13 @@ export class RaftRecord {
     this.cluster = cluster;
     this.roster = roster;
     this.begin();
-    // Who leaves by force wipes its disk, too.
+    // A forced leave wipes the disk too.
     for (const kind of ['disk.lost', 'swarm.leave'] as const)
       cluster.kernel.onEventOf(kind, ({ machine }) => this.diskLost(machine!));
     cluster.kernel.onEventOf('swarm.force-new-cluster', ({ data }) => this.forced(data.raftId as RaftId));
   }
 
-  /** Takes what there is for granted. */
+  /** Records the initial state without checking it. */
   private begin(): void {
     for (const member of this.runningMembers()) {
       const { log, role, term, configuration } = member.state;
@@ -101,24 +101,24 @@ export class RaftRecord {
     }
   }
 
-  /** The entry that was first seen in this place and term. */
+  /** Returns the entry that was first seen with this index and term. */
   entryAt(index: number, term: number): KnownEntry | undefined {
     return this.entries.get(term)?.get(index);
   }
 
-  /** An entry is seen for the first time. */
+  /** Records an entry that is seen for the first time. */
   noteEntry(entry: Entry, previousTerm: number): void {
     let ofTerm = this.entries.get(entry.term);
     if (!ofTerm) this.entries.set(entry.term, (ofTerm = new Map()));
     ofTerm.set(entry.index, { entry, previousTerm });
   }
 
-  /** Members that run, as of the last `refresh`. */
+  /** Returns the running members as of the last `refresh`. */
   running(): readonly Member[] {
     return this.members;
   }
 
-  /** Looks who runs. To be called before each round of checks. */
+  /** Updates the list of running members. Call before each round of checks. */
   refresh(): readonly Member[] {
     if (this.listed !== this.roster.running) {
       this.listed = this.roster.running;
@@ -135,14 +135,14 @@ export class RaftRecord {
     }
   }
 
-  /** The newest configuration that was in force when this entry was applied. */
+  /** Returns the configuration that was active when this entry was applied. */
   configurationAt(index: number): KnownConfiguration | undefined {
     for (let i = this.configurations.length - 1; i >= 0; i--)
       if (this.configurations[i]!.index <= index) return this.configurations[i];
     return undefined;
   }
 
-  /** A newly committed change of the members. */
+  /** Records a newly committed membership change. */
   changeConfiguration(entry: Entry): void {
     if (entry.type !== 'conf') return;
     const before = this.configurations[this.configurations.length - 1];
@@ -158,7 +158,7 @@ export class RaftRecord {
     this.configurations.push({ index: entry.index, members, removed });
   }
 
-  /** What the disk of a member's machine holds of it; null if that disk is lost or was given to another member. */
+  /** Returns a member's durable state, or null if its disk was lost or now belongs to another member. */
   durableOf(id: RaftId): DurableRaft | null {
     const machine = this.machineOf.get(id);
     if (machine === undefined || this.lost.has(id)) return null;
@@ -180,7 +180,7 @@ export class RaftRecord {
     for (const [id, where] of this.machineOf) if (where === machine) this.lost.add(id);
   }
 
-  /** All that was agreed on is void but what the one member has. */
+  /** Handles a forced new cluster: only the surviving member's log counts from now on. */
   private forced(only: RaftId): void {
     const [survivor, ...others] = this.runningMembers();
     if (!survivor || others.length > 0 || survivor.state.log.commit < this.highestCommitted) this.hasForked = true;
@@ -193,10 +193,13 @@ export class RaftRecord {
     this.listed = null;
   }
 
-  /** A new cluster was made by force by one who lacked something, or beside others: there is no longer one history. */
+  /**
+   * True if a new cluster was forced by a member that lacked entries, or while others ran, so that histories have
+   * diverged.
+   */
   hasForked = false;
 
-  /** A member of a group that was made by force is seen for the first time: it is taken at its word. */
+  /** Records the state of a forced cluster's member, unchecked, when it is first seen. */
   adopt(member: Member): void {
     if (this.configurations.length > 0) return;
     const { log, configuration } = member.state;
@@ -218,21 +221,21 @@ export function durableRaft({ disk }: MachineHardware): DurableRaft {
   };
 }
 
-/** Whether a disk holds this entry, in its log or behind a snapshot. */
+/** Returns true if a disk holds this entry, in its log or covered by its snapshot. */
 export function isDurable({ entries, snapshot }: DurableRaft, { index, term }: Entry): boolean {
   if (snapshot !== null && snapshot.index >= index) return true;
   const first = entries[0]?.index;
   return first !== undefined && index >= first && entries[index - first]?.term === term;
 }
 
-/** The last entry that a disk holds: index and term. */
+/** Returns the index and term of the last entry on a disk. */
 export function lastDurable({ entries, snapshot }: DurableRaft): { index: number; term: number } {
   const last = entries[entries.length - 1];
   if (last && last.index >= (snapshot?.index ?? 0)) return last;
   return snapshot ?? { index: 0, term: 0 };
 }
 
-/** The term of an entry in a running member's log; undefined before and behind it. */
+/** Returns the term of an entry in a running member's log, or undefined if the index is outside the log. */
 export function termIn({ log }: RaftState, index: number): number | undefined {
   return index === log.offset ? log.offsetTerm : log.entries[index - log.offset - 1]?.term;
 }
@@ -242,7 +245,7 @@ export function lastOf({ log }: RaftState): { index: number; term: number } {
   return last ?? { index: log.offset, term: log.offsetTerm };
 }
 
-/** Entries are shared objects as a rule; after a restore they are equal copies. */
+/** Entries are usually the same object. After a restore they are equal copies. */
 export function sameEntry(a: Entry, b: Entry): boolean {
   return a === b || (a.term === b.term && a.type === b.type && JSON.stringify(a) === JSON.stringify(b));
 }

@@ -1,7 +1,7 @@
 /**
- * I8: what is committed is on the disks of a majority of the members in force. I11: a leader's book-keeping: matchIndex never goes back
- * within a term and is never beyond what the member really holds in common; nextIndex is behind it. R9: what a majority holds is
- * committed. (Raft 5.3, 5.4.2)
+ * I8: a committed entry is on the disks of a majority of the active configuration. I11: a leader's matchIndex never
+ * decreases within a term and never exceeds the prefix that the member really shares, and nextIndex is greater. R9: an
+ * entry that a majority holds is committed. (Raft 5.3, 5.4.2)
  */
 import type { Configuration } from '../../../engine/raft/configuration.ts';
 import type { RaftState } from '../../../engine/raft/state.ts';
@@ -12,12 +12,15 @@ import { isDurable, type KnownConfiguration, type Member, majority, type RaftRec
 interface SeenLeader {
   term: number;
   readonly match: Map<RaftId, number>;
-  /** The members that it had, and `match` once more in their order: most events change nothing, which is seen without a lookup. */
+  /**
+   * The configuration index. The next field repeats `match` in member order, which detects the common unchanged case
+   * without lookups.
+   */
   configuration: number;
   matches: number[];
 }
 
-/** Nobody is further than before, and no majority is beyond what is committed. */
+/** Returns true if no match index has moved and no majority is ahead of the commit index. */
 function standsStill({ configuration, matches }: SeenLeader, state: RaftState): boolean {
   if (configuration !== state.configuration.index || matches.length !== state.progress.size) return false;
   let place = 0;
@@ -37,7 +40,10 @@ export class ReplicationRules {
     this.record = record;
   }
 
-  /** I8, of the newest entry that has just been committed. `before`: the members that its committer counted by, if they have changed. */
+  /**
+   * I8 for the newest committed entry. If the membership has just changed, a majority of any of `configurations` is
+   * enough.
+   */
   committed(entry: Entry, configurations: readonly (KnownConfiguration | Configuration | undefined)[]): void {
     let most = '';
     for (const configuration of configurations) {
@@ -52,7 +58,7 @@ export class ReplicationRules {
     throw new Violation('I8 committed is durable', `(${entry.term},${entry.index}) is committed, and on ${most}`);
   }
 
-  /** Who has lost its disk had it; so had who was taken out of the group and has cleared it. */
+  /** A member counts as holding the entry if it has lost its disk, or cleared it after being removed. */
   private holds(id: RaftId, entry: Entry): boolean {
     const { record } = this;
     const durable = record.durableOf(id);
@@ -61,7 +67,7 @@ export class ReplicationRules {
     return (durable === null && record.lost.has(id)) || newest!.removed.has(id);
   }
 
-  /** I8, later: to be asked when a log has become shorter or a member has come back. */
+  /** I8 for earlier commits. Call when a log has shrunk or a member has restarted. */
   checkStillThere(): void {
     const { record } = this;
     const top = record.committed.get(record.highestCommitted);
@@ -70,7 +76,7 @@ export class ReplicationRules {
     this.committed(top.entry, configurations);
   }
 
-  /** I11, of whoever leads: after every event. */
+  /** I11. Call for each leader after every event. */
   checkLeader({ id, state }: Member): void {
     let seen = this.leaders.get(id);
     if (!seen || seen.term !== state.term) {
@@ -101,13 +107,13 @@ export class ReplicationRules {
     for (const peer of seen.match.keys()) if (!state.progress.has(peer)) seen.match.delete(peer);
   }
 
-  /** A member that has moved to a later term owes an old leader nothing any more. */
+  /** A member that has moved to a later term need not match an old leader's log. */
   private checkMatch(leader: RaftId, term: number, peer: RaftId, match: number): void {
     const mine = this.record.running().find(({ id }) => id === leader)!;
     const expected = termIn(mine.state, match);
     const durable = this.record.durableOf(peer);
     if (expected === undefined || match === 0 || durable === null) return;
-    // Taken out of the group since by a newer leader, it has cleared its disk.
+    // A member that a newer leader has removed has cleared its disk.
     if (this.record.configurations[this.record.configurations.length - 1]?.removed.has(peer)) return;
     const running = this.record.running().find(({ id }) => id === peer);
     if ((running?.state.term ?? durable.hardState.term) > term) return;
@@ -118,7 +124,7 @@ export class ReplicationRules {
     );
   }
 
-  /** I11: a log has become shorter, or a member has come back: leaders must not count on what is gone. */
+  /** I11: leaders must not count entries that are gone. Call when a log has shrunk or a member has restarted. */
   checkCounted(peer: RaftId): void {
     for (const { id, state } of this.record.running()) {
       if (state.role !== 'leader') continue;
@@ -128,7 +134,7 @@ export class ReplicationRules {
   }
 }
 
-/** The highest entry of the leader's own term that a majority is known to hold is committed. */
+/** A leader commits the highest entry of its own term that it knows a majority to hold. */
 function checkCommitted(id: RaftId, { progress, log, term }: RaftState): void {
   const held = Array.from(progress.values(), ({ match }) => match).sort((a, b) => b - a);
   const index = held[majority(held.length) - 1] ?? 0;

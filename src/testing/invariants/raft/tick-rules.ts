@@ -1,22 +1,23 @@
 /**
- * What passing time makes a leader do, with ticks that are counted here: it sends heartbeats after every so many, and after each election
- * time it looks who has answered since the last look (thesis 6.2), and gives up handing over (thesis 3.10).
+ * Counts a leader's ticks independently to predict its timed actions. It sends heartbeats at a fixed interval. After
+ * each election timeout it checks who has responded (thesis 6.2) and aborts a pending leadership transfer (thesis
+ * 3.10).
  */
 import type { Raft } from '../../../engine/raft/raft.ts';
 import type { RaftState } from '../../../engine/raft/state.ts';
 import { majority } from './raft-record.ts';
 
-/** What a tick must do. */
+/** The actions that are due at a tick. */
 export interface DueAtTick {
   readonly heartbeats: boolean;
-  /** An election time is over. */
+  /** True if an election timeout has passed. */
   readonly look: boolean;
   readonly stays: boolean;
 }
 
 export class LeaderTime {
   private readonly raft: Raft;
-  /** The term in which it leads and the ticks are counted. */
+  /** The term for which ticks are being counted. */
   private term: number;
   private sinceHeartbeat: number;
   private sinceLook: number;
@@ -29,13 +30,13 @@ export class LeaderTime {
     this.sinceLook = state.electionElapsed;
   }
 
-  /** It begins to hand leadership over, which may take an election time. */
+  /** Records the start of a leadership transfer, which may take one election timeout. */
   handsOver(): void {
     this.followTerm();
     this.sinceLook = 0;
   }
 
-  /** To be called before each tick of a leader. */
+  /** Call before each tick of a leader. */
   passes(): DueAtTick {
     const { state, config } = this.raft;
     this.followTerm();
@@ -46,7 +47,7 @@ export class LeaderTime {
     return { heartbeats, look, stays: !look || !config.checkQuorum || hearsMajority(state, config.id) };
   }
 
-  /** Each term that it leads begins anew. */
+  /** Resets the counters when the member leads a new term. */
   private followTerm(): void {
     const { term } = this.raft.state;
     if (this.term === term) return;
