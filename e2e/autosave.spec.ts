@@ -57,7 +57,7 @@ async function kill(page: Page): Promise<void> {
   await page.close();
 }
 
-// `src/worker/keep/killed.test.ts` does it fifty times without a browser.
+// `src/worker/persistence/autosave/killed-tab.test.ts` does it fifty times without a browser.
 test('killed in the middle of commands: what was acknowledged is there @long', async ({ context, page }) => {
   await page.close();
   const acknowledged = new Set<string>();

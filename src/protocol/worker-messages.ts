@@ -1,11 +1,11 @@
 /** What goes between the page and the worker that runs the world. */
 import type { ApiRequest, ApiResponse } from './api.ts';
+import type { KeptSummary, KeptView, Mark, SavedFile } from './autosave.ts';
 import type { ButtonRequest, ButtonResult } from './buttons.ts';
 import type { EditorAnswer, EditorDocument, EditorQuestion } from './editor.ts';
 import type { EventId, Micros, TraceEvent } from './events.ts';
 import type { Fault, FaultResult } from './faults.ts';
 import type { Fit } from './fit.ts';
-import type { KeptSummary, KeptView, Mark, SavedFile } from './kept.ts';
 import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
 import type { Preview } from './preview.ts';
 import type { ReplayReport } from './replay.ts';

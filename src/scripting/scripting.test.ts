@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultKind } from '../protocol/faults.ts';
-import { faultFrom } from './fault-from.ts';
+import { faultFrom } from './parse-fault.ts';
 import { splitPath } from './scripting.ts';
 
 describe('faults by script', () => {

@@ -4,7 +4,7 @@ import type { Micros } from '../protocol/events.ts';
 import type { Fault, FaultKind, FaultResult } from '../protocol/faults.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
 import type { AdvanceResult, LookTarget, PageCall, PageCallResult, RunResult } from '../protocol/worker-messages.ts';
-import { faultFrom } from './fault-from.ts';
+import { faultFrom } from './parse-fault.ts';
 
 export interface Scripting {
   /** Runs a command line on a host and waits, in virtual time, until it is done. */

@@ -2,11 +2,11 @@
 import { fetchEditors } from '../cli/editor/lazy-editors.ts';
 import { fetchTools as fetchShellTools } from '../shell/tools/lazy-tools.ts';
 
-export { Buttons } from './buttons.ts';
-export { CommandRunner } from './command-runner.ts';
-export { makeFit } from './make-fit.ts';
-export { previewCommand } from './preview.ts';
-export { TerminalSessions } from './terminal-sessions.ts';
+export { Buttons } from './terminals/buttons.ts';
+export { CommandRunner } from './terminals/command-runner.ts';
+export { TerminalSessions } from './terminals/terminal-sessions.ts';
+export { makeFit } from './what-if/make-fit.ts';
+export { previewCommand } from './what-if/preview.ts';
 
 /** Loads the shell's tools and the editors ahead of their first use. */
 export async function fetchTools(): Promise<void> {

@@ -6,7 +6,7 @@
 import { defaultStart, startNamed } from '../content/scenarios/scenarios.ts';
 import { Cluster } from '../engine/cluster.ts';
 import { type FirstWorld, packEvents } from '../protocol/first-world.ts';
-import { Session } from './session.ts';
+import { Session } from './session/session.ts';
 
 /** Called when the page is built. */
 export function makeFirstWorld(): Promise<FirstWorld> {

@@ -7,8 +7,8 @@ import type { Checkpoint } from '../engine/checkpoint.ts';
 import { Cluster } from '../engine/cluster.ts';
 import { retrying } from '../lib/retry.ts';
 import type { BesideMessage, PageMessage, PingMessage } from '../protocol/worker-messages.ts';
-import { createMessageTurn } from './message-turn.ts';
-import { Session } from './session.ts';
+import { Session } from './session/session.ts';
+import { createMessageTurn } from './simulation/message-turn.ts';
 
 const loadCommands = () => retrying(() => import('./commands.ts'));
 
@@ -20,7 +20,7 @@ const session = new Session({
   restoreWorld: (checkpoint) => Cluster.restore(checkpoint as Checkpoint),
   startNamed,
   loadCommands,
-  loadKeeping: () => retrying(() => import('./keep/keeping.ts')),
+  loadKeeping: () => retrying(() => import('./persistence/autosave/autosave.ts')),
   unixTime: () => Date.now(),
 });
 

@@ -7,8 +7,8 @@ import type { Start } from '../../protocol/start.ts';
 import type { PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { checkCall } from '../../scripting/call-schemas.ts';
 import type { ScriptingPort } from '../../scripting/scripting.ts';
-import { Session } from '../../worker/session.ts';
-import type { SessionPlatform } from '../../worker/session-platform.ts';
+import type { SessionPlatform } from '../../worker/platform.ts';
+import { Session } from '../../worker/session/session.ts';
 
 interface Pending {
   resolve(result: PageCallResult): void;

@@ -2,8 +2,8 @@
 import { isIP } from 'node:net';
 import { defaultStart, hostsNamed, maxMachines, startNamed } from '../../content/scenarios/scenarios.ts';
 import type { Start } from '../../protocol/start.ts';
-import { MAX_SPEED, MIN_SPEED } from '../../worker/pacer.ts';
-import { isLoopbackName } from './gate.ts';
+import { MAX_SPEED, MIN_SPEED } from '../../worker/playback/pacer.ts';
+import { isLoopbackName } from './access-control.ts';
 
 export interface ServeOptions {
   start: Start;

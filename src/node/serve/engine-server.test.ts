@@ -5,8 +5,8 @@ import { type AddressInfo, connect, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { ApiChunk, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import { ConnectionError, StreamError } from '../../protocol/api.ts';
+import { createGate } from './access-control.ts';
 import { createEngineServer } from './engine-server.ts';
-import { createGate } from './gate.ts';
 
 const HEADERS = { 'Content-Type': 'application/json', 'Api-Version': '1.50' };
 const STREAMS = { 'Content-Type': 'application/vnd.docker.multiplexed-stream' };

@@ -8,7 +8,7 @@ import type { Duplex } from 'node:stream';
 import { ARCHIVE_TYPE, isArchive } from '../../lib/archive.ts';
 import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import { ConnectionError, StreamError } from '../../protocol/api.ts';
-import type { Gate } from './gate.ts';
+import type { Gate } from './access-control.ts';
 import { type ApiVersions, type RawRequest, readRequest } from './read-request.ts';
 import { encodeChunk, encodeFailure, type Framing, framingOf } from './stream-frames.ts';
 import { encodeTar } from './tar.ts';

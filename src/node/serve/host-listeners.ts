@@ -6,9 +6,9 @@ import type { Server } from 'node:http';
 import type { ApiClient } from '../../protocol/api.ts';
 import type { MachineView } from '../../protocol/snapshot.ts';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
-import type { Session } from '../../worker/session.ts';
+import type { Session } from '../../worker/session/session.ts';
+import type { Gate } from './access-control.ts';
 import { createEngineServer } from './engine-server.ts';
-import type { Gate } from './gate.ts';
 import type { ApiVersions } from './read-request.ts';
 
 const MAX_PORT = 65_535;

@@ -5,10 +5,10 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { TOKEN_HEADER } from './access-control.ts';
 import { readArguments, type ServeOptions, USAGE } from './arguments.ts';
 import { builtPage } from './built-page.ts';
 import { runCommand } from './command.ts';
-import { TOKEN_HEADER } from './gate.ts';
 import { serveCluster } from './serve-cluster.ts';
 
 async function main(): Promise<void> {

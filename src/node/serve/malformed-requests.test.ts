@@ -10,8 +10,8 @@ import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vite
 import { WebSocket } from 'ws';
 import { startNamed } from '../../content/scenarios/scenarios.ts';
 import { API_VERSION, MIN_API_VERSION } from '../../engine/dockerd/version.ts';
+import { createGate, TOKEN_HEADER } from './access-control.ts';
 import { createEngineServer } from './engine-server.ts';
-import { createGate, TOKEN_HEADER } from './gate.ts';
 import { HostListeners } from './host-listeners.ts';
 import { createPageServer } from './page-server.ts';
 import { createSession } from './serve-cluster.ts';

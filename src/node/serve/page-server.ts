@@ -11,8 +11,8 @@ import { createAdaptorServer, type HttpBindings } from '@hono/node-server';
 import { Hono } from 'hono';
 import { type WebSocket, WebSocketServer } from 'ws';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
-import type { PageLink } from '../../worker/session.ts';
-import { type Gate, TOKEN_COOKIE } from './gate.ts';
+import type { PageLink } from '../../worker/session/session.ts';
+import { type Gate, TOKEN_COOKIE } from './access-control.ts';
 import { readMessage } from './read-message.ts';
 import { parseTarget, percentDecoded } from './request-target.ts';
 

@@ -4,9 +4,9 @@ import { startNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { API_VERSION, MIN_API_VERSION } from '../../engine/dockerd/version.ts';
-import { Session } from '../../worker/session.ts';
+import { Session } from '../../worker/session/session.ts';
+import { createGate } from './access-control.ts';
 import type { ServeOptions } from './arguments.ts';
-import { createGate } from './gate.ts';
 import { HostListeners } from './host-listeners.ts';
 import { createPageServer } from './page-server.ts';
 

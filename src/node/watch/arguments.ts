@@ -1,7 +1,7 @@
 /** What `npm run watch -- ...` was asked for. */
 import { isIP } from 'node:net';
-import { isLoopbackName } from '../serve/gate.ts';
-import { type Endpoint, parseEndpoint } from './daemon.ts';
+import { isLoopbackName } from '../serve/access-control.ts';
+import { type Endpoint, parseEndpoint } from './daemon-client.ts';
 
 export interface WatchArguments {
   endpoint: Endpoint;

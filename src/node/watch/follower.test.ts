@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ApiResponse } from '../../protocol/api.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
-import { type Daemon, DaemonFailure } from './daemon.ts';
+import { type Daemon, DaemonFailure } from './daemon-client.ts';
 import { Follower, type Wall } from './follower.ts';
-import { SwarmPicture } from './swarm-picture.ts';
+import { SwarmPicture } from './swarm-state.ts';
 
 const NODE1 = 'n1aaaaaaaaaaaaaaaaaaaaaaa';
 const NODE2 = 'n2bbbbbbbbbbbbbbbbbbbbbbb';

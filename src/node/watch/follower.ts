@@ -5,9 +5,9 @@
  */
 
 import { fieldsOf, idOf, inner, text } from '../../protocol/untrusted.ts';
-import { type Daemon, DaemonFailure } from './daemon.ts';
-import type { SwarmPicture } from './swarm-picture.ts';
+import { type Daemon, DaemonFailure } from './daemon-client.ts';
 import { readNetworks, readNode, readService, readTask, versionOf } from './swarm-rows.ts';
+import type { SwarmPicture } from './swarm-state.ts';
 
 /** The wall. */
 export interface Wall {

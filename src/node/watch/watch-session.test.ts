@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
-import type { Daemon } from './daemon.ts';
-import { SwarmPicture } from './swarm-picture.ts';
+import type { Daemon } from './daemon-client.ts';
 import { readNode, readService, readTask } from './swarm-rows.ts';
+import { SwarmPicture } from './swarm-state.ts';
 import { WatchSession } from './watch-session.ts';
 
 const daemon: Daemon = {

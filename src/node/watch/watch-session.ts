@@ -16,12 +16,12 @@ import type {
   WorkerMessage,
 } from '../../protocol/worker-messages.ts';
 import { TerminalSession } from '../../shell/terminal-session.ts';
-import { diffSnapshots, isOnlyLater } from '../../worker/delta.ts';
-import { openDoor } from './api-door.ts';
-import type { Daemon } from './daemon.ts';
+import { diffSnapshots, isOnlyLater } from '../../worker/playback/snapshot-delta.ts';
+import { openDoor } from './api-proxy.ts';
+import type { Daemon } from './daemon-client.ts';
 import type { Wall } from './follower.ts';
-import type { SwarmPicture } from './swarm-picture.ts';
-import { mergeDeltas, SwarmRecord } from './swarm-record.ts';
+import { mergeDeltas, SwarmRecord } from './snapshot-history.ts';
+import type { SwarmPicture } from './swarm-state.ts';
 import { completers, watchShell } from './watch-shell.ts';
 
 /** A page gets a picture at most so often. */

@@ -1,11 +1,11 @@
 /** A watched swarm as one piece: the daemon, the picture that is kept of it, and the server of the page. */
 import type { Server } from 'node:http';
-import { createGate } from '../serve/gate.ts';
+import { createGate } from '../serve/access-control.ts';
 import { createPageServer } from '../serve/page-server.ts';
 import type { WatchArguments } from './arguments.ts';
-import { connectDaemon } from './daemon.ts';
+import { connectDaemon } from './daemon-client.ts';
 import { Follower, type Wall } from './follower.ts';
-import { SwarmPicture } from './swarm-picture.ts';
+import { SwarmPicture } from './swarm-state.ts';
 import { WatchSession } from './watch-session.ts';
 
 export interface WatchedSwarm {

@@ -7,8 +7,8 @@ import { startOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
 import { Capture, TextInput } from '../../shell/os/streams.ts';
-import { CommandRunner } from '../../worker/command-runner.ts';
-import { WorldDriver } from '../../worker/world-driver.ts';
+import { WorldDriver } from '../../worker/simulation/world-driver.ts';
+import { CommandRunner } from '../../worker/terminals/command-runner.ts';
 import { type Measurement, median, type Section } from './measurement.ts';
 import { aims } from './reference-figures.ts';
 

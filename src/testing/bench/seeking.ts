@@ -4,7 +4,7 @@ import { defaultStart, startNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
-import { TimeTravel } from '../../worker/time-travel.ts';
+import { TimeTravel } from '../../worker/history/time-travel.ts';
 import { type Measurement, milliseconds, type Section } from './measurement.ts';
 
 const SECOND = 1_000_000;

@@ -3,8 +3,8 @@
  * or, if it is short enough, as the part of an address behind `#s=`.
  */
 import { Cluster } from '../../engine/cluster.ts';
-import { Replayer } from '../../worker/recording.ts';
-import { encodeLink, positionOf, type SharedMoment } from '../../worker/session-link.ts';
+import { Replayer } from '../../worker/history/recording.ts';
+import { encodeLink, positionOf, type SharedMoment } from '../../worker/persistence/saved-session.ts';
 import { ENGINE_ASSERTION, type SimulationResult } from '../simulation/simulation.ts';
 
 /** Longer addresses are cut by chats and mail. */

@@ -5,8 +5,8 @@ import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { PageCall, PageCallResult } from '../../protocol/worker-messages.ts';
 import * as commands from '../../worker/commands.ts';
-import { createMessageTurn } from '../../worker/message-turn.ts';
-import { Session } from '../../worker/session.ts';
+import { Session } from '../../worker/session/session.ts';
+import { createMessageTurn } from '../../worker/simulation/message-turn.ts';
 
 export type Call = <Kind extends PageCall['call']>(
   call: Extract<PageCall, { call: Kind }> & { call: Kind },

@@ -10,7 +10,7 @@ import { stopGrowing } from '../../engine/kernel/trace.ts';
 import type { Machine } from '../../engine/machine.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Start } from '../../protocol/start.ts';
-import type { RecordedInput } from '../../worker/recording.ts';
+import type { RecordedInput } from '../../worker/history/recording.ts';
 import { type AddressChecker, booksOf } from '../invariants/address-checker.ts';
 import type { CommittedHistory } from '../invariants/committed-history.ts';
 import { unrest } from '../invariants/convergence-checker.ts';

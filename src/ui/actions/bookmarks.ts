@@ -1,8 +1,8 @@
 /** Named timestamps on any branch. They are dropped when another cluster is loaded. */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
+import type { Mark } from '../../protocol/autosave.ts';
 import type { Micros } from '../../protocol/events.ts';
-import type { Mark } from '../../protocol/kept.ts';
 import { timeText } from '../narration/time-text.ts';
 import { type Lens, useWorld } from '../state/cluster-store.ts';
 import { lookAt, showBranch } from './time-control.ts';

@@ -2,7 +2,7 @@
  * Has the worker keep this tab's world, and tells it how the page looks at it. Fetched after the first picture; what is read at the very
  * beginning is in `this-tab.ts`.
  */
-import type { KeptView } from '../../protocol/kept.ts';
+import type { KeptView } from '../../protocol/autosave.ts';
 import { marksNow, useBookmarks } from '../actions/bookmarks.ts';
 import { keptSetting } from '../features/sharing/autosave/clusters-to-restore.ts';
 import { useWorld } from '../state/cluster-store.ts';

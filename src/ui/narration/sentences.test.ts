@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { testEvent as event } from '../../protocol/test-event.ts';
+import { testEvent as event } from '../../testing/fixtures/protocol/test-event.ts';
 import { namesOf, subjectsOf } from './event-subjects.ts';
 import { laneOf } from './lanes.ts';
 import { sentenceText } from './sentences.ts';

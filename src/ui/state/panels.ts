@@ -1,7 +1,7 @@
 /** The state of the page's panels and dialogs. Some settings persist in local storage. */
 import { create } from 'zustand';
+import type { SavedFile } from '../../protocol/autosave.ts';
 import type { EventLane } from '../../protocol/events.ts';
-import type { SavedFile } from '../../protocol/kept.ts';
 import type { ReplayDifference } from '../../protocol/replay.ts';
 import type { KeptOutcome, OpeningWorld } from '../../protocol/worker-messages.ts';
 

@@ -8,8 +8,8 @@ import type { Start } from '../../protocol/start.ts';
 import type { StoryRecap, StoryView } from '../../protocol/story.ts';
 import type { PageCall, PageMessage, TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
 import * as commands from '../commands.ts';
-import { createMessageTurn } from '../message-turn.ts';
-import { type PageLink, Session } from '../session.ts';
+import { type PageLink, Session } from '../session/session.ts';
+import { createMessageTurn } from '../simulation/message-turn.ts';
 
 await commands.fetchTools();
 

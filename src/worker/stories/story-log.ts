@@ -8,7 +8,7 @@ import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { StoryView } from '../../protocol/story.ts';
 import { type ContainerStory, noteContainerEvent, readContainerStory } from './container-story.ts';
 import { type LostNode, type NodeStory, noteNodeEvent, noteRejoining, readNodeStory } from './node-story.ts';
-import { countRequests, type RequestCounts, requestsSince } from './requests.ts';
+import { countRequests, type RequestCounts, requestsSince } from './request-counts.ts';
 import {
   isShrinking,
   noteServiceEvent,

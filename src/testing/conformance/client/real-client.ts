@@ -11,12 +11,12 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { API_VERSION, MIN_API_VERSION } from '../../../engine/dockerd/version.ts';
+import { createGate } from '../../../node/serve/access-control.ts';
 import { createEngineServer } from '../../../node/serve/engine-server.ts';
-import { createGate } from '../../../node/serve/gate.ts';
 import type { ApiClient, ApiRequest } from '../../../protocol/api.ts';
 import { Screen } from '../../../shell/text/screen.ts';
-import type { World } from '../../../worker/world.ts';
-import { WorldDriver } from '../../../worker/world-driver.ts';
+import type { World } from '../../../worker/simulation/world.ts';
+import { WorldDriver } from '../../../worker/simulation/world-driver.ts';
 
 /** What a command left on the screen, and what it asked of daemons. */
 export interface Played {

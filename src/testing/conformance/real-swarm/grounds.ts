@@ -1,6 +1,6 @@
 /** A real and a simulated swarm behind the same few words, so that one script can be played on both. */
 import { Cluster } from '../../../engine/cluster.ts';
-import { connectDaemon, type Daemon, DaemonFailure } from '../../../node/watch/daemon.ts';
+import { connectDaemon, type Daemon, DaemonFailure } from '../../../node/watch/daemon-client.ts';
 import { jsonLines } from '../../../node/watch/stream-chunks.ts';
 import type { ApiRequest, ApiResponse } from '../../../protocol/api.ts';
 import { powerOff, powerOn, raiseSwarm, socketOf } from './real-hosts.ts';

@@ -7,9 +7,9 @@ import type { FaultKind } from '../../../protocol/faults.ts';
 import type { Start } from '../../../protocol/start.ts';
 import type { Transcript, TranscriptStep } from '../../../protocol/transcript.ts';
 import { HOME } from '../../../shell/shell.ts';
-import { CommandRunner } from '../../../worker/command-runner.ts';
-import type { World } from '../../../worker/world.ts';
-import { WorldDriver } from '../../../worker/world-driver.ts';
+import type { World } from '../../../worker/simulation/world.ts';
+import { WorldDriver } from '../../../worker/simulation/world-driver.ts';
+import { CommandRunner } from '../../../worker/terminals/command-runner.ts';
 
 /** `until` repeats its command after so many seconds, and gives up after so many. */
 const POLL_SECONDS = 0.4;

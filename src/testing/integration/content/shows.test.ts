@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { type ShowMove, shows } from '../../../content/scenarios/lecture-scenes.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
-import { CommandRunner } from '../../../worker/command-runner.ts';
-import { WorldDriver } from '../../../worker/world-driver.ts';
+import { WorldDriver } from '../../../worker/simulation/world-driver.ts';
+import { CommandRunner } from '../../../worker/terminals/command-runner.ts';
 
 /** Plays a scene; what it looked like after each step. */
 async function played(id: string) {

@@ -1,6 +1,6 @@
 /** The page's invariants must tell one swarm from another: after leaving, initialising again, forcing a new cluster, and side by side. */
 import { describe, expect, test } from 'vitest';
-import { LiveChecks } from '../../../worker/live-checks.ts';
+import { LiveChecks } from '../../../worker/playback/live-invariants.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
 type Step = readonly [host: string, command: string] | number;

@@ -8,7 +8,7 @@ import { TRACES_KEPT } from '../../../engine/network/flows/request-traces.ts';
 import { applyDelta } from '../../../protocol/apply-delta.ts';
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Service } from '../../../protocol/engine-api.ts';
-import { diffSnapshots } from '../../../worker/delta.ts';
+import { diffSnapshots } from '../../../worker/playback/snapshot-delta.ts';
 
 const formed = Cluster.create(startNamed('voting-app')!).checkpoint();
 

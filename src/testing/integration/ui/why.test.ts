@@ -11,7 +11,7 @@ import { mergeChains, walkCauses, withDecision, withoutSmallSteps } from '../../
 import { namesOf } from '../../../ui/narration/event-subjects.ts';
 import { isKeyEvent } from '../../../ui/narration/key-events.ts';
 import { sentenceText } from '../../../ui/narration/sentences.ts';
-import { Replayer } from '../../../worker/recording.ts';
+import { Replayer } from '../../../worker/history/recording.ts';
 import { optionsOfSeed, PROFILES, simulate } from '../../simulation/simulation.ts';
 
 const SECOND = 1_000_000;

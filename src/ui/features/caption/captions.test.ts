@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { startNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import { ambientOrder } from '../../../protocol/network-call.ts';
-import { waitedFor } from '../../../worker/waiting.ts';
+import { waitedFor } from '../../../worker/playback/idle-wait.ts';
 import { describeCluster } from './idle-caption.ts';
 import { describePhase } from './phase-text.ts';
 import { describeRecap } from './recap-text.ts';

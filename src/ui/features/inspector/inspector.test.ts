@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { testEvent } from '../../../protocol/test-event.ts';
+import { testEvent } from '../../../testing/fixtures/protocol/test-event.ts';
 import { readDecision } from '../../narration/read-decision.ts';
 import { electionOf } from './elections.ts';
 import { filterEvents } from './filter-events.ts';

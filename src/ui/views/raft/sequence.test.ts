@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { testEvent } from '../../../protocol/test-event.ts';
+import { testEvent } from '../../../testing/fixtures/protocol/test-event.ts';
 import { type SequenceInput, sequenceRows } from './sequence.ts';
 
 const message = (type: string, from: string, to: string, departs: number, rest = {}) => ({

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { testEvent } from '../../../protocol/test-event.ts';
+import { testEvent } from '../../../testing/fixtures/protocol/test-event.ts';
 import { filterText, placementOf, rankText } from './placement.ts';
 
 const place = (ranking, rest = {}) =>

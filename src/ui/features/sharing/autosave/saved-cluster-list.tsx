@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { Download, Trash2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { i18n } from '#i18n';
-import { hasWork, type KeptSummary } from '../../../../protocol/kept.ts';
+import { hasWork, type KeptSummary } from '../../../../protocol/autosave.ts';
 import { openSession } from '../../../actions/share-link.ts';
 import { Button } from '../../../components/button.tsx';
 import { timeText } from '../../../narration/time-text.ts';

@@ -1,5 +1,5 @@
 /** Lists, deletes and downloads the autosaved clusters. */
-import type { KeptSummary } from '../../../../protocol/kept.ts';
+import type { KeptSummary } from '../../../../protocol/autosave.ts';
 import { downloadText } from '../../../components/download.ts';
 import { call } from '../../../state/worker-client.ts';
 

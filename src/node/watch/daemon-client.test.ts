@@ -1,0 +1,62 @@
+import http from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { afterEach, describe, expect, it } from 'vitest';
+import { connectDaemon, type Daemon, DaemonFailure } from './daemon-client.ts';
+
+let server: http.Server;
+
+/** A daemon that answers every request so. */
+async function answering(answer: (response: http.ServerResponse) => void): Promise<Daemon> {
+  server = http.createServer((_, response) => answer(response));
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  return connectDaemon({ kind: 'tcp', host: '127.0.0.1', port: (server.address() as AddressInfo).port, tls: null });
+}
+
+afterEach(() => {
+  server.closeAllConnections();
+  server.close();
+});
+
+describe('a daemon’s answers', () => {
+  it.each([
+    ['broken JSON', '{"a":', 'the daemon answered with broken JSON'],
+    ['text where an object belongs', '"x"', '/nodes: the answer is no JSON'],
+  ])('%s is an error', async (_, body, message) => {
+    const daemon = await answering((response) => response.setHeader('Content-Type', 'application/json').end(body));
+    await expect(daemon.get('/nodes')).rejects.toThrow(message);
+  });
+
+  it('an event without an end ends the stream of events', async () => {
+    const daemon = await answering((response) => {
+      const more = () => void response.write('x'.repeat(65_536), (error) => !error && more());
+      more();
+    });
+    expect(await daemon.events({}, () => {}).ended).toBe('a message without an end');
+  });
+
+  it('a refused stream is answered whole', async () => {
+    const daemon = await answering((response) => {
+      response.statusCode = 404;
+      response.setHeader('Content-Type', 'application/json').end('{"message":"no such service"}');
+    });
+    const stream = daemon.stream({ method: 'GET', path: '/services/x/logs' }, () => {});
+    expect(await stream.response).toMatchObject({ status: 404, body: { message: 'no such service' } });
+    await stream.done;
+  });
+
+  it('a stream that is closed is over; one that breaks off is an error', async () => {
+    const daemon = await answering((response) => void response.write('a'));
+    const closed = daemon.stream({ method: 'GET', path: '/events' }, () => closed.close());
+    await closed.done;
+    const broken = daemon.stream({ method: 'GET', path: '/events' }, () => server.closeAllConnections());
+    await expect(broken.done).rejects.toThrow('aborted');
+  });
+
+  it('nobody there is a failure of its own kind', async () => {
+    const daemon = await answering(() => {});
+    await new Promise((resolve) => server.close(resolve));
+    const stream = daemon.stream({ method: 'GET', path: '/events' }, () => {});
+    await expect(stream.response).rejects.toBeInstanceOf(DaemonFailure);
+    await expect(daemon.get('/nodes')).rejects.toBeInstanceOf(DaemonFailure);
+  });
+});

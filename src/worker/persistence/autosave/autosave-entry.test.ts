@@ -1,0 +1,89 @@
+/** What is kept adds up to the inputs that were put in, branches included; what was changed in the store is refused. */
+import { describe, expect, test } from 'vitest';
+import type { Start } from '../../../protocol/start.ts';
+import type { RecordedInput } from '../../history/recording.ts';
+import { commonInputs, joinBatches, type KeptBatch, type KeptHead, momentOf, shellsOf } from './autosave-entry.ts';
+
+const start: Start = {
+  name: 'test',
+  title: 'One manager',
+  seed: 7,
+  profile: 'docker',
+  hosts: [{ name: 'node1', address: '192.168.99.101' }],
+  managers: 1,
+  workers: 0,
+  services: [],
+};
+
+const input = (at: number): RecordedInput => ({ at, after: 0, kind: 'cancel', id: at });
+const batch = (number: number, from: number, ...inputs: RecordedInput[]): KeptBatch => ({
+  id: 'a',
+  number,
+  from,
+  inputs,
+  ...(number === 0 && { start }),
+});
+const head = (inputs: number, more: Partial<KeptHead> = {}): KeptHead => ({
+  id: 'a',
+  form: 1,
+  title: 'One manager',
+  at: 100,
+  executed: 3,
+  inputs,
+  hash: 'abc',
+  shown: null,
+  playing: true,
+  speed: 1,
+  shells: { files: {}, screens: {} },
+  view: { lens: 'raft' },
+  savedAt: 0,
+  ...more,
+});
+
+describe('batches', () => {
+  test('go one after the other, and a branch cuts off what came after it began', () => {
+    const [a, b, c, d] = [input(1), input(2), input(3), input(2)];
+    expect(joinBatches([batch(0, 0, a, b), batch(1, 2, c), batch(2, 1, d)])).toEqual([a, d]);
+  });
+
+  test('have in common what is the same input, not one that merely looks like it', () => {
+    const [a, b, c] = [input(1), input(2), input(2)];
+    expect(commonInputs([a, b], [a, b, input(3)])).toBe(2);
+    expect(commonInputs([a, b], [a, c])).toBe(1);
+    expect(commonInputs([a, b], [a])).toBe(1);
+    expect(commonInputs([], [a])).toBe(0);
+  });
+});
+
+describe('a kept world', () => {
+  test('is the moment that it was', () => {
+    expect(momentOf(head(1), [batch(0, 0, input(5))])).toEqual({
+      swarmscope: 1,
+      start,
+      inputs: [input(5)],
+      at: 100,
+      executed: 3,
+      hash: 'abc',
+      lens: 'raft',
+    });
+  });
+
+  test.each([
+    ['an input is missing', head(2), [batch(0, 0, input(5))], /inputs are missing/],
+    ['the start is missing', head(0), [], /incomplete/],
+    ['an input makes no sense', head(1), [batch(0, 0, { kind: 'nonsense' } as never)], /is invalid/],
+    ['it is of a newer form', head(0, { form: 3 as never }), [batch(0, 0)], /newer version/],
+  ])('is refused when %s', (_, broken, batches, words) => {
+    expect(() => momentOf(broken, batches)).toThrow(words);
+  });
+
+  test('has files and screens only where they are whole', () => {
+    const whole = { files: { '/a': { text: 'x', modifiedMs: 1 } }, directories: { '/': 1 } };
+    const shells = {
+      files: { node1: whole, node2: { files: { '/a': 5 }, directories: {} } },
+      screens: { node1: 'hi', node2: 7 },
+    };
+    expect(shellsOf(shells)).toEqual({ files: { node1: whole }, screens: { node1: 'hi' } });
+    expect(shellsOf(null)).toEqual({ files: {}, screens: {} });
+  });
+});

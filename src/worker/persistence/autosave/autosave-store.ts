@@ -1,0 +1,97 @@
+/**
+ * The browser's store of kept worlds: IndexedDB, used directly. What a newer version has left there is not touched: this one then keeps
+ * its worlds in a store of its own.
+ */
+import type { KeptBatch, KeptHead } from './autosave-entry.ts';
+
+const NAME = 'swarmscope';
+const VERSION = 1;
+
+export interface KeptStore {
+  /** The usual store belongs to a newer version. */
+  readonly isBesideNewer: boolean;
+  /** Both are there afterwards, or neither; resolves when they are. */
+  put(head: KeptHead, batch: KeptBatch | null): Promise<void>;
+  heads(): Promise<KeptHead[]>;
+  read(id: string): Promise<{ head: KeptHead; batches: KeptBatch[] } | null>;
+  drop(id: string): Promise<void>;
+}
+
+/** Rejects where there is no store (private windows, pages from files). */
+export async function openKeptStore(): Promise<KeptStore> {
+  try {
+    return storeOn(await open(NAME), false);
+  } catch (error) {
+    if (!(error instanceof DOMException) || error.name !== 'VersionError') throw error;
+    return storeOn(await open(`${NAME}-${VERSION}`), true);
+  }
+}
+
+function open(name: string): Promise<IDBDatabase> {
+  return new Promise((resolve, reject) => {
+    const request = indexedDB.open(name, VERSION);
+    request.onupgradeneeded = () => {
+      request.result.createObjectStore('heads', { keyPath: 'id' });
+      request.result.createObjectStore('batches', { keyPath: ['id', 'number'] });
+    };
+    request.onsuccess = () => {
+      // A newer version in another tab may change the store; this tab then goes on without.
+      request.result.onversionchange = () => request.result.close();
+      resolve(request.result);
+    };
+    request.onerror = () => reject(request.error);
+  });
+}
+
+function storeOn(database: IDBDatabase, isBesideNewer: boolean): KeptStore {
+  const inBoth = (mode: IDBTransactionMode) => {
+    const transaction = database.transaction(['heads', 'batches'], mode);
+    return {
+      heads: transaction.objectStore('heads'),
+      batches: transaction.objectStore('batches'),
+      done: ended(transaction),
+    };
+  };
+  const batchesOf = (id: string) => IDBKeyRange.bound([id, 0], [id, Number.MAX_SAFE_INTEGER]);
+  return {
+    isBesideNewer,
+    async put(head, batch) {
+      const { heads, batches, done } = inBoth('readwrite');
+      if (batch) batches.put(batch);
+      heads.put(head);
+      heads.transaction.commit();
+      await done;
+    },
+    async heads() {
+      return answer<KeptHead[]>(inBoth('readonly').heads.getAll());
+    },
+    async read(id) {
+      const { heads, batches } = inBoth('readonly');
+      const [head, all] = await Promise.all([
+        answer<KeptHead | undefined>(heads.get(id)),
+        answer<KeptBatch[]>(batches.getAll(batchesOf(id))),
+      ]);
+      return head ? { head, batches: all } : null;
+    },
+    async drop(id) {
+      const { heads, batches, done } = inBoth('readwrite');
+      heads.delete(id);
+      batches.delete(batchesOf(id));
+      await done;
+    },
+  };
+}
+
+function answer<Value>(request: IDBRequest): Promise<Value> {
+  return new Promise((resolve, reject) => {
+    request.onsuccess = () => resolve(request.result as Value);
+    request.onerror = () => reject(request.error);
+  });
+}
+
+function ended(transaction: IDBTransaction): Promise<void> {
+  return new Promise((resolve, reject) => {
+    transaction.oncomplete = () => resolve();
+    transaction.onabort = () => reject(transaction.error ?? new Error('the store gave up'));
+  });
+}

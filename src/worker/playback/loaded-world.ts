@@ -1,0 +1,214 @@
+/**
+ * Everything that belongs to one world and goes with it: its moments, its shells, what is open in editors. What runs commands is fetched
+ * when the first terminal opens, which is after the first picture; what is meant for terminals until then waits here.
+ */
+import { t } from '@lingui/core/macro';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { Start } from '../../protocol/start.ts';
+import type { PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
+import { TimeTravel } from '../history/time-travel.ts';
+import type { KeptShells } from '../persistence/autosave/autosave-entry.ts';
+import { Refusal, type SessionPlatform } from '../platform.ts';
+import type { World } from '../simulation/world.ts';
+import { WorldDriver } from '../simulation/world-driver.ts';
+import type { Buttons } from '../terminals/buttons.ts';
+import type { CommandRunner, TypedCommand } from '../terminals/command-runner.ts';
+import type { HostTerminal } from '../terminals/host-terminal.ts';
+import { OpenEditors } from '../terminals/open-editors.ts';
+import type { TerminalSessions } from '../terminals/terminal-sessions.ts';
+import { LiveChecks } from './live-invariants.ts';
+import type { Inputs } from './page-network.ts';
+
+/** By the wall: after so long people want to know how far it is. */
+const FORMING_MS = 400;
+
+type TerminalMessage = Extract<PageMessage, { type: `terminal-${string}` }>;
+
+/** What the world's shells tell whoever shows it. */
+export interface WorldListener {
+  /** Somebody acts: the world may be another one afterwards (`WorldDriver.rebind`). */
+  beforeInput(world: LoadedWorld): void;
+  /** For all pages. */
+  post(message: WorkerMessage): void;
+  /** There is something to do, or to send. */
+  wake(): void;
+  /** A command line is run. */
+  onCommand(host: string, command: string): void;
+  /** Somebody wants to know what a line would do. */
+  onPreview(world: LoadedWorld, typed: TypedCommand): void;
+  /** Commands have come, and what waited for them has been done. */
+  onCommands(world: LoadedWorld): void;
+  crash(error: unknown): void;
+}
+
+export class LoadedWorld {
+  readonly start: Start;
+  /** The world at all its moments. */
+  readonly travel: TimeTravel;
+  /** Programs, in the world of the newest moment. */
+  readonly driver: WorldDriver;
+  readonly inputs: Inputs;
+  /** Texts that programs have open in the pages' editors. */
+  readonly editors: OpenEditors;
+  /** Null until `commands` have come. */
+  terminals: TerminalSessions | null = null;
+  buttons: Buttons | null = null;
+  /** Files and screens of a world that has come back, until there are shells to take them. */
+  returnedShells: KeptShells | null;
+  /** Was time running when an earlier moment was asked for? */
+  wasPlaying = true;
+  /** What must hold; begins anew where time has been moved. */
+  checks = new LiveChecks();
+  readonly #platform: SessionPlatform;
+  readonly #listener: WorldListener;
+  #loading: Promise<CommandRunner> | null = null;
+  readonly #early: TerminalMessage[] = [];
+  /** Called when another world takes the place of this one. */
+  readonly #onGone = new Set<() => void>();
+  /** Another world has taken the place of this one. */
+  isGone = false;
+
+  /** `travel`: a world that has been played to a moment already. */
+  constructor(
+    platform: SessionPlatform,
+    listener: WorldListener,
+    start: Start,
+    travel?: TimeTravel,
+    shells: KeptShells | null = null,
+  ) {
+    this.#platform = platform;
+    this.#listener = listener;
+    this.start = start;
+    this.travel = travel ?? new TimeTravel(start, this.#form(start), (checkpoint) => platform.restoreWorld(checkpoint));
+    this.returnedShells = shells;
+    this.inputs = {
+      before: () => listener.beforeInput(this),
+      note: (input) => this.travel.branch.recording.note(this.travel.branch.world, input),
+    };
+    this.driver = new WorldDriver(this.travel.branch.world, {
+      turn: () => platform.turn(),
+      beforeInput: this.inputs.before,
+      onInput: this.inputs.note,
+    });
+    this.editors = new OpenEditors({
+      opened: (document) => listener.post({ type: 'editor-open', document }),
+      gone: (editor) => listener.post({ type: 'editor-gone', editor }),
+    });
+  }
+
+  /** Pages hear how far a large world is; of a small one they would see a bar that is gone at once. */
+  #form(start: Start): World {
+    const platform = this.#platform;
+    const since = platform.wallNow();
+    let isTold = false;
+    const world = platform.createWorld(start, (share) => {
+      if (platform.wallNow() - since < FORMING_MS) return;
+      isTold = true;
+      this.#listener.post({ type: 'opening', world: { from: 'start', share } });
+    });
+    if (isTold) this.#listener.post({ type: 'opening', world: null });
+    return world;
+  }
+
+  /** The newest moment, whatever is shown. */
+  get #picture(): Snapshot {
+    return this.driver.world.snapshot();
+  }
+
+  /** Saved work may come with a branch that has machines of its own. */
+  #hostsOfAllBranches(): Snapshot['machines'][number][] {
+    const { travel } = this;
+    const others = travel.views().flatMap(({ id }) => travel.beside(id)?.branch.world.snapshot().machines ?? []);
+    return [...new Map([...others, ...this.#picture.machines].map((machine) => [machine.name, machine])).values()];
+  }
+
+  /** The disks that saved work has to carry. */
+  get files(): KeptShells['files'] {
+    return this.terminals?.files() ?? this.returnedShells?.files ?? {};
+  }
+
+  hasHost(host: string): boolean {
+    return this.#picture.machines.some(({ name }) => name === host);
+  }
+
+  /** What runs command lines; fetched once. */
+  commands(): Promise<CommandRunner> {
+    if (!this.#loading) {
+      this.#loading = this.#load();
+      this.#loading.catch((error: unknown) => this.#listener.crash(error));
+    }
+    return this.#loading;
+  }
+
+  async #load(): Promise<CommandRunner> {
+    const { Buttons, CommandRunner, TerminalSessions } = await this.#platform.loadCommands();
+    const listener = this.#listener;
+    const runner = new CommandRunner(
+      this.driver,
+      this.#hostsOfAllBranches(),
+      this.start.files,
+      this.returnedShells?.files,
+    );
+    const terminals = new TerminalSessions(runner, {
+      hasPower: (host) => this.#picture.machines.find(({ name }) => name === host)?.power ?? false,
+      onOutput: () => listener.wake(),
+      onCommand: (host, command) => listener.onCommand(host, command),
+      edit: (host, text, signal) => this.editors.open(host, text, signal),
+      onDestructive: (host, isDestructive) => listener.post({ type: 'terminal-line', host, isDestructive }),
+      onPreview: (typed) => listener.onPreview(this, typed),
+    });
+    runner.onFault = () => terminals.powerMayHaveChanged();
+    this.terminals = terminals;
+    this.buttons = new Buttons(runner, terminals, (host, command) => listener.post({ type: 'ran', host, command }));
+    if (this.returnedShells) terminals.restore(this.returnedShells.screens);
+    this.returnedShells = null;
+    if (!this.isGone) {
+      for (const message of this.#early.splice(0)) this.handleTerminal(message);
+      this.driver.touch();
+      listener.onCommands(this);
+    }
+    return runner;
+  }
+
+  /** Resolves when what was typed before there were shells is with them. */
+  async typed(): Promise<void> {
+    if (this.#early.length > 0) await this.commands();
+  }
+
+  /** Something that is typed, dropped or asked of a terminal. */
+  handleTerminal(message: TerminalMessage): void {
+    if (!this.terminals) {
+      this.#early.push(message);
+      void this.commands();
+      return;
+    }
+    if (message.type === 'terminal-move') this.terminals.move(message.from, message.host, message.note);
+    const isSized = message.type === 'terminal-open' || message.type === 'terminal-resize';
+    actOn(this.terminals.open(message.host, isSized ? message : undefined), message);
+  }
+
+  /** What a world that is gone can no longer answer is refused. */
+  whileHere<T>(answer: Promise<T>): Promise<T> {
+    return new Promise((resolve, reject) => {
+      const gone = (): void => reject(new Refusal(t`another cluster has been loaded`));
+      this.#onGone.add(gone);
+      const settled = answer.finally(() => this.#onGone.delete(gone));
+      settled.then((value) => (this.isGone ? gone() : resolve(value)), reject);
+    });
+  }
+
+  /** Another world takes the place of this one. */
+  leave(): void {
+    this.isGone = true;
+    for (const gone of this.#onGone) gone();
+  }
+}
+
+/** What is done with a terminal, beside opening it. */
+function actOn(terminal: HostTerminal | null, message: TerminalMessage): void {
+  if (message.type === 'terminal-input') terminal?.input(message.data);
+  else if (message.type === 'terminal-type') terminal?.type(message.command);
+  else if (message.type === 'terminal-note' && message.isCommand) terminal?.echo(message.text);
+  else if (message.type === 'terminal-note') terminal?.note(message.text);
+  else if (message.type === 'terminal-drop') for (const { name, text } of message.files) terminal?.drop(name, text);
+}

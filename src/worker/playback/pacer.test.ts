@@ -1,0 +1,236 @@
+import { describe, expect, test } from 'vitest';
+import type { FlowView, Hop, NetworkView } from '../../protocol/network-view.ts';
+import type { MessageView, QuorumView } from '../../protocol/snapshot.ts';
+import { limitIn, limitOf, type Mood, Pacer } from './pacer.ts';
+
+const quorum: QuorumView = {
+  members: ['node1', 'node2', 'node3'].map((machine) => ({ machine, reachable: true, leader: false })),
+  needed: 2,
+  leader: 'node1',
+  term: 2,
+  leaderlessSince: null,
+};
+const leaderless: QuorumView = { ...quorum, leader: null, leaderlessSince: 5 };
+
+/** The limit for a snapshot whose first `running` managers are up. */
+function limitFor(snapshot, watchPackets, running = 3) {
+  const machines = (snapshot.quorum?.members ?? []).map(({ machine: name }, index) => ({
+    name,
+    power: index < running,
+    cable: true,
+    daemon: 'running',
+    raft: { term: 2 },
+    isLeader: name === snapshot.quorum.leader,
+  }));
+  return limitIn({ ...snapshot, machines }, watchPackets);
+}
+const moodOf = (snapshot, watchPackets) => limitFor(snapshot, watchPackets).mood;
+const message = (kind: string, dropped = false): MessageView => ({
+  id: 1,
+  from: 'node1',
+  to: 'node2',
+  departs: 0,
+  arrives: 300,
+  kind,
+  ...(dropped && { dropped: { at: 100, reason: 'cable' } }),
+});
+
+describe('the mood', () => {
+  test.each<[string, QuorumView | null, MessageView[], Mood]>([
+    ['without a swarm', null, [], 'calm'],
+    ['with a leader', quorum, [message('raft.append')], 'calm'],
+    ['with a leader, late votes do not matter', quorum, [message('raft.vote-reply')], 'calm'],
+    ['without a leader', leaderless, [message('raft.heartbeat')], 'leaderless'],
+    ['while votes fly', leaderless, [message('raft.vote-request')], 'voting'],
+    ['while votes fly into a cut', leaderless, [message('raft.vote-request', true)], 'leaderless'],
+  ])('%s', (_name, view, messages, mood) => {
+    expect(moodOf({ now: 0, quorum: view, messages }, true)).toBe(mood);
+  });
+
+  test('is calm without a quorum, because no election can succeed', () => {
+    expect(limitFor({ now: 0, quorum: leaderless, messages: [] }, false, 1).mood).toBe('calm');
+  });
+
+  test.each([300, 100_000])('lets a vote that travels for %d us take more than a second', (arrives) => {
+    const messages = [{ ...message('raft.vote-reply'), arrives }];
+    expect(arrives / 1e6 / limitFor({ now: 0, quorum: leaderless, messages }, false).rate).toBeCloseTo(1.25);
+  });
+});
+
+describe('the mood with a watched packet', () => {
+  const hop = (room: Hop['room'], at: number, result: Hop['result'] = 'passed'): Hop => ({
+    flow: 1,
+    step: 1,
+    at,
+    way: 'out',
+    machine: 'node1',
+    room,
+    rule: '',
+    before: { protocol: 'tcp', src: '', dst: '' },
+    after: { protocol: 'tcp', src: '', dst: '' },
+    result,
+    event: 1,
+  });
+  const flow = (state: FlowView['state'], hops: Hop[], id = 1): FlowView => ({
+    id,
+    origin: { kind: 'outside' },
+    target: { host: 'node1', port: 80, protocol: 'tcp' },
+    within: null,
+    openedAt: 1000,
+    state,
+    hops,
+    outcome: '',
+  });
+  const network = (flows: FlowView[]): NetworkView => ({
+    gossip: [],
+    overlays: [],
+    endpoints: [],
+    balancers: [],
+    pointers: [],
+    flows,
+    loads: [],
+    connections: [],
+    traces: [],
+  });
+
+  test.each<[string, FlowView[], number, Mood]>([
+    ['that has only been sent', [flow('resolving', [])], 1000, 'packet in a room'],
+    ['in a room', [flow('out', [hop('nat', 1000)])], 1010, 'packet in a room'],
+    ['on a wire', [flow('out', [hop('wire', 1000)])], 1300, 'packet on a wire'],
+    ['on a wire that takes long', [flow('back', [hop('wire', 1000)])], 60_000, 'packet on a long wire'],
+    ['lost, until it is sent again', [flow('out', [hop('wire', 1000, 'dropped')])], 500_000, 'calm'],
+    ['while the program works on the answer', [flow('serving', [hop('app', 1000, 'delivered')])], 1005, 'calm'],
+    ['with its answer', [flow('done', [hop('client', 1000)])], 1005, 'calm'],
+    ['in a crowd', Array.from({ length: 9 }, (_, id) => flow('out', [hop('nat', 1000)], id)), 1005, 'calm'],
+  ])('%s', (_name, flows, now, mood) => {
+    const picture = { now, quorum, messages: [], network: network(flows) };
+    expect(moodOf(picture, true)).toBe(mood);
+    expect(moodOf(picture, false)).toBe('calm');
+  });
+
+  test('outweighs a missing leader', () => {
+    const flows = [flow('out', [hop('nat', 1000)])];
+    const picture = { now: 1005, quorum: leaderless, messages: [], network: network(flows) };
+    expect(moodOf(picture, true)).toBe('packet in a room');
+    expect(moodOf(picture, false)).toBe('leaderless');
+  });
+});
+
+describe('the rate', () => {
+  test.each<[number, boolean, Mood, number, string | null]>([
+    [1, true, 'calm', 1, null],
+    [100, true, 'calm', 100, null],
+    [100, true, 'leaderless', 1, 'no leader'],
+    [100, false, 'leaderless', 100, null],
+    [0.1, true, 'leaderless', 0.1, null],
+    [1, true, 'voting', 0.5, 'election'],
+    [1, true, 'packet in a room', 0.000_05, 'packet'],
+    [5000, true, 'calm', 1000, null],
+    [0, true, 'calm', 0.001, null],
+  ])('at speed %d, slowing %s, %s: %d', (speed, autoSlow, mood, rate, slowed) => {
+    const pacer = new Pacer();
+    pacer.speed = speed;
+    pacer.autoSlow = autoSlow;
+    pacer.notice(limitOf(mood));
+    expect(pacer.state(7)).toMatchObject({ now: 7, rate, slowed });
+  });
+});
+
+describe('a decision', () => {
+  const pacerAt = (speed: number) => {
+    const pacer = new Pacer();
+    pacer.speed = speed;
+    return pacer;
+  };
+
+  test.each<[number, number, number]>([
+    [1, 0, 0.02],
+    [1, 39_999, 0.02],
+    [1, 40_000, 1],
+    [10, 0, 0.02],
+    [100, 0, 100],
+    [0.01, 0, 0.01],
+  ])('at speed %d, %d us after it: %d', (speed, later, rate) => {
+    const pacer = pacerAt(speed);
+    pacer.noteDecision(5_000_000);
+    pacer.slice(16, 5_000_000 + later, null);
+    expect(pacer.rate).toBe(rate);
+  });
+
+  test('is not watched when that is turned off, and the others still are', () => {
+    const pacer = pacerAt(1);
+    pacer.pace = { ...pacer.pace, scheduling: false };
+    pacer.noteDecision(5);
+    expect(pacer.state(5)).toMatchObject({ rate: 1, slowed: null });
+    pacer.notice(limitOf('voting'));
+    expect(pacer.state(5)).toMatchObject({ rate: 0.5, slowed: 'election' });
+  });
+});
+
+describe('waiting', () => {
+  const waiting = (quietMs: number, speed = 1) => {
+    const pacer = new Pacer();
+    pacer.speed = speed;
+    pacer.noteEvent(1000);
+    pacer.noteWaiting('The leader waits.');
+    pacer.tick(1000 + quietMs);
+    return pacer;
+  };
+
+  test.each<[number, number, number]>([
+    [1000, 1, 1],
+    [1300, 1, 10],
+    [1300, 5, 50],
+    [1300, 50, 100],
+    [1300, 500, 500],
+  ])('for %d ms at speed %d: %d', (quietMs, speed, rate) => {
+    expect(waiting(quietMs, speed).rate).toBe(rate);
+  });
+
+  test('says what for, ends with an event, and can be turned off', () => {
+    const pacer = waiting(1300);
+    expect(pacer.state(0)).toMatchObject({ rate: 10, slowed: null, skipping: 'The leader waits.' });
+    pacer.noteEvent(2300);
+    expect(pacer.state(0)).toMatchObject({ rate: 1, skipping: null });
+    const other = waiting(1300);
+    other.pace = { ...other.pace, waiting: false };
+    expect(other.rate).toBe(1);
+  });
+
+  test('is nothing while there is something to be watched', () => {
+    const pacer = waiting(1300);
+    pacer.notice(limitOf('leaderless'));
+    expect(pacer.state(0)).toMatchObject({ rate: 1, slowed: null, skipping: null });
+  });
+});
+
+describe('a tick', () => {
+  test('is as long as the wall says, but a platform that slept makes no leap', () => {
+    const pacer = new Pacer();
+    expect([0, 16, 32, 90_000].map((wall) => pacer.tick(wall))).toEqual([0, 16, 16, 100]);
+  });
+
+  test('is nothing while time stands still, and that time is not made up for', () => {
+    const pacer = new Pacer();
+    pacer.tick(0);
+    pacer.playing = false;
+    expect(pacer.tick(50)).toBe(0);
+    pacer.playing = true;
+    expect(pacer.tick(60)).toBe(10);
+  });
+
+  test('goes event by event while there is no leader, so that the first vote is noticed', () => {
+    const pacer = new Pacer();
+    pacer.notice(limitOf('leaderless'));
+    expect(pacer.slice(16, 1000, 1400)).toBe(400);
+    expect(pacer.slice(16, 1000, null)).toBe(16_000);
+    expect(pacer.slice(16, 1000, 99_000_000)).toBe(16_000);
+  });
+
+  test('that falls behind for long says so', () => {
+    const pacer = new Pacer();
+    pacer.speed = 1000;
+    for (let i = 0; i < 50; i++) pacer.finish(16, 8);
+    expect(pacer.state(0)).toMatchObject({ rate: 500, slowed: 'CPU limit' });
+  });
+});

@@ -1,0 +1,479 @@
+/**
+ * One world as time passes in it: plays it at the pacer's rate, forwards by a given time or by one event, shows its earlier moments, stops
+ * where one wants to stop, and sends each page pictures - never more than it has drawn.
+ */
+import { t } from '@lingui/core/macro';
+import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
+import type { CheckView, Snapshot } from '../../protocol/snapshot.ts';
+import type { AdvanceResult, LookTarget, TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
+import type { TimeTravel } from '../history/time-travel.ts';
+import { Refusal, type SessionPlatform } from '../platform.ts';
+import type { AdvanceOptions, World } from '../simulation/world.ts';
+import { concernsStories } from '../stories/story-log.ts';
+import { STORY_INTERVAL, Storyteller } from '../stories/story-tracker.ts';
+import type { Stops } from './breakpoints.ts';
+import { isNotable, waitedFor } from './idle-wait.ts';
+import { LiveChecks } from './live-invariants.ts';
+import type { LoadedWorld } from './loaded-world.ts';
+import { limitIn, type Pacer } from './pacer.ts';
+import type { PageView } from './page-view.ts';
+
+/** What a playback has of the session around it, which stays when another world is loaded. */
+export interface PlaybackHost {
+  readonly platform: SessionPlatform;
+  readonly pacer: Pacer;
+  readonly stops: Stops;
+  readonly pages: ReadonlySet<PageView>;
+  /** This world has the time of the one that it stands beside. */
+  readonly isLed: boolean;
+  /** For all pages. */
+  post(message: WorkerMessage): void;
+  /** There is something to do, or to send. */
+  wake(): void;
+  /** Pages are to be told how time runs now. */
+  timeChanged(): void;
+  /** What stands beside this world comes to the moment that is shown here. */
+  leadBeside(): Promise<void>;
+  /** What has been put in is kept before anybody hears that it was done. Null: nothing is to be kept. */
+  keepDone(): Promise<void> | null;
+}
+
+/** A served cluster that no page watches is checked this often. */
+const UNWATCHED_CHECK_MS = 1000;
+const PLAY_SLICE = 250_000;
+
+/** What is waited for is looked for this often. */
+const LOOK_AHEAD_MS = 300;
+
+/** Advancing by hand lets the page see something this often. */
+const ADVANCE_BUDGET_MS = 100;
+const ADVANCE_SLICE = 1_000_000;
+
+/** A quiet swarm does nothing of note for hours; a step looks no further ahead than this. */
+const STEP_LIMIT = 10_000_000;
+
+/** Hosts' clocks that are this far off the wall's are set. */
+const CLOCK_TOLERANCE_MS = 500;
+
+/** Of a branch's events no more are sent. */
+const MAX_BRANCH_EVENTS = 20_000;
+
+export class Playback {
+  readonly #host: PlaybackHost;
+  readonly loaded: LoadedWorld;
+  readonly #stories: Storyteller;
+  /** The pacer was last told of a story in progress, so it must also be told of its end. */
+  #isPacing = false;
+  /** Invariants whose violation has been reported. */
+  readonly #brokenChecks = new Set<string>();
+  /** Wall time of the last check of the invariants. */
+  #checkedAt = 0;
+  /** By the wall: what is waited for is not looked for again before this. */
+  #nextLookAhead = 0;
+  /** Part of a microsecond that is still to pass. */
+  #fraction = 0;
+  /** Resolves when the newest output of shells that had to wait is sent; null: none waits. */
+  #heldOutput: Promise<void> | null = null;
+
+  constructor(host: PlaybackHost, loaded: LoadedWorld) {
+    this.#host = host;
+    this.loaded = loaded;
+    this.#stories = new Storyteller(loaded.travel);
+  }
+
+  /** Shows pages the world for the first time. */
+  begin(): void {
+    this.alignClock();
+    // The first events go out with the first change.
+    const events = this.loaded.driver.world.takeEvents();
+    this.#noticeMood();
+    for (const page of this.#host.pages) {
+      this.show(page);
+      page.note(events);
+    }
+  }
+
+  // --- playing --------------------------------------------------------------------------------------------------------------
+
+  /** Plays what the wall's clock asks for, but works at most `budget` milliseconds; pages see where it has come to. */
+  async tick(budget: number): Promise<void> {
+    const { platform, pacer, isLed } = this.#host;
+    const startedAt = platform.wallNow();
+    this.alignClock();
+    if (!isLed) this.#lookAhead();
+    await this.#play(isLed ? 0 : pacer.tick(startedAt), startedAt + budget);
+    await this.#host.leadBeside();
+    this.loaded.travel.keep(() => platform.wallNow());
+    this.lookAround();
+    this.flushTerminals();
+  }
+
+  /** Now and then: what is waited for. */
+  #lookAhead(): void {
+    const { platform, pacer } = this.#host;
+    const wall = platform.wallNow();
+    if (!pacer.playing || wall < this.#nextLookAhead) return;
+    const wasSkipping = pacer.isSkipping;
+    pacer.noteWaiting(waitedFor(this.loaded.travel.shown.snapshot()));
+    const took = platform.wallNow() - wall;
+    this.#nextLookAhead = wall + Math.max(LOOK_AHEAD_MS, took * 40);
+    if (pacer.isSkipping !== wasSkipping) this.#host.timeChanged();
+  }
+
+  /** Plays `wallMs` of wall time, unless that takes longer than until `deadline`; what is missing then is let go. */
+  async #play(wallMs: number, deadline: number): Promise<void> {
+    const { travel, driver } = this.loaded;
+    const { platform, pacer, stops, isLed } = this.#host;
+    // Programs may have something to do at this very moment.
+    await driver.advance(driver.world.now);
+    let left = wallMs;
+    while (left > 0 && platform.wallNow() < deadline && pacer.playing) {
+      const { rate } = pacer;
+      const { now: from, nextEventAt, watchedMoves } = travel.shown;
+      const until = from + this.#wholeMicros(pacer.slice(left, from, nextEventAt));
+      driver.stopOnHop = pacer.watchPackets && pacer.isOn('packets');
+      const hasMoved = (): boolean => driver.stopOnHop && travel.shown.watchedMoves !== watchedMoves;
+      let isAttended = false;
+      const stopOn = this.#attending(() => {
+        isAttended = true;
+      });
+      driver.stopOn = stopOn;
+      const isOver = (): boolean => platform.wallNow() >= deadline || hasMoved() || isAttended || stops.isMet;
+      if (travel.isPast)
+        travel.playPast(Math.min(until, from + PLAY_SLICE), { stopOnHop: driver.stopOnHop, ...(stopOn && { stopOn }) });
+      else await driver.advance(until, isOver, PLAY_SLICE);
+      driver.stopOnHop = false;
+      driver.stopOn = undefined;
+      if (this.#stopIfMet()) break;
+      const { now } = travel.shown;
+      left -= Math.max((now - from) / (1000 * rate), 1e-6);
+      if (now === from && !isAttended) break;
+      this.lookAround();
+    }
+    if (!isLed) pacer.finish(wallMs, wallMs - Math.max(0, left));
+  }
+
+  /** Lets so much virtual time pass, as fast as it can; a condition to stop at ends it. */
+  async advance(seconds: number): Promise<AdvanceResult> {
+    const { platform, pacer, stops } = this.#host;
+    const { travel, driver } = this.loaded;
+    // What was typed comes first, even where the shells are still being fetched.
+    await this.loaded.typed();
+    const startedAt = platform.wallNow();
+    const from = travel.shown.now;
+    const until = from + Math.round(seconds * 1e6);
+    let events = 0;
+    let pauseAt = startedAt + ADVANCE_BUDGET_MS;
+    while (travel.shown.now < until) {
+      // A story is looked at often enough for the figures of its recap to be those of its end.
+      const next = this.#stories.isTelling ? Math.min(until, travel.shown.now + STORY_INTERVAL) : until;
+      const { stopOn } = stops;
+      driver.stopOn = stopOn;
+      const isOver = (): boolean => platform.wallNow() >= pauseAt || stops.isMet;
+      if (travel.isPast)
+        travel.playPast(Math.min(until, travel.shown.now + ADVANCE_SLICE, driver.world.now), {
+          ...(stopOn && { stopOn }),
+        });
+      else events += await driver.advance(next, isOver, ADVANCE_SLICE);
+      driver.stopOn = undefined;
+      const isStopped = this.#stopIfMet();
+      this.#collectEvents();
+      if (!isStopped && !travel.isPast && travel.shown.now < until && platform.wallNow() < pauseAt) continue;
+      this.#notice(false);
+      this.publish();
+      this.flushTerminals();
+      await this.#host.leadBeside();
+      if (isStopped) break;
+      if (travel.shown.now < until) await platform.turn();
+      pauseAt = platform.wallNow() + ADVANCE_BUDGET_MS;
+    }
+    pacer.tick(platform.wallNow());
+    return {
+      virtualSeconds: (travel.shown.now - from) / 1e6,
+      wallSeconds: (platform.wallNow() - startedAt) / 1000,
+      events,
+    };
+  }
+
+  /** Plays on to the next event, which it returns; null: there is none for a long while. */
+  async step(): Promise<TraceEvent | null> {
+    const { travel, driver } = this.loaded;
+    const limit = travel.shown.now + STEP_LIMIT;
+    if (travel.isPast) {
+      const before = travel.shown.lastEventId;
+      travel.playPast(Math.min(limit, driver.world.now), { toNextEvent: true });
+      this.#movedInTime();
+      return driver.world.event(before + 1) ?? null;
+    }
+    for (;;) {
+      // The driver does nothing when asked for the present moment, even if a queue event is due then.
+      const next = Math.max(driver.world.now + 1, Math.min(driver.world.nextEventAt ?? limit, limit));
+      await driver.advance(next);
+      const [event] = this.#collectEvents();
+      if (event || driver.world.now >= limit) return event ?? null;
+    }
+  }
+
+  /** Shows the world at this moment: plays on to it, or looks back. */
+  async comeTo(at: Micros): Promise<void> {
+    const { travel, driver } = this.loaded;
+    if (at < travel.shown.now) {
+      travel.look({ at });
+      this.#movedInTime();
+    }
+    if (travel.isPast) {
+      travel.playPast(Math.min(at, driver.world.now));
+      if (!travel.isPast) this.#movedInTime();
+    }
+    if (!travel.isPast) await driver.advance(at, undefined, ADVANCE_SLICE);
+    this.lookAround();
+    travel.keep(() => this.#host.platform.wallNow());
+    this.flushTerminals();
+    this.publish();
+  }
+
+  /** Stops where one wants to stop, and where the pace changes: at a decision, and where waiting is over. */
+  #attending(note: () => void): AdvanceOptions['stopOn'] {
+    const { pacer, stops } = this.#host;
+    const { stopOn } = stops;
+    const [watches, skips] = [pacer.watchesDecisions, pacer.isSkipping];
+    const { watchesStories } = pacer;
+    const { isTelling } = this.#stories;
+    if (!watches && !skips && !watchesStories) return stopOn;
+    return (event) => {
+      const isDecision = watches && event.kind === 'scheduler.decision';
+      if (isDecision) pacer.noteDecision(event.at);
+      const isAttended =
+        isDecision || (skips && isNotable(event)) || (watchesStories && concernsStories(event, isTelling));
+      if (isAttended) note();
+      return (stopOn?.(event) ?? false) || isAttended;
+    };
+  }
+
+  /** Time stands still if a condition has been met; says whether it was. */
+  #stopIfMet(): boolean {
+    const stopped = this.#host.stops.take();
+    if (!stopped) return false;
+    this.#host.pacer.playing = false;
+    this.#host.timeChanged();
+    this.#host.post({ type: 'stopped', ...stopped });
+    return true;
+  }
+
+  /** At slow rates a tick is worth less than a microsecond; fractions add up. */
+  #wholeMicros(micros: number): number {
+    const exact = micros + this.#fraction;
+    const whole = Math.floor(exact);
+    this.#fraction = exact - whole;
+    return whole;
+  }
+
+  /** Sets the hosts' clocks by the wall's after a pause, or where time runs faster or slower. */
+  alignClock(): void {
+    const unixNow = this.#host.platform.unixNow?.();
+    if (unixNow === undefined) return;
+    const { world } = this.loaded.driver;
+    const epoch = Math.round(unixNow - world.now / 1000);
+    if (Math.abs(epoch - world.epochMs) > CLOCK_TOLERANCE_MS) world.epochMs = epoch;
+  }
+
+  // --- moments --------------------------------------------------------------------------------------------------------------
+
+  /** Shows another moment, where time stands still; returns which. */
+  look(target: LookTarget): Micros {
+    const { travel } = this.loaded;
+    const { pacer } = this.#host;
+    this.#collectEvents();
+    if (target === 'now') this.lookNow();
+    else {
+      if (!travel.isPast) this.loaded.wasPlaying = pacer.playing;
+      pacer.playing = false;
+      const { lastEventId } = travel.shown;
+      if (target === 'back') travel.look({ before: lastEventId });
+      else if (target === 'command') travel.look({ before: lastCommand(travel.branch.world, lastEventId) });
+      else travel.look(target);
+    }
+    this.#movedInTime();
+    this.publish();
+    return travel.shown.now;
+  }
+
+  /** Shows the newest moment again; time goes on there if it did before. */
+  lookNow(): void {
+    const { travel, wasPlaying } = this.loaded;
+    if (!travel.isPast) return;
+    travel.lookNow();
+    this.#host.pacer.playing = wasPlaying;
+    this.#movedInTime();
+  }
+
+  /** Somebody acts. At an earlier moment that begins a branch; programs are there then, and what they waited for is not. */
+  goOnFromHere(): void {
+    const { travel, driver, terminals } = this.loaded;
+    if (!travel.isPast) return;
+    const { lastEventId } = travel.shown;
+    travel.shown.takeEvents();
+    const parent = travel.branch;
+    const { id, world } = travel.fork();
+    this.#stories.forkedFrom(parent);
+    driver.rebind(world);
+    terminals?.powerMayHaveChanged();
+    terminals?.noteAll(t`rewound to ${(world.now / 1e6).toFixed(1)} s; this is now branch ${id}`);
+    this.#movedInTime();
+    this.#host.post(branches(travel, lastEventId));
+  }
+
+  /** Shows the newest moment of another branch; throws `Refusal` where there is none of this number. */
+  switchTo(id: number): void {
+    const { travel, driver, terminals } = this.loaded;
+    const before = travel.branch;
+    const branch = travel.switchTo(id);
+    if (!branch) throw new Refusal(t`there is no branch ${id}`);
+    if (branch === before) return this.#movedInTime();
+    driver.rebind(branch.world);
+    terminals?.powerMayHaveChanged();
+    terminals?.noteAll(t`back on branch ${id}, at ${(branch.world.now / 1e6).toFixed(1)} s`);
+    this.#host.pacer.playing = false;
+    this.#movedInTime();
+    this.#host.post(branches(travel, travel.lastCommonEvent(before, branch)));
+  }
+
+  #movedInTime(): void {
+    this.loaded.checks = new LiveChecks();
+    this.loaded.travel.shown.takePassedMessages();
+    this.#noticeMood();
+    for (const page of this.#host.pages) page.timeChanged = true;
+    this.#host.wake();
+  }
+
+  /** The pace follows what the moment shows; the time that was spent to get there is not made up for. */
+  #noticeMood(): void {
+    const { pacer, isLed, platform } = this.#host;
+    if (!isLed) pacer.followStory(null);
+    this.#notice(false);
+    if (!isLed) pacer.tick(platform.wallNow());
+  }
+
+  /** Tells the pacer what the shown moment holds. In step-by-step mode, a new caption pauses time if `mayPause` is set. */
+  #notice(mayPause: boolean): void {
+    const { pacer, isLed } = this.#host;
+    const snapshot = this.loaded.travel.shown.snapshot();
+    pacer.notice(limitIn(snapshot, pacer.watchPackets), this.#host);
+    const { view, pacing } = this.#stories.tell(snapshot);
+    this.#isPacing = view !== null && view.phase.is !== 'recap';
+    if (isLed || !pacer.followStory(pacing)) return;
+    if (mayPause && pacer.stepByStep) pacer.playing = false;
+    this.#host.timeChanged();
+  }
+
+  // --- pictures -------------------------------------------------------------------------------------------------------------
+
+  /** Shows a page a world that it does not know yet. */
+  show(page: PageView): void {
+    const { travel, driver, inputs, start, terminals, editors } = this.loaded;
+    const snapshot = this.#withStory(travel.shown.snapshot());
+    page.begin(driver, inputs, snapshot, travel.shown.executed, this.#host.platform.wallNow());
+    page.post({ type: 'world', snapshot, time: this.#timeState, start });
+    if (travel.views().length > 1) page.post(branches(travel, 0));
+    for (const [host, data] of terminals?.screens() ?? []) page.post({ type: 'terminal-output', host, data });
+    for (const document of editors.documents()) page.post({ type: 'editor-open', document });
+  }
+
+  /** Looks at the mood again if something happened that can have changed it. */
+  lookAround(): void {
+    const { pacer, platform } = this.#host;
+    const { travel } = this.loaded;
+    const newest = this.#collectEvents();
+    const fresh = travel.isPast ? travel.shown.takeEvents() : newest;
+    if (fresh.some(isNotable)) pacer.noteEvent(platform.wallNow());
+    const matters = (event: TraceEvent): boolean => canChangeMood(event) || concernsStories(event, false);
+    if (pacer.mood !== 'calm' || this.#isPacing || this.#stories.isTelling || fresh.some(matters)) this.#notice(true);
+  }
+
+  #collectEvents(): TraceEvent[] {
+    const fresh = this.loaded.driver.world.takeEvents();
+    for (const page of this.#host.pages) page.note(fresh);
+    this.#stories.observe(fresh);
+    return fresh;
+  }
+
+  #withStory(snapshot: Snapshot): Snapshot {
+    return { ...snapshot, story: this.#stories.tell(snapshot).view };
+  }
+
+  /** Adds the invariants to a snapshot. The first violation of each is logged, or stops time where the platform has no log. */
+  #checked(snapshot: Snapshot): Snapshot {
+    const checks = this.loaded.checks.look(snapshot);
+    this.#checkedAt = this.#host.platform.wallNow();
+    const violated = checks.find(({ id, state }) => state === 'broken' && !this.#brokenChecks.has(id));
+    if (violated) this.#reportViolation(violated, snapshot);
+    return { ...snapshot, checks };
+  }
+
+  #reportViolation({ id, words: invariant, told: details }: CheckView, { seed, now }: Snapshot): void {
+    const { platform, pacer, pages } = this.#host;
+    this.#brokenChecks.add(id);
+    const condition = t`Invariant violated: ${invariant} (${details})`;
+    if (platform.logViolation) return platform.logViolation(`${condition}; seed ${seed}, at ${now / 1e6} s`);
+    pacer.playing = false;
+    for (const page of pages) page.timeChanged = true;
+    const { shown } = this.loaded.travel;
+    const event = shown.event(shown.lastEventId);
+    if (event) this.#host.post({ type: 'stopped', condition, event });
+  }
+
+  /** Sends each page what changed, if it has drawn the last picture. */
+  publish(): void {
+    const { platform, pacer, pages } = this.#host;
+    const world = this.loaded.travel.shown;
+    const wall = platform.wallNow();
+    const waiting = [...pages].filter((page) => page.wantsPicture(world, wall, pacer.playing));
+    if (waiting.length === 0) {
+      if (platform.logViolation && wall - this.#checkedAt >= UNWATCHED_CHECK_MS) this.#checked(world.snapshot());
+      return;
+    }
+    const snapshot = this.#checked(this.#withStory(world.snapshot()));
+    const passed = world.takePassedMessages();
+    for (const page of pages) page.notePassed(passed);
+    for (const page of waiting) page.publish(snapshot, world.executed, wall, this.#timeState);
+  }
+
+  get #timeState(): TimeState {
+    const { shown, isPast, branch } = this.loaded.travel;
+    return this.#host.pacer.state(shown.now, isPast ? branch.world.now : null);
+  }
+
+  /** Sends pages what shells have written, in its order, when what led to it is kept. */
+  flushTerminals(): void {
+    const output = this.loaded.terminals?.take() ?? [];
+    if (output.length === 0) return;
+    const post = (): void => {
+      if (this.loaded.isGone) return;
+      for (const [host, data] of output) this.#host.post({ type: 'terminal-output', host, data });
+    };
+    const keeping = this.#host.keepDone();
+    if (!keeping && !this.#heldOutput) return post();
+    const held = Promise.all([this.#heldOutput, keeping]).then(() => {
+      if (this.#heldOutput === held) this.#heldOutput = null;
+      post();
+    });
+    this.#heldOutput = held;
+  }
+}
+
+/** The courses of a world, for a page that knows the events up to `keep`. */
+function branches(travel: TimeTravel, keep: EventId): WorkerMessage {
+  const events = [...travel.branch.world.events()].filter(({ id }) => id > keep).slice(-MAX_BRANCH_EVENTS);
+  return { type: 'branches', branches: travel.views(), current: travel.branch.id, keep, events };
+}
+
+/** The last command, click or failure up to an event. */
+function lastCommand(world: World, upTo: EventId): EventId {
+  let last = 0;
+  for (const { id, kind } of world.events()) if (id <= upTo && kind.startsWith('input.')) last = id;
+  return last;
+}
+
+/** Leaders come and go, and watched packets move, with these only. */
+const moodKinds = ['raft.', 'manager.', 'machine.', 'daemon.', 'swarm.', 'input.fault', 'packet.'];
+const canChangeMood = ({ kind }: TraceEvent): boolean => moodKinds.some((start) => kind.startsWith(start));

@@ -1,0 +1,226 @@
+/** Two worlds beside one another: one transport drives both, each goes its own course, and what is done to one is done to both. */
+import { describe, expect, test } from 'vitest';
+import { hostsNamed } from '../../content/scenarios/scenarios.ts';
+import type { Checkpoint } from '../../engine/checkpoint.ts';
+import { Cluster } from '../../engine/cluster.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { Start } from '../../protocol/start.ts';
+import type { PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
+import * as commands from '../commands.ts';
+import { createMessageTurn } from '../simulation/message-turn.ts';
+import { type PageLink, Session } from './session.ts';
+
+const start = (managers: number, seed = 7): Start => ({
+  name: 'test',
+  title: `${managers} managers`,
+  seed,
+  profile: 'docker',
+  hosts: hostsNamed(5),
+  managers,
+  workers: 5 - managers,
+  services: [{ name: 'web', image: 'nginx:1.26', replicas: 4 }],
+});
+
+/** A page per side, and a wall clock that runs by itself. */
+class Pages {
+  readonly #session: Session;
+  readonly received: WorkerMessage[] = [];
+  left: PageLink;
+  right: PageLink | null = null;
+  #wall = 0;
+  #timers: { at: number; callback: () => void }[] = [];
+  #turn = createMessageTurn();
+  #last = 0;
+
+  constructor() {
+    this.#session = new Session({
+      wallNow: () => this.#wall,
+      later: (callback, ms) => void this.#timers.push({ at: this.#wall + ms, callback }),
+      turn: this.#turn,
+      createWorld: (given) => Cluster.create(given),
+      restoreWorld: (checkpoint) => Cluster.restore(checkpoint as Checkpoint),
+      startNamed: () => null,
+      loadCommands: async () => commands,
+    });
+    this.left = this.#session.attach((message) => this.received.push(message));
+  }
+
+  static async of(wanted: Start): Promise<Pages> {
+    const pages = new Pages();
+    await pages.call({ call: 'load', start: wanted });
+    pages.left.receive({ type: 'time', playing: false });
+    await pages.wall(20);
+    return pages;
+  }
+
+  async wall(ms: number): Promise<void> {
+    const end = this.#wall + ms;
+    while (this.#wall < end) {
+      this.#wall = Math.min(end, this.#wall + 4);
+      const due = this.#timers.filter((timer) => timer.at <= this.#wall);
+      this.#timers = this.#timers.filter((timer) => timer.at > this.#wall);
+      for (const timer of due) timer.callback();
+      for (let round = 0; round < 4; round++) await this.#turn();
+    }
+  }
+
+  async call<Kind extends PageCall['call']>(
+    call: Extract<PageCall, { call: Kind }>,
+    side: 'left' | 'right' = 'left',
+  ): Promise<Extract<PageCallResult, { call: Kind }>> {
+    const id = ++this.#last;
+    (side === 'left' ? this.left : this.right!).receive({ type: 'call', id, call });
+    for (let i = 0; i < 4000; i++) {
+      const answer = this.received.find(
+        (message) => (message.type === 'result' || message.type === 'failed') && message.id === id,
+      );
+      if (answer?.type === 'failed') throw new Error(answer.message);
+      if (answer?.type === 'result') return answer.result as Extract<PageCallResult, { call: Kind }>;
+      await this.wall(4);
+    }
+    throw new Error(`no answer to ${call.call}`);
+  }
+
+  async compare(wanted: Extract<PageCall, { call: 'compare' }>['with']): Promise<void> {
+    await this.call({ call: 'compare', with: wanted });
+    this.right = this.#session.attachBeside((message) => this.received.push(message));
+  }
+
+  async both(): Promise<[left: Snapshot, right: Snapshot]> {
+    return [
+      (await this.call({ call: 'snapshot' })).snapshot,
+      (await this.call({ call: 'snapshot' }, 'right')).snapshot,
+    ];
+  }
+
+  async hashes(): Promise<string[]> {
+    return [
+      (await this.call({ call: 'share', lens: '' })).hash,
+      (await this.call({ call: 'share', lens: '' }, 'right')).hash,
+    ];
+  }
+}
+
+const advance = (seconds: number) => ({ call: 'advance', seconds }) as const;
+const powerOff = (machine: string) => ({ call: 'fault', fault: { kind: 'power-off', machine } }) as const;
+
+describe('two starts beside one another', () => {
+  const threeAndFour = { left: { start: start(3) }, right: { start: start(4) }, settleSeconds: 10 };
+
+  test('have one clock, whichever side is asked to let time pass', async () => {
+    const pages = await Pages.of(start(3));
+    await pages.compare(threeAndFour);
+    for (const side of ['left', 'right', 'left'] as const) {
+      await pages.call(advance(7), side);
+      const [left, right] = await pages.both();
+      expect(left.now).toBe(right.now);
+    }
+    const [left, right] = await pages.both();
+    expect(left.now).toBeGreaterThanOrEqual(31e6);
+    expect([left.quorum!.members.length, right.quorum!.members.length]).toEqual([3, 4]);
+  });
+
+  test('play together, and each event takes its course', async () => {
+    const pages = await Pages.of(start(3));
+    await pages.compare(threeAndFour);
+    const [{ now: from }] = await pages.both();
+    pages.right!.receive({ type: 'time', playing: true, speed: 10 });
+    await pages.wall(1000);
+    pages.left.receive({ type: 'time', playing: false });
+    await pages.wall(20);
+    const [left, right] = await pages.both();
+    expect(left.now - from).toBeGreaterThan(5e6);
+    expect(right.now).toBe(left.now);
+  });
+
+  test('bear a fault each in its way: two of three managers are lost, two of four are not enough either', async () => {
+    const pages = await Pages.of(start(3));
+    await pages.compare(threeAndFour);
+    await pages.call(powerOff('node1'));
+    await pages.call(advance(40));
+    const [left, right] = await pages.both();
+    expect([left, right].map((side) => side.machines[0]!.power)).toEqual([false, false]);
+    expect([left, right].map((side) => side.quorum!.leader !== null)).toEqual([true, true]);
+    await pages.call(powerOff('node2'), 'right');
+    await pages.call(advance(40));
+    const later = await pages.both();
+    expect(later.map((side) => side.quorum!.leader)).toEqual([null, null]);
+    expect(later.map((side) => side.quorum!.needed)).toEqual([2, 3]);
+  });
+
+  test('are commanded together, or one alone', async () => {
+    const pages = await Pages.of(start(3));
+    await pages.compare(threeAndFour);
+    await pages.call({ call: 'run', host: 'node1', command: 'docker service scale -d web=7' });
+    await pages.call({ call: 'compare-both', on: false });
+    await pages.call({ call: 'run', host: 'node1', command: 'docker service create -d --name only nginx' }, 'right');
+    await pages.call(advance(10));
+    const [left, right] = await pages.both();
+    expect(left.now).toBe(right.now);
+    expect(left.services.map(({ name, running }) => [name, running])).toEqual([['web', 7]]);
+    expect(right.services.map(({ name, running }) => [name, running])).toEqual([
+      ['web', 7],
+      ['only', 1],
+    ]);
+    expect(pages.received.find(({ type }) => type === 'ran-beside')).toMatchObject({ exit: 0, host: 'node1' });
+  });
+
+  test('look back together', async () => {
+    const pages = await Pages.of(start(3));
+    await pages.compare(threeAndFour);
+    await pages.call(advance(20));
+    const { at } = await pages.call({ call: 'look', target: { at: 8e6 } }, 'right');
+    expect(at).toBe(8e6);
+    expect((await pages.both()).map(({ now }) => now)).toEqual([8e6, 8e6]);
+    await pages.call({ call: 'look', target: 'now' });
+    const [left, right] = await pages.both();
+    expect(left.now).toBe(right.now);
+    expect(left.now).toBeGreaterThan(28e6);
+  });
+
+  test('are the same each time, and the left one is what it is alone', async () => {
+    const course = async (): Promise<string[]> => {
+      const pages = await Pages.of(start(3));
+      await pages.compare(threeAndFour);
+      await pages.call(powerOff('node1'));
+      await pages.call(advance(30));
+      return pages.hashes();
+    };
+    const [left, right] = await course();
+    expect(await course()).toEqual([left, right]);
+    const alone = Cluster.create(start(3));
+    const pages = await Pages.of(start(3));
+    await pages.compare(threeAndFour);
+    const [{ now }] = await pages.both();
+    alone.advance(now);
+    expect((await pages.hashes())[0]).toBe(alone.eventHash);
+  });
+});
+
+describe('two branches beside one another', () => {
+  test('are shown at one moment, go on together, and change places', async () => {
+    const pages = await Pages.of(start(3));
+    await pages.call(advance(10));
+    await pages.call(powerOff('node5'));
+    await pages.call(advance(30));
+    await pages.call({ call: 'look', target: { at: 9e6 } });
+    await pages.call({ call: 'run', host: 'node1', command: 'docker service scale -d web=2' });
+    await pages.compare({ branch: 1 });
+    await pages.call({ call: 'compare-both', on: false });
+    const power = async () => (await pages.both()).map(({ machines }) => machines[4]!.power);
+    const now = async () => (await pages.both()).map((side) => side.now);
+    expect(new Set(await now()).size).toBe(1);
+    expect(await power()).toEqual([true, true]);
+    await pages.call(advance(45));
+    expect(new Set(await now()).size).toBe(1);
+    expect(await power()).toEqual([true, false]);
+    await pages.call({ call: 'branch', id: 1 });
+    expect(new Set(await now()).size).toBe(1);
+    expect(await power()).toEqual([false, true]);
+  });
+
+  test('a branch is not compared with itself', async () => {
+    const pages = await Pages.of(start(3));
+    await expect(pages.compare({ branch: 1 })).rejects.toThrow('there is no other branch 1');
+  });
+});

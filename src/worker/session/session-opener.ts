@@ -1,0 +1,174 @@
+/** A moment of the world as a link or a file for somebody else, and the way back: what was shared, or kept in this browser, goes on here. */
+import { t } from '@lingui/core/macro';
+import type { Start } from '../../protocol/start.ts';
+import type { KeptOutcome, PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
+import { type Returned, SetAside } from '../persistence/autosave/autosave-api.ts';
+import type { KeptShells } from '../persistence/autosave/autosave-entry.ts';
+import type { KeptWorlds } from '../persistence/autosave/lazy-autosave.ts';
+import { delayed, marksOf, withMarks } from '../persistence/saved-bookmarks.ts';
+import { saveMoment } from '../persistence/saved-branches.ts';
+import { listSavedFiles, readSavedFiles, type SavedFiles } from '../persistence/saved-files.ts';
+import { BadSession, decodeLink, encodeLink, readMoment, type SharedMoment } from '../persistence/saved-session.ts';
+import { Refusal, type SessionPlatform } from '../platform.ts';
+import type { LoadedWorld } from '../playback/loaded-world.ts';
+import type { Pacer } from '../playback/pacer.ts';
+import type { Playback } from '../playback/playback.ts';
+import { type OpenedSession, playMoment } from '../replay/replay-session.ts';
+
+type ShareCall = Extract<PageCall, { call: 'share' }>;
+type OpenCall = Extract<PageCall, { call: 'open' }>;
+type Opened = Extract<PageCallResult, { call: 'open' }>;
+
+/** What is shared: the moment that is shown, with how it came about. Throws `Refusal` when too much has been done to be noted. */
+export async function share(
+  { travel, start, files }: LoadedWorld,
+  { lens, marks = [] }: ShareCall,
+): Promise<Extract<PageCallResult, { call: 'share' }>> {
+  const { recording } = travel.branch;
+  if (!recording.complete) throw new Refusal(t`this cluster's history is too long to share`);
+  const saved = saveMoment(start, travel);
+  const { at, hash, inputs } = saved;
+  const moment: SharedMoment = {
+    ...withMarks(saved, marks, travel.branch.id),
+    lens,
+    ...(Object.keys(files).length > 0 && { files }),
+  };
+  return {
+    call: 'share',
+    link: await encodeLink(moment),
+    file: JSON.stringify(moment),
+    at,
+    inputs: inputs.length,
+    hash,
+  };
+}
+
+/** What an opening needs of the session that it happens in. */
+export interface OpeningHost {
+  readonly platform: SessionPlatform;
+  readonly pacer: Pacer;
+  readonly kept: KeptWorlds;
+  hasWorld(): boolean;
+  /** For all pages. */
+  post(message: WorkerMessage): void;
+  /** Begins a new cluster; `clients` starts client traffic to its published ports. */
+  loadNew(start: Start, clients: boolean): void;
+  /** A world takes the place of the one that is there. */
+  load(start: Start, opened: OpenedSession, shells?: KeptShells | null): Playback;
+}
+
+/** Opens one moment after the other; the world that is there stays until the other one is at its moment. */
+export class Opening {
+  readonly #host: OpeningHost;
+  /** Nobody waits for what is being played again. */
+  #isStopped = false;
+
+  constructor(host: OpeningHost) {
+    this.#host = host;
+  }
+
+  /** Whoever waits for a kept world does not want to any more. */
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  /** `otherwise` is loaded when the moment cannot be shown and there is no world yet. */
+  async open({ moment, otherwise, clients = false }: OpenCall): Promise<Opened> {
+    const opened = await ('kept' in moment ? this.#openKept(moment.kept) : this.#openShared(moment));
+    const isOpened = opened.failure === null && (!opened.kept || opened.kept.is === 'here');
+    if (!isOpened && !this.#host.hasWorld() && otherwise) this.#host.loadNew(otherwise, clients);
+    return opened;
+  }
+
+  async #openShared(from: Exclude<OpenCall['moment'], { kept: unknown }>): Promise<Opened> {
+    const { platform, kept, post } = this.#host;
+    let files: SavedFiles | null = null;
+    try {
+      const moment =
+        'link' in from
+          ? await decodeLink(from.link)
+          : 'file' in from
+            ? readMoment(from.file)
+            : await kept.copyOf(from.copy);
+      files = readSavedFiles(moment.files);
+      const opened = await playMoment(moment, platform, (share) =>
+        post({ type: 'opening', world: { from: 'session', share } }),
+      );
+      const { hash } = this.#enter(moment, opened, { files, screens: {} });
+      const marks = delayed(marksOf(moment), opened.delay);
+      return { call: 'open', failure: null, lens: moment.lens ?? null, hash, marks, replay: opened.report };
+    } catch (error) {
+      if (!(error instanceof BadSession)) throw error;
+      const rescued = listSavedFiles(files ?? readSavedFiles(error.files));
+      return { call: 'open', failure: error.message, lens: null, hash: '', rescued };
+    } finally {
+      post({ type: 'opening', world: null });
+    }
+  }
+
+  /** A world of the store goes on here. */
+  async #openKept(ids: readonly string[]): Promise<Opened> {
+    const { platform, pacer, kept, post } = this.#host;
+    const keeping = await kept.open();
+    if (!keeping) return outcome({ is: 'none', elsewhere: null });
+    let returned: Returned | null = null;
+    this.#isStopped = false;
+    const told = (share: number): void => {
+      if (this.#isStopped) throw new NobodyWaits();
+      post({ type: 'opening', world: { from: 'kept', share } });
+    };
+    try {
+      const taken = await keeping.take(ids);
+      returned = taken.returned;
+      if (!returned) return outcome({ is: 'none', elsewhere: taken.missed });
+      const { moment, head } = returned;
+      const opened = await playMoment(moment, platform, told, KEPT_MS);
+      const { playback, hash } = this.#enter(moment, opened, head.shells);
+      keeping.own(playback.loaded, returned, opened.report.match);
+      pacer.playing = head.playing;
+      pacer.speed = head.speed;
+      if (head.shown !== null) playback.look({ at: head.shown + opened.delay });
+      const { now } = playback.loaded.travel.shown;
+      const view = { ...head.view, marks: delayed(marksOf(moment), opened.delay) };
+      return { ...outcome({ is: 'here', title: head.title, at: now, view }, hash), replay: opened.report };
+    } catch (error) {
+      if (error instanceof NobodyWaits) return outcome({ is: 'stopped' });
+      const id = error instanceof SetAside ? error.id : returned?.id;
+      if (!id || !(error instanceof SetAside || error instanceof BadSession)) throw error;
+      const why = error.message;
+      const rescued = listSavedFiles(await keeping.setAside(id, why));
+      return { ...outcome({ is: 'aside', id, why }), rescued };
+    } finally {
+      keeping.giveBack();
+      post({ type: 'opening', world: null });
+    }
+  }
+
+  /** The world goes on here; whoever waited for an answer in it then does not wait here. */
+  #enter({ at, branches }: SharedMoment, opened: OpenedSession, shells: KeptShells | null = null) {
+    const { world, travel, start, delay } = opened;
+    const hash = world.eventHash;
+    world.abandonClients();
+    travel.branch.recording.note(world, { kind: 'abandon' });
+    const playback = this.#host.load(start, opened, shells);
+    // With branches, a session also holds what came after the moment that was shown.
+    if (!branches || at + delay >= world.now) return { playback, hash };
+    playback.look({ at: at + delay });
+    return { playback, hash: travel.shown.eventHash };
+  }
+}
+
+/** A world that was kept may take so long until it is there again; whoever does not want to wait says so. */
+const KEPT_MS = 600_000;
+
+function outcome(kept: KeptOutcome, hash = ''): Opened {
+  const lens = kept.is === 'here' ? (kept.view.lens ?? null) : null;
+  return { call: 'open', failure: null, lens, hash, kept };
+}
+
+/** A session that was being played again is not wanted any more. */
+class NobodyWaits extends BadSession {
+  constructor() {
+    super(t`opening was cancelled`);
+  }
+}

@@ -1,0 +1,735 @@
+import { describe, expect, test } from 'vitest';
+import type { Checkpoint } from '../../engine/checkpoint.ts';
+import { Cluster } from '../../engine/cluster.ts';
+import { applyDelta } from '../../protocol/apply-delta.ts';
+import type { NetworkView } from '../../protocol/network-view.ts';
+import { type NetworkTable, networkKeys, type Snapshot } from '../../protocol/snapshot.ts';
+import type { Start } from '../../protocol/start.ts';
+import type { PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
+import { Screen } from '../../shell/text/screen.ts';
+import * as commands from '../commands.ts';
+import { replaySession, type SessionText } from '../history/recording.ts';
+import type { SessionPlatform } from '../platform.ts';
+import { diffSnapshots } from '../playback/snapshot-delta.ts';
+import { createMessageTurn } from '../simulation/message-turn.ts';
+import { type PageLink, Session } from './session.ts';
+
+// The clock of these tests waits for no file.
+await commands.fetchTools();
+
+const start: Start = {
+  name: 'test',
+  title: 'Three managers',
+  seed: 7,
+  profile: 'docker',
+  hosts: [1, 2, 3].map((number) => ({ name: `node${number}`, address: `192.168.99.10${number}` })),
+  managers: 3,
+  workers: 0,
+  services: [{ name: 'web', image: 'nginx:1.26', replicas: 3 }],
+};
+
+/** Rows of the network by their keys: new ones are sent without their place. */
+function inOrder(snapshot: Snapshot): Snapshot {
+  const network: Record<string, unknown> = { ...snapshot.network };
+  for (const [table, keyOf] of Object.entries(networkKeys) as [NetworkTable, (row: unknown) => string][])
+    network[table] = [...(network[table] as object[])].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+  return { ...snapshot, network: network as unknown as NetworkView };
+}
+
+/** A page at the other end, with a wall clock that the test moves. */
+class Page {
+  readonly session: PageLink;
+  readonly received: WorkerMessage[] = [];
+  snapshot: Snapshot | null = null;
+  draws = true;
+  world: Cluster | null = null;
+  #wall = 0;
+  #timers: { at: number; callback: () => void }[] = [];
+  #turn = createMessageTurn();
+  #nextCall = 1;
+
+  constructor(change: Partial<SessionPlatform> = {}) {
+    this.session = new Session({
+      wallNow: () => this.#wall,
+      later: (callback, ms) => void this.#timers.push({ at: this.#wall + ms, callback }),
+      turn: this.#turn,
+      createWorld: (given) => {
+        this.world = Cluster.create(given);
+        return this.world;
+      },
+      restoreWorld: (checkpoint) => Cluster.restore(checkpoint as Checkpoint),
+      startNamed: (name) => (name === 'test' ? start : null),
+      loadCommands: async () => commands,
+      ...change,
+    }).attach((message) => this.#receive(message));
+  }
+
+  static async open(): Promise<Page> {
+    const page = new Page();
+    await page.call({ call: 'load', start: 'test' });
+    return page;
+  }
+
+  #receive(message: WorkerMessage): void {
+    this.received.push(message);
+    if (message.type === 'world') this.snapshot = message.snapshot;
+    if (message.type === 'delta') {
+      this.snapshot = applyDelta(this.snapshot!, message.delta);
+      if (this.draws) this.session.receive({ type: 'drawn', sequence: message.sequence });
+    }
+  }
+
+  of<Type extends WorkerMessage['type']>(type: Type): Extract<WorkerMessage, { type: Type }>[] {
+    return this.received.filter((message) => message.type === type) as Extract<WorkerMessage, { type: Type }>[];
+  }
+
+  /** Lets wall time pass in small steps, running timers that are due. */
+  async wall(ms: number): Promise<void> {
+    const end = this.#wall + ms;
+    while (this.#wall < end) {
+      this.#wall = Math.min(end, this.#wall + 4);
+      for (let round = 0; round < 5; round++) {
+        const due = this.#timers.filter((timer) => timer.at <= this.#wall);
+        this.#timers = this.#timers.filter((timer) => timer.at > this.#wall);
+        for (const timer of due) timer.callback();
+        await this.#turn();
+      }
+    }
+  }
+
+  async call<Kind extends PageCall['call']>(call: Extract<PageCall, { call: Kind }>) {
+    const id = this.#nextCall++;
+    this.session.receive({ type: 'call', id, call });
+    for (let i = 0; i < 4000; i++) {
+      const answer = this.received.find(
+        (message) => (message.type === 'result' || message.type === 'failed') && message.id === id,
+      );
+      if (answer?.type === 'failed') throw new Error(answer.message);
+      if (answer?.type === 'result') return answer.result as Extract<PageCallResult, { call: Kind }>;
+      await this.wall(4);
+    }
+    throw new Error(`no answer to ${call.call}`);
+  }
+
+  time(change: { playing?: boolean; speed?: number; autoSlow?: boolean; watchPackets?: boolean }): void {
+    this.session.receive({ type: 'time', ...change });
+  }
+
+  /** What host's terminal shows. */
+  terminal(host: string): string[] {
+    const screen = new Screen(100, 30);
+    for (const message of this.of('terminal-output')) if (message.host === host) screen.write(message.data);
+    return screen.rows();
+  }
+}
+
+describe('time', () => {
+  test('passes as the wall says, times the speed', async () => {
+    const page = await Page.open();
+    const from = page.world!.now;
+    await page.wall(1000);
+    expect((page.world!.now - from) / 1e6).toBeCloseTo(1, 1);
+    page.time({ speed: 10 });
+    const later = page.world!.now;
+    await page.wall(1000);
+    expect((page.world!.now - later) / 1e6).toBeCloseTo(10, 0);
+  });
+
+  test('stands still when told to, and pictures stop', async () => {
+    const page = await Page.open();
+    page.time({ playing: false });
+    await page.wall(100);
+    const { now } = page.world!;
+    const deltas = page.of('delta').length;
+    await page.wall(2000);
+    expect(page.world!.now).toBe(now);
+    expect(page.of('delta')).toHaveLength(deltas);
+    expect(page.of('delta').at(-1)!.time.playing).toBe(false);
+  });
+
+  test('skips the wait for a dead node, and ends the skip the moment it is marked Down', async () => {
+    const page = await Page.open();
+    const victim = page.snapshot!.machines.find(({ isLeader }) => !isLeader)!.name;
+    await page.call({ call: 'fault', fault: { kind: 'power-off', machine: victim } });
+    await page.wall(1000);
+    expect(page.of('delta').at(-1)!.time).toMatchObject({ rate: 1, skipping: null });
+    await page.wall(7000);
+    expect(page.of('delta').some(({ time }) => time.rate > 1 && time.skipping !== null)).toBe(true);
+    const down = page
+      .of('delta')
+      .flatMap(({ events }) => events)
+      .find(({ kind, data }) => kind === 'node.state' && data?.state === 'down')!;
+    const seen = page.of('delta').find(({ events }) => events.some(({ id }) => id === down.id))!;
+    expect(seen.time.now - down.at).toBeLessThan(100_000);
+    expect(seen.time.rate).toBeLessThanOrEqual(1);
+  });
+
+  test('outside a story, slows down for a scheduling decision', async () => {
+    const page = await Page.open();
+    await page.call({ call: 'run', host: 'node1', command: 'docker node update --availability drain node2' });
+    await page.wall(300);
+    expect(page.of('delta').at(-1)!.time).toMatchObject({ rate: 0.02, slowed: 'scheduling' });
+    await page.wall(3000);
+    expect(page.of('delta').at(-1)!.time.rate).toBe(1);
+  });
+
+  test('can be advanced by hand, and the page sees where it got to', async () => {
+    const page = await Page.open();
+    page.time({ playing: false });
+    await page.wall(50);
+    const from = page.world!.now;
+    const { result } = await page.call({ call: 'advance', seconds: 30 });
+    expect(result.virtualSeconds).toBe(30);
+    expect(result.events).toBeGreaterThan(100);
+    await page.wall(50);
+    expect(page.snapshot!.now).toBe(from + 30e6);
+  });
+
+  test('goes on to the next event of note, and stops there', async () => {
+    const page = await Page.open();
+    page.time({ playing: false });
+    await page.wall(50);
+    await page.call({ call: 'fault', fault: { kind: 'power-off', machine: page.snapshot!.quorum!.leader! } });
+    const { event } = await page.call({ call: 'step' });
+    expect(event!.at).toBe(page.world!.now);
+  });
+
+  test('steps past a queue event that is due at this very moment', async () => {
+    const page = new Page();
+    const published = { ...start, services: [{ ...start.services[0], publish: [{ published: 80, target: 80 }] }] };
+    await page.call({ call: 'load', start: published, paused: true, clients: true });
+    const from = page.world!.now;
+    expect(page.world!.nextEventAt).toBe(from);
+    await page.call({ call: 'step' });
+    expect(page.world!.now).toBeGreaterThan(from);
+  });
+
+  test('goes on a little if there is no event of note in sight', async () => {
+    const page = await Page.open();
+    page.time({ playing: false });
+    await page.call({ call: 'advance', seconds: 60 });
+    const from = page.world!.now;
+    expect((await page.call({ call: 'step' })).event).toBeNull();
+    expect(page.world!.now - from).toBe(10e6);
+  });
+
+  test('slows down while the leader is missing, and nearly stops while ballots fly', async () => {
+    const page = await Page.open();
+    page.time({ speed: 50 });
+    const { leader } = page.snapshot!.quorum!;
+    await page.call({ call: 'fault', fault: { kind: 'power-off', machine: leader! } });
+    const seen = new Set<number>();
+    for (let i = 0; i < 600 && page.snapshot!.quorum?.leader === leader; i++) await page.wall(20);
+    for (let i = 0; i < 3000 && !page.snapshot!.quorum?.leader; i++) {
+      await page.wall(20);
+      seen.add(page.of('delta').at(-1)!.time.rate);
+    }
+    expect(page.snapshot!.quorum!.leader).not.toBe(leader);
+    expect(seen).toContain(1);
+    expect(Math.min(...seen)).toBeLessThan(0.001);
+    await page.wall(2000);
+    expect(page.of('delta').at(-1)!.time).toMatchObject({ rate: 50, slowed: null });
+  });
+
+  test.each([
+    [true, [1, 5e-5]],
+    [false, [1]],
+  ])('goes from room to room with a packet, if somebody looks (%s)', async (watchPackets, rates) => {
+    const page = await Page.open();
+    page.time({ watchPackets });
+    const before = page.of('delta').length;
+    await page.call({ call: 'run', host: 'node1', command: 'curl localhost:9999' });
+    await page.wall(100);
+    const seen = page.of('delta').slice(before);
+    expect(new Set(seen.map(({ time }) => time.rate))).toEqual(new Set(rates));
+    expect(seen.at(-1)!.time).toMatchObject({ rate: 1, slowed: null });
+    const lengths = new Set(seen.map(({ delta }) => delta.network?.flows?.at(-1)?.hops.length ?? 0));
+    expect(page.snapshot!.network!.flows.at(-1)).toMatchObject({ state: 'failed', outcome: 'connection refused' });
+    // Slowed, no room is missed: each has been in a picture as the last one.
+    if (watchPackets) expect([...lengths].sort()).toEqual([0, 1, 2, 3]);
+  });
+});
+
+describe('a violated invariant', () => {
+  /** Two leaders in one term, which the engine never produces. */
+  function fakeTwoLeaders(world: Cluster): void {
+    const real = world.snapshot.bind(world);
+    world.snapshot = () => {
+      const snapshot = real();
+      const machines = snapshot.machines.map((machine) =>
+        machine.raft ? { ...machine, raft: { ...machine.raft, role: 'leader' as const } } : machine,
+      );
+      return { ...snapshot, machines };
+    };
+  }
+
+  test.each([true, false])('is logged once by a server, and time goes on (a page draws: %s)', async (draws) => {
+    const logged: string[] = [];
+    const page = new Page({ logViolation: (message) => logged.push(message) });
+    await page.call({ call: 'load', start: 'test' });
+    page.draws = draws;
+    await page.wall(500);
+    fakeTwoLeaders(page.world!);
+    await page.wall(2500);
+    expect(logged).toEqual([
+      expect.stringMatching(/^Invariant violated: A term has at most one leader .*; seed 7, at /),
+    ]);
+    const { now } = page.world!;
+    await page.wall(500);
+    expect(page.world!.now).toBeGreaterThan(now);
+    expect(page.of('stopped')).toEqual([]);
+  });
+
+  test('stops time in the browser, once', async () => {
+    const page = await Page.open();
+    await page.wall(100);
+    expect(page.of('stopped')).toEqual([]);
+    fakeTwoLeaders(page.world!);
+    await page.wall(500);
+    const [stopped] = page.of('stopped');
+    expect(stopped!.condition).toMatch(/^Invariant violated: A term has at most one leader \(term \d+ has two/);
+    expect(page.snapshot!.checks![0]).toMatchObject({ id: 'one-leader', state: 'broken' });
+    const { now } = page.world!;
+    await page.wall(500);
+    expect(page.world!.now).toBe(now);
+    page.time({ playing: true });
+    await page.wall(500);
+    expect(page.world!.now).toBeGreaterThan(now);
+    expect(page.of('stopped')).toHaveLength(1);
+  });
+});
+
+describe('pictures', () => {
+  test('add up to the snapshot', async () => {
+    const page = await Page.open();
+    await page.call({ call: 'run', host: 'node1', command: 'docker service scale -d web=5' });
+    page.time({ playing: false });
+    await page.call({ call: 'advance', seconds: 20 });
+    await page.wall(50);
+    // Messages that came and went between two pictures are shown, too.
+    const { messages, checks, story } = page.snapshot!;
+    expect(inOrder(page.snapshot!)).toEqual({ ...inOrder(page.world!.snapshot()), messages, checks, story });
+    expect(checks!.map(({ state }) => state)).not.toContain('broken');
+    expect(page.snapshot!.services[0]).toMatchObject({ desired: 5, running: 5 });
+  });
+
+  test('say of messages only which are new and which are gone, and show once what came and went in between', () => {
+    const message = (id: number, change = {}) => ({
+      id,
+      from: 'a',
+      to: 'b',
+      departs: 0,
+      arrives: 9,
+      kind: 'x',
+      ...change,
+    });
+    const picture = (messages: Snapshot['messages']) => ({ messages }) as Snapshot;
+    const lost = { dropped: { at: 5, reason: 'the cable is cut' } };
+    const after = picture([message(2), message(3, lost), message(4)]);
+    expect(diffSnapshots(picture([message(1), message(2), message(3)]), after)).toMatchObject({
+      messages: [message(3, lost), message(4)],
+      removedMessages: [1],
+    });
+  });
+
+  test('come ten times a second while only the clock runs', async () => {
+    const page = await Page.open();
+    page.time({ speed: 0.001 });
+    await page.wall(200);
+    const count = page.of('delta').length;
+    await page.wall(1000);
+    expect(page.of('delta').length - count).toBeLessThanOrEqual(11);
+    expect(page.of('delta').length - count).toBeGreaterThanOrEqual(8);
+  });
+
+  test('wait for the page to have drawn the last one', async () => {
+    const page = await Page.open();
+    await page.wall(100);
+    page.draws = false;
+    await page.wall(100);
+    const count = page.of('delta').length;
+    await page.wall(1000);
+    expect(page.of('delta')).toHaveLength(count);
+    page.draws = true;
+    page.session.receive({ type: 'drawn', sequence: page.of('delta').at(-1)!.sequence });
+    await page.wall(100);
+    expect(page.snapshot!.now).toBeGreaterThan(page.world!.now - 100_000);
+  });
+
+  test('of rows that did not change say nothing', async () => {
+    const page = await Page.open();
+    const before = page.world!.snapshot();
+    expect(diffSnapshots(before, page.world!.snapshot())).toEqual({ now: before.now, eventCount: before.eventCount });
+  });
+});
+
+describe('commands', () => {
+  test('of a script give their screen and exit status', async () => {
+    const page = await Page.open();
+    const run = async (command: string) => (await page.call({ call: 'run', host: 'node1', command })).result;
+    expect((await run('docker service ls')).screen).toMatch(/web +replicated +3\/3/);
+    expect(await run('docker node ls -q | wc -l')).toEqual({ exit: 0, screen: '3' });
+    expect(await run('nosuch')).toEqual({ exit: 127, screen: 'bash: nosuch: command not found' });
+  });
+
+  test('of a script take the time they need while time stands still', async () => {
+    const page = await Page.open();
+    page.time({ playing: false });
+    await page.wall(50);
+    const from = page.world!.now;
+    expect((await page.call({ call: 'run', host: 'node1', command: 'sleep 5; echo up' })).result.screen).toBe('up');
+    expect(page.world!.now - from).toBe(5e6);
+  });
+
+  test('on a host that does not exist are refused', async () => {
+    const page = await Page.open();
+    await expect(page.call({ call: 'run', host: 'node9', command: 'date' })).rejects.toThrow(
+      'no host is named "node9"',
+    );
+  });
+
+  test('of the page go through the Engine API', async () => {
+    const page = await Page.open();
+    const get = { method: 'GET', path: '/nodes' } as const;
+    const { response } = await page.call({ call: 'request', host: 'node2', request: get });
+    expect(response.status).toBe(200);
+    expect(response.body).toHaveLength(3);
+  });
+
+  test('typed in a terminal show there', async () => {
+    const page = await Page.open();
+    page.session.receive({ type: 'terminal-open', host: 'node1', columns: 100, rows: 30 });
+    page.session.receive({ type: 'terminal-input', host: 'node1', data: 'docker node ls -q | wc -l\r' });
+    await page.wall(300);
+    expect(page.terminal('node1')).toEqual(['docker@node1:~$ docker node ls -q | wc -l', '3', 'docker@node1:~$']);
+  });
+
+  test('of a button are typed there, with notes for faults', async () => {
+    const page = await Page.open();
+    page.session.receive({ type: 'terminal-note', host: 'node2', text: '# cable out: node2' });
+    page.session.receive({ type: 'terminal-type', host: 'node2', command: 'echo hi' });
+    await page.wall(100);
+    expect(page.terminal('node2')).toEqual(['# cable out: node2', 'docker@node2:~$ echo hi', 'hi', 'docker@node2:~$']);
+  });
+
+  test('complete names of objects', async () => {
+    const page = await Page.open();
+    page.session.receive({ type: 'terminal-open', host: 'node1', columns: 100, rows: 30 });
+    page.session.receive({ type: 'terminal-input', host: 'node1', data: 'docker service ps w\t' });
+    await page.wall(100);
+    expect(page.terminal('node1')).toEqual(['docker@node1:~$ docker service ps web']);
+  });
+});
+
+test('help lists examples, and explains one command', async () => {
+  const page = await Page.open();
+  const run = async (data: string) => {
+    page.session.receive({ type: 'terminal-input', host: 'node1', data });
+    await page.wall(500);
+    return page.terminal('node1').join('\n');
+  };
+  expect(await run('help\r')).toMatch(/^docker node ls +List the nodes/m);
+  expect(await run('help docker service\r')).toContain('Usage:  docker service COMMAND');
+  expect(await run('help nonsense\r')).toContain('No manual entry for nonsense');
+});
+
+describe('a terminal without power', () => {
+  const power = (page: Page, on: boolean) =>
+    page.call({ call: 'fault', fault: { kind: on ? 'power-on' : 'power-off', machine: 'node2' } });
+
+  const off = 'node2 is powered off. Start it to get a prompt.';
+  const type = (page: Page, data: string) => page.session.receive({ type: 'terminal-input', host: 'node2', data });
+
+  test('answers typing, runs nothing, and has the typed text at its next prompt', async () => {
+    const page = await Page.open();
+    type(page, 'echo before\r');
+    await page.wall(50);
+    await power(page, false);
+    type(page, 'echo later\r');
+    await page.wall(50);
+    const dark = ['docker@node2:~$ echo before', 'before', 'docker@node2:~$', off, off];
+    expect(page.terminal('node2')).toEqual(dark);
+    await power(page, true);
+    await page.wall(50);
+    expect(page.terminal('node2')).toEqual([...dark, 'docker@node2:~$ echo later']);
+    type(page, '\x1b[A');
+    await page.wall(50);
+    expect(page.terminal('node2').at(-1)).toBe('docker@node2:~$ echo before');
+  });
+
+  test('hands the unfinished line and late keys to the next host, which does not run them', async () => {
+    const page = await Page.open();
+    type(page, 'docker sw');
+    await page.wall(50);
+    await power(page, false);
+    type(page, 'arm le');
+    page.session.receive({ type: 'terminal-move', host: 'node3', from: 'node2', note: 'moved' });
+    type(page, 'ave -f\x1b[D\r');
+    await page.wall(50);
+    expect(page.terminal('node3')).toEqual(['moved', 'docker@node3:~$ docker swarm leave -f']);
+  });
+
+  test('loses the command that ran, but no note', async () => {
+    const page = await Page.open();
+    page.session.receive({ type: 'terminal-input', host: 'node2', data: 'echo runs; sleep 30; echo never\r' });
+    await page.wall(50);
+    page.session.receive({ type: 'terminal-note', host: 'node2', text: 'power off: node2' });
+    await power(page, false);
+    await page.call({ call: 'advance', seconds: 60 });
+    await power(page, true);
+    await page.wall(50);
+    expect(page.terminal('node2')).toEqual([
+      'docker@node2:~$ echo runs; sleep 30; echo never',
+      'runs',
+      'power off: node2',
+      '',
+      'node2 is powered off. Start it to get a prompt.',
+      'docker@node2:~$',
+    ]);
+  });
+
+  test('says so from the beginning', async () => {
+    const page = await Page.open();
+    await power(page, false);
+    page.session.receive({ type: 'terminal-open', host: 'node2', columns: 100, rows: 30 });
+    await page.wall(50);
+    expect(page.terminal('node2')).toEqual(['node2 is powered off. Start it to get a prompt.']);
+  });
+});
+
+describe('worlds', () => {
+  test('that do not exist are refused', async () => {
+    const page = await Page.open();
+    await expect(page.call({ call: 'load', start: 'nowhere' })).rejects.toThrow('there is no start named "nowhere"');
+  });
+
+  test('that begin paused go the same way, however late their shells come', async () => {
+    const hashes: string[] = [];
+    for (const turns of [0, 100]) {
+      const nextTurn = createMessageTurn();
+      const loadCommands = async () => {
+        for (let turn = 0; turn < turns; turn++) await nextTurn();
+        return commands;
+      };
+      const page = new Page({ loadCommands });
+      const { snapshot } = await page.call({ call: 'load', start: 'test', paused: true });
+      await page.wall(40 + turns);
+      expect(page.world!.now).toBe(snapshot.now);
+      page.session.receive({ type: 'terminal-type', host: 'node1', command: 'docker service scale -d web=6' });
+      await page.call({ call: 'advance', seconds: 5 });
+      expect(page.world!.snapshot().services[0]!.desired).toBe(6);
+      hashes.push(page.world!.eventHash);
+    }
+    expect(hashes[1]).toBe(hashes[0]);
+  });
+
+  test('take the place of one another; what the old one owed is refused', async () => {
+    const page = await Page.open();
+    const owed = page.call({ call: 'run', host: 'node1', command: 'sleep 1000' });
+    const refused = expect(owed).rejects.toThrow('another cluster has been loaded');
+    await page.call({ call: 'load', start: { ...start, seed: 8 } });
+    await refused;
+    expect(page.snapshot!.seed).toBe(8);
+  });
+
+  test('that break stop, and hand out the session', async () => {
+    const page = await Page.open();
+    page.world!.advance = () => {
+      throw new Error('assertion failed');
+    };
+    await page.wall(100);
+    const [crash] = page.of('crashed');
+    expect(crash!.message).toContain('assertion failed');
+    expect(JSON.parse(crash!.session)).toMatchObject({ version: 1, start: { seed: 7 } });
+    await expect(page.call({ call: 'snapshot' })).rejects.toThrow('the simulation has stopped');
+  });
+
+  test('played again from their session have the same events', async () => {
+    const page = await Page.open();
+    page.time({ speed: 5 });
+    await page.call({ call: 'run', host: 'node1', command: 'docker service create -q --name db redis:7' });
+    await page.call({ call: 'fault', fault: { kind: 'power-off', machine: 'node3' } });
+    await page.call({ call: 'run', host: 'node2', command: 'docker service scale -d web=6; docker node ls' });
+    await page.wall(2000);
+    page.world!.advance = () => {
+      throw new Error('enough');
+    };
+    const { now, eventHash } = page.world!;
+    await page.wall(100);
+    const session = JSON.parse(page.of('crashed')[0]!.session) as SessionText;
+    const again = Cluster.create(session.start);
+    replaySession(session, again, now);
+    expect([again.now, again.eventHash]).toEqual([now, eventHash]);
+  });
+});
+
+describe('moments', () => {
+  async function atThirty(): Promise<{ page: Page; from: number }> {
+    const page = await Page.open();
+    page.time({ playing: false });
+    const from = page.world!.now;
+    await page.call({ call: 'advance', seconds: 10 });
+    await page.call({ call: 'fault', fault: { kind: 'power-off', machine: 'node3' } });
+    await page.call({ call: 'advance', seconds: 20 });
+    await page.wall(50);
+    return { page, from };
+  }
+  const power = (page: Page) => page.snapshot!.machines[2]!.power;
+  const time = (page: Page) => page.of('delta').at(-1)!.time;
+
+  test('an earlier one is shown when asked for, and the newest again', async () => {
+    const { page, from } = await atThirty();
+    expect(power(page)).toBe(false);
+    await page.call({ call: 'look', target: { at: from + 5e6 } });
+    await page.wall(50);
+    expect(power(page)).toBe(true);
+    expect(page.snapshot!.now).toBe(from + 5e6);
+    expect(time(page)).toMatchObject({ now: from + 5e6, newest: from + 30e6, playing: false });
+    await page.call({ call: 'look', target: 'now' });
+    await page.wall(50);
+    expect(time(page)).toMatchObject({ now: from + 30e6, newest: null });
+    expect(power(page)).toBe(false);
+  });
+
+  test('time can play what was, up to the newest and on', async () => {
+    const { page, from } = await atThirty();
+    await page.call({ call: 'look', target: { at: from + 28e6 } });
+    page.time({ playing: true });
+    await page.wall(1000);
+    expect(page.snapshot!.now).toBeLessThan(from + 30e6);
+    expect(time(page).newest).toBe(from + 30e6);
+    await page.wall(3000);
+    expect(time(page).newest).toBeNull();
+    expect(page.snapshot!.now).toBeGreaterThan(from + 31e6);
+  });
+
+  test('one goes back by commands and by events', async () => {
+    const { page, from } = await atThirty();
+    const { at } = await page.call({ call: 'look', target: 'command' });
+    await page.wall(50);
+    expect(at).toBe(from + 10e6);
+    expect(power(page)).toBe(true);
+    await page.call({ call: 'look', target: { at: from + 28e6 } });
+    await page.wall(50);
+    const { eventCount } = page.snapshot!;
+    await page.call({ call: 'look', target: 'back' });
+    await page.wall(50);
+    expect(page.snapshot!.eventCount).toBeLessThan(eventCount);
+    await page.call({ call: 'step' });
+    await page.wall(50);
+    expect(page.snapshot!.eventCount).toBe(eventCount);
+  });
+
+  test('looking something up at an earlier one asks that one, and begins nothing', async () => {
+    const { page, from } = await atThirty();
+    await page.call({ call: 'look', target: { at: from + 5e6 } });
+    const { response } = await page.call({
+      call: 'request',
+      host: 'node3',
+      request: { method: 'GET', path: '/containers/json' },
+    });
+    expect(response.status).toBe(200);
+    expect(page.of('branches')).toEqual([]);
+  });
+
+  test('acting at an earlier one begins a branch; the other can be gone back to', async () => {
+    const { page, from } = await atThirty();
+    await page.call({ call: 'look', target: { at: from + 5e6 } });
+    await page.call({ call: 'fault', fault: { kind: 'power-off', machine: 'node2' } });
+    expect(page.of('branches').at(-1)).toMatchObject({
+      current: 2,
+      branches: [
+        { id: 1, from: null, end: from + 30e6 },
+        { id: 2, from: { branch: 1, at: from + 5e6 } },
+      ],
+    });
+    await page.call({ call: 'advance', seconds: 10 });
+    await page.wall(50);
+    expect(page.snapshot!.machines.map((machine) => machine.power)).toEqual([true, false, true]);
+    await page.call({ call: 'branch', id: 1 });
+    await page.wall(50);
+    expect(page.snapshot!.machines.map((machine) => machine.power)).toEqual([true, true, false]);
+    const told = page.of('branches').at(-1)!;
+    const off = told.events.find(({ kind, data }) => kind === 'input.fault' && data?.kind === 'power-off');
+    expect(off?.machine).toBe('node3');
+    expect(told.events[0]!.id).toBe(told.keep + 1);
+  });
+
+  test('what is typed at an earlier one happens there; what ran at the newest is over', async () => {
+    const { page, from } = await atThirty();
+    page.time({ playing: true });
+    page.session.receive({ type: 'terminal-type', host: 'node1', command: 'docker events' });
+    await page.wall(500);
+    await page.call({ call: 'look', target: { at: from + 5e6 } });
+    page.session.receive({ type: 'terminal-open', host: 'node2', columns: 100, rows: 30 });
+    page.session.receive({ type: 'terminal-type', host: 'node2', command: 'docker node ls' });
+    page.time({ playing: true });
+    await page.wall(1500);
+    expect(page.of('branches').at(-1)!.current).toBe(2);
+    expect(page.terminal('node2').join('\n')).toMatch(/node3\s+Ready/);
+    expect(page.terminal('node1').join('\n')).toContain('branch 2');
+    expect(page.terminal('node1').at(-1)).toBe('docker@node1:~$');
+  });
+
+  test('a command of a script does, too', async () => {
+    const { page, from } = await atThirty();
+    await page.call({ call: 'look', target: { at: from + 5e6 } });
+    const { result } = await page.call({ call: 'run', host: 'node1', command: 'docker service scale -d web=5' });
+    expect(result.exit).toBe(0);
+    await page.call({ call: 'advance', seconds: 10 });
+    await page.wall(50);
+    expect(page.snapshot!.services[0]).toMatchObject({ desired: 5, running: 5 });
+    expect(power(page)).toBe(true);
+  });
+});
+
+describe('stops', () => {
+  test('time stops at the event that fits, whatever its pace, now and in the past', async () => {
+    const page = await Page.open();
+    await page.call({ call: 'stop-at', conditions: ['node node3 down'] });
+    page.time({ speed: 100 });
+    await page.call({ call: 'fault', fault: { kind: 'power-off', machine: 'node3' } });
+    await page.wall(1000);
+    const [stopped] = page.of('stopped');
+    expect(stopped).toMatchObject({ condition: 'node node3 down', event: { kind: 'node.state' } });
+    expect(page.world!.now).toBe(stopped!.event.at);
+    expect(page.of('delta').at(-1)!.time.playing).toBe(false);
+    const { result } = await page.call({ call: 'advance', seconds: 60 });
+    expect(result.virtualSeconds).toBe(60);
+
+    await page.call({ call: 'look', target: { at: stopped!.event.at - 5e6 } });
+    page.time({ playing: true });
+    await page.wall(1000);
+    expect(page.of('stopped')).toHaveLength(2);
+    expect(page.snapshot!.now).toBe(stopped!.event.at);
+  });
+
+  test('what is no condition is refused with all that are', async () => {
+    const page = await Page.open();
+    await expect(page.call({ call: 'stop-at', conditions: ['when it rains'] })).rejects.toThrow(
+      'leader changes, election starts',
+    );
+  });
+});
+
+describe('a world that takes long to be formed', () => {
+  test('tells how far it is, and then is there', async () => {
+    // Each look at the clock finds it much later.
+    let wall = 0;
+    const page = new Page({
+      wallNow: () => (wall += 300),
+      createWorld: (given, onFormed) => Cluster.create(given, onFormed),
+    });
+    await page.call({ call: 'load', start: 'test' });
+    const worlds = page.of('opening').map(({ world }) => world);
+    const shares = worlds.flatMap((world) => (world ? [world.share] : []));
+    expect(shares.length).toBeGreaterThan(2);
+    expect(shares).toEqual([...shares].sort((a, b) => a - b));
+    expect(shares.at(-1)).toBe(1);
+    expect(worlds.at(-1)).toBeNull();
+  });
+
+  test('says nothing when it is there at once', async () => {
+    expect((await Page.open()).of('opening')).toEqual([]);
+  });
+});

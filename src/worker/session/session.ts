@@ -1,0 +1,721 @@
+/**
+ * A world and the pages that look at it: takes their messages, does what they ask one after the other, and has two worlds side by side where
+ * that is wanted; how time passes in a world is `Playback`'s. In the browser there is one page; `npm run serve` has as many as come, and real
+ * docker clients beside them. Knows the platform only through `SessionPlatform`, so that tests play it without a worker or a clock.
+ */
+import { t } from '@lingui/core/macro';
+import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
+import type { ButtonRequest } from '../../protocol/buttons.ts';
+import type { Micros, TraceEvent } from '../../protocol/events.ts';
+import type { Fault, FaultResult } from '../../protocol/faults.ts';
+import type { Fit } from '../../protocol/fit.ts';
+import type { CallResult, ConnectCall, LoadOrder } from '../../protocol/network-call.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { Start } from '../../protocol/start.ts';
+import type {
+  ComparedStart,
+  CompareWith,
+  PageCall,
+  PageCallResult,
+  PageMessage,
+  RunResult,
+  WorkerMessage,
+} from '../../protocol/worker-messages.ts';
+import { startAmbientClients } from '../history/ambient-clients.ts';
+import type { KeptShells } from '../persistence/autosave/autosave-entry.ts';
+import { KeptWorlds } from '../persistence/autosave/lazy-autosave.ts';
+import { Refusal, type SessionPlatform } from '../platform.ts';
+import { Stops } from '../playback/breakpoints.ts';
+import { LoadedWorld, type WorldListener } from '../playback/loaded-world.ts';
+import { Pacer } from '../playback/pacer.ts';
+import { PageNetwork } from '../playback/page-network.ts';
+import { PageView } from '../playback/page-view.ts';
+import { Playback, type PlaybackHost } from '../playback/playback.ts';
+import type { OpenedSession } from '../replay/replay-session.ts';
+import type { World } from '../simulation/world.ts';
+import { WorldDriver } from '../simulation/world-driver.ts';
+import type { TypedCommand } from '../terminals/command-runner.ts';
+import { Opening, share } from './session-opener.ts';
+
+/** A page's end of the line. */
+export interface PageLink {
+  receive(message: PageMessage): void;
+  /** The page has gone away. */
+  close(): void;
+}
+
+const FRAME_MS = 1000 / 60;
+
+/** A tick works at most so long, so that messages of the page are heard in between. */
+const TICK_BUDGET_MS = 12;
+
+/** A script's command gets Ctrl-C after so much virtual time. */
+const RUN_SECONDS = 600;
+
+/** While time stands still, a request may take this much of it: a look is over at once, a change may need the leader. */
+const LOOK_LIMIT = 20_000;
+const CHANGE_LIMIT = 30_000_000;
+
+/** While time is paused, a button may take this much of it. A new node has to boot first. */
+const BUTTON_LIMIT: Record<ButtonRequest['kind'], Micros> = { command: 1_000_000, 'add-node': 10_000_000 };
+
+const DEFAULT_COLUMNS = 120;
+
+export class Session {
+  readonly #platform: SessionPlatform;
+  /** The session whose time this one has: the other side of a comparison. */
+  readonly #leader: Session | null;
+  /** What stands beside this world and has its time. */
+  #beside: Session | null = null;
+  /** What is done here is done there, too, and the other way round. */
+  #both = true;
+  readonly #pacer: Pacer;
+  readonly #pages = new Set<PageView>();
+  #playback: Playback | null = null;
+  /** Load generators of the other side, by the number of the one here that they go with. */
+  readonly #loadsBeside = new Map<number, number | null>();
+  readonly #stops = new Stops();
+  /** For the playbacks of this session's worlds. */
+  readonly #host: PlaybackHost;
+  #tickIsSet = false;
+  #crashed: Extract<WorkerMessage, { type: 'crashed' }> | null = null;
+  readonly #kept: KeptWorlds;
+  readonly #opening: Opening;
+  /** What is done with the world is done one after the other. */
+  #work: Promise<unknown> = Promise.resolve();
+
+  constructor(platform: SessionPlatform, leader: Session | null = null) {
+    this.#platform = platform;
+    this.#leader = leader;
+    this.#pacer = leader ? leader.#pacer : new Pacer();
+    const post = (message: WorkerMessage): void => this.#postAll(message);
+    this.#kept = new KeptWorlds(platform, post);
+    this.#host = {
+      platform,
+      pacer: this.#pacer,
+      stops: this.#stops,
+      pages: this.#pages,
+      isLed: leader !== null,
+      post,
+      wake: () => this.#wake(),
+      timeChanged: () => this.#timeChanged(),
+      leadBeside: () => this.#leadBeside(),
+      keepDone: () => this.#keepDone(),
+    };
+    this.#opening = new Opening({
+      platform,
+      pacer: this.#pacer,
+      kept: this.#kept,
+      hasWorld: () => this.#playback !== null,
+      post,
+      loadNew: (start, clients) => this.#load(start, undefined, null, clients),
+      load: (start, opened, shells) => {
+        this.#endCompare();
+        return this.#load(start, opened, shells);
+      },
+    });
+  }
+
+  /** The virtual time of the moment that is shown. */
+  get now(): Micros {
+    return this.#loaded.travel.shown.now;
+  }
+
+  /** A page comes; it is shown the world, if there is one. */
+  attach(post: (message: WorkerMessage) => void): PageLink {
+    const page = new PageView(post);
+    this.#pages.add(page);
+    this.#playback?.show(page);
+    if (this.#crashed) post(this.#crashed);
+    return {
+      receive: (message) => this.#receive(page, message),
+      close: () => {
+        page.network?.hangUpAll();
+        this.#pages.delete(page);
+      },
+    };
+  }
+
+  /** A page comes that looks at what stands beside this world; null when nothing does. */
+  attachBeside(post: (message: WorkerMessage) => void): PageLink | null {
+    return this.#beside?.attach(post) ?? null;
+  }
+
+  /** Begins a world; its time runs, unless it is `paused`. Null: there is no start with this name. */
+  load(startOrName: Start | string, paused = false, clients = false): Promise<Snapshot | null> {
+    const start = typeof startOrName === 'string' ? this.#platform.startNamed(startOrName) : startOrName;
+    return this.#exclusive(async () => {
+      if (!start) return null;
+      this.#endCompare();
+      const snapshot = this.#load(start, undefined, null, clients).loaded.travel.shown.snapshot();
+      if (paused) this.#setTime({ type: 'time', playing: false });
+      return snapshot;
+    });
+  }
+
+  /** A request from outside to the daemon of a host; time passes for it as for a page's. */
+  openStream(host: string, request: ApiRequest, onChunk: (chunk: ApiChunk) => void): ReturnType<ApiClient['stream']> {
+    const playback = this.#current;
+    playback.lookNow();
+    const { driver } = playback.loaded;
+    const { world } = driver;
+    playback.alignClock();
+    this.#pacer.noteCommand();
+    const stream = driver.client(host).stream(request, onChunk);
+    const limit = world.now + limitOf(request);
+    if (this.#pacer.playing) this.#wake();
+    else this.#exclusive(() => driver.settle(stream.response, limit)).catch((error: unknown) => this.crash(error));
+    const touched =
+      <Args extends unknown[]>(act: (...args: Args) => void) =>
+      (...args: Args): void => {
+        act(...args);
+        driver.touch();
+        this.#wake();
+      };
+    return { ...stream, cancel: touched(stream.cancel), send: touched(stream.send) };
+  }
+
+  #receive(page: PageView, message: PageMessage): void {
+    if (this.#crashed && !(message.type === 'call' && ['load', 'open'].includes(message.call.call))) {
+      if (message.type === 'call') fail(page, message.id, t`the simulation has stopped`);
+      return;
+    }
+    if (message.type === 'call') void this.#answer(page, message.id, message.call);
+    else this.#guard(() => this.#handle(page, message));
+  }
+
+  /** An internal error: the world stops, and the pages get the session to report it. */
+  crash(error: unknown): void {
+    if (this.#crashed) return;
+    const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
+    this.#crashed = { type: 'crashed', message, session: this.#playback?.loaded.travel.branch.recording.text ?? '' };
+    this.#postAll(this.#crashed);
+    // Two sides have one time: it ends for both.
+    if (!this.#leader || this.#leader.#crashed) return;
+    this.#leader.#crashed = this.#crashed;
+    this.#leader.#postAll(this.#crashed);
+  }
+
+  #postAll(message: WorkerMessage): void {
+    for (const page of this.#pages) page.post(message);
+  }
+
+  #guard(action: () => void): void {
+    try {
+      action();
+    } catch (error) {
+      this.crash(error);
+    }
+  }
+
+  #handle(page: PageView, message: Exclude<PageMessage, { type: 'call' }>): void {
+    if (message.type === 'time') this.#setTime(message);
+    else if (message.type === 'view') this.#kept.look(message.view);
+    else if (message.type === 'open-stop') this.#opening.stop();
+    else if (message.type === 'drawn') page.drawn = message.sequence;
+    else if (message.type === 'channel-close') page.network?.hangUp(message.channel);
+    else if (message.type === 'editor-close') this.#playback?.loaded.editors.close(message.editor, message.exit);
+    else {
+      if (message.type === 'terminal-input') this.#pacer.noteTyping(this.#platform.wallNow());
+      else this.#pacer.noteEvent(this.#platform.wallNow());
+      this.#playback?.loaded.handleTerminal(message);
+    }
+    this.#playback?.loaded.driver.touch();
+    this.#wake();
+  }
+
+  #setTime(wish: Extract<PageMessage, { type: 'time' }>): void {
+    if (this.#leader) {
+      this.#leader.#setTime(wish);
+      this.#leader.#wake();
+      return;
+    }
+    const { playing, speed, autoSlow, pace, watchPackets, stepByStep } = wish;
+    // Who touches the clock looks at it.
+    this.#pacer.noteEvent(this.#platform.wallNow());
+    if (playing !== undefined) this.#pacer.playing = playing;
+    if (speed !== undefined) this.#pacer.speed = speed;
+    if (autoSlow !== undefined) this.#pacer.autoSlow = autoSlow;
+    if (pace !== undefined) this.#pacer.pace = { ...this.#pacer.pace, ...pace };
+    if (watchPackets !== undefined) this.#pacer.watchPackets = watchPackets;
+    if (stepByStep !== undefined) this.#pacer.stepByStep = stepByStep;
+    this.#timeChanged();
+  }
+
+  /** All pages are told how time runs now. */
+  #timeChanged(): void {
+    for (const page of this.#pages) page.timeChanged = true;
+    if (!this.#beside) return;
+    this.#beside.#timeChanged();
+    this.#beside.#wake();
+  }
+
+  // --- calls ----------------------------------------------------------------------------------------------------------------
+
+  async #answer(page: PageView, id: number, call: PageCall): Promise<void> {
+    try {
+      const result =
+        this.#leader && isOfTime(call) ? await this.#leader.#call(page, call) : await this.#call(page, call);
+      await this.#align();
+      await this.#keepDone();
+      this.#playback?.flushTerminals();
+      page.post({ type: 'result', id, result });
+      this.#wake();
+    } catch (error) {
+      if (error instanceof Refusal) fail(page, id, error.message);
+      else {
+        fail(page, id, error instanceof Error ? error.message : String(error));
+        this.crash(error);
+      }
+    }
+  }
+
+  async #call(page: PageView, call: PageCall): Promise<PageCallResult> {
+    switch (call.call) {
+      case 'load': {
+        const snapshot = await this.load(call.start, call.paused, call.clients);
+        if (!snapshot) throw new Refusal(t`there is no start named "${String(call.start)}"`);
+        return { call: 'load', snapshot };
+      }
+      case 'run':
+        return { call: 'run', result: await this.#run(call.host, call.command, call.columns ?? DEFAULT_COLUMNS) };
+      case 'button':
+        return this.#pressButton(call.request);
+      case 'request':
+        return { call: 'request', response: await this.#request(call.host, call.request) };
+      case 'fault':
+        return { call: 'fault', result: this.#fault(call.fault) };
+      case 'browse':
+        return { call: 'browse', result: await this.#browse(page, call.channel, call.connect) };
+      case 'load-start':
+        return { call: 'load-start', id: this.#startLoad(page, call.order) };
+      case 'load-stop':
+        this.#stopLoad(page, call.id);
+        return { call: 'load-stop' };
+      case 'editor':
+        return { call: 'editor', answer: this.#loaded.editors.answer(call.editor, call.question) };
+      case 'snapshot':
+        return { call: 'snapshot', snapshot: this.#loaded.travel.shown.snapshot() };
+      case 'advance':
+        return { call: 'advance', result: await this.#exclusive(() => this.#current.advance(call.seconds)) };
+      case 'step':
+        return { call: 'step', event: await this.#exclusive(() => this.#current.step()) };
+      case 'look':
+        return { call: 'look', at: await this.#exclusive(async () => this.#current.look(call.target)) };
+      case 'branch':
+        await this.#exclusive(async () => this.#switchTo(call.id));
+        return { call: 'branch' };
+      case 'compare':
+        await this.#compare(call.with);
+        return { call: 'compare' };
+      case 'compare-end':
+        this.#endCompare();
+        return { call: 'compare-end' };
+      case 'compare-both':
+        this.#both = call.on;
+        return { call: 'compare-both' };
+      case 'stop-at':
+        this.#stops.set(call.conditions);
+        return { call: 'stop-at' };
+      case 'events':
+        return { call: 'events', events: this.#events(call) };
+      case 'make-fit':
+        return { call: 'make-fit', fit: await this.#makeFit(call.task, call.machine) };
+      case 'share':
+        return share(this.#loaded, call);
+      case 'open':
+        return this.#exclusive(() => this.#opening.open(call));
+      case 'keep':
+        return this.#kept.keep(call.view);
+      case 'kept':
+        return this.#kept.answer(call.ask);
+    }
+  }
+
+  get #current(): Playback {
+    if (!this.#playback) throw new Refusal(t`no cluster has been loaded yet`);
+    return this.#playback;
+  }
+
+  get #loaded(): LoadedWorld {
+    return this.#current.loaded;
+  }
+
+  #exclusive<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.#work.then(work);
+    this.#work = result.catch(() => undefined);
+    return result;
+  }
+
+  /** `opened`: a world that has been played to a moment already; time stands still there. */
+  #load(
+    start: Start,
+    opened?: Pick<OpenedSession, 'world' | 'travel'>,
+    shells: KeptShells | null = null,
+    clients = false,
+  ): Playback {
+    const loaded = this.#orRefuse(() => new LoadedWorld(this.#platform, this.#listener, start, opened?.travel, shells));
+    this.#playback?.loaded.leave();
+    this.#crashed = null;
+    if (!this.#leader) this.#pacer.playing = opened === undefined;
+    if (clients) startAmbientClients(loaded.travel);
+    const playback = new Playback(this.#host, loaded);
+    this.#playback = playback;
+    playback.begin();
+    this.#platform.onLoaded?.(start);
+    return playback;
+  }
+
+  /** A start that cannot be formed must not stop the cluster that it was to replace or to be compared with. */
+  #orRefuse(form: () => LoadedWorld): LoadedWorld {
+    try {
+      return form();
+    } catch (error) {
+      if (!(error instanceof Error) || !(this.#playback || this.#leader)) throw error;
+      this.#postAll({ type: 'opening', world: null });
+      throw new Refusal(error.message);
+    }
+  }
+
+  /** What this session does when the world's shells have something to say. */
+  get #listener(): WorldListener {
+    return {
+      beforeInput: (loaded) => {
+        if (!loaded.isGone) this.#current.goOnFromHere();
+      },
+      post: (message) => this.#postAll(message),
+      wake: () => this.#wake(),
+      onCommand: (host, command) => {
+        this.#pacer.noteCommand();
+        this.#postAll({ type: 'ran', host, command });
+        void this.#runBeside(host, command);
+      },
+      onPreview: (loaded, typed) => void this.#preview(loaded, typed),
+      onCommands: () => this.#wake(),
+      crash: (error) => this.crash(error),
+    };
+  }
+
+  get #pace(): { playing: boolean; speed: number } {
+    const { playing, speed } = this.#pacer;
+    return { playing, speed };
+  }
+
+  /** What has been put in is kept before anybody hears that it was done. Null: nothing is to be kept. */
+  #keepDone(): Promise<void> | null {
+    return this.#kept.keepDone(this.#playback?.loaded ?? null, this.#pace, this.#platform.wallNow());
+  }
+
+  async #makeFit(task: string, machine: string): Promise<Fit | null> {
+    const loaded = this.#loaded;
+    const { makeFit } = await this.#platform.loadCommands();
+    const runner = await loaded.commands();
+    return this.#exclusive(() => makeFit(loaded.travel.shown, runner, task, machine, this.#platform));
+  }
+
+  async #run(host: string, command: string, columns: number): Promise<RunResult> {
+    const loaded = this.#loaded;
+    if (!loaded.hasHost(host)) throw new Refusal(t`no host is named "${host}"`);
+    const runner = await loaded.whileHere(loaded.commands());
+    loaded.inputs.before();
+    this.#pacer.noteCommand();
+    this.#postAll({ type: 'ran', host, command });
+    if (!this.#pacer.playing) {
+      const beside = this.#runBeside(host, command, true);
+      const { exit, screen } = await this.#exclusive(() => runner.run(host, command, columns, RUN_SECONDS));
+      await beside;
+      return { exit, screen: screen.join('\n') };
+    }
+    this.#runBeside(host, command);
+    const running = runner.start(host, command, columns)!;
+    this.#wake();
+    const { exit, screen } = await loaded.whileHere(running.ended);
+    return { exit, screen: screen.join('\n') };
+  }
+
+  /** While time is paused, it advances only as far as the button needs; work that takes longer goes on with the clock. */
+  async #pressButton(request: ButtonRequest, isRepeated = false): Promise<Extract<PageCallResult, { call: 'button' }>> {
+    const loaded = this.#loaded;
+    const { driver, inputs } = loaded;
+    if (!loaded.buttons) await loaded.whileHere(loaded.commands());
+    const other = isRepeated ? null : this.#other;
+    if (other) void other.#repeatButton(request, this);
+    inputs.before();
+    this.#pacer.noteCommand();
+    const done = loaded.buttons!.press(request);
+    driver.touch();
+    this.#wake();
+    if (!this.#pacer.playing)
+      await this.#exclusive(() => driver.settle(done, driver.world.now + BUTTON_LIMIT[request.kind]));
+    this.#wake();
+    const result = await loaded.whileHere(done);
+    return { call: 'button', result, eventCount: driver.world.lastEventId };
+  }
+
+  /** Presses a button of the other side of a comparison here too, and reports to that side how it ended. */
+  async #repeatButton(request: ButtonRequest, origin: Session): Promise<void> {
+    try {
+      const { exit, output } = (await this.#pressButton(request, true)).result;
+      if (request.kind === 'command')
+        origin.#postAll({ type: 'ran-beside', host: request.host, command: request.command, exit, screen: output });
+    } catch (error) {
+      // A refusal means that the comparison ended in the meantime.
+      if (!(error instanceof Refusal)) this.crash(error);
+    }
+  }
+
+  /** While time stands still, only as much of it passes as the answer needs. */
+  async #request(host: string, request: ApiRequest): Promise<ApiResponse> {
+    const loaded = this.#loaded;
+    const { driver, travel, inputs } = loaded;
+    if (!loaded.hasHost(host)) throw new Refusal(t`no host is named "${host}"`);
+    if (travel.isPast && isLook(request)) return this.#exclusive(() => this.#askPast(travel.shown, host, request));
+    inputs.before();
+    const { world } = driver;
+    const answer = driver
+      .client(host)
+      .request(request)
+      .catch((error: Error) => {
+        throw new Refusal(error.message);
+      });
+    if (!this.#pacer.playing) await this.#exclusive(() => driver.settle(answer, world.now + limitOf(request)));
+    else this.#wake();
+    return loaded.whileHere(answer);
+  }
+
+  /** Time that stands still stands still for the browser window, too: its request goes on with the clock. */
+  #browse({ network }: PageView, channel: number, connect: ConnectCall): Promise<CallResult | null> {
+    const loaded = this.#loaded;
+    if (!network) throw new Refusal(t`no cluster has been loaded yet`);
+    const answer = network.browse(channel, connect);
+    this.#wake();
+    return loaded.whileHere(answer);
+  }
+
+  /** An answer of an earlier moment, from a copy of it: looking must not change what was. */
+  async #askPast(past: World, host: string, request: ApiRequest): Promise<ApiResponse> {
+    const copy = this.#platform.restoreWorld(past.checkpoint());
+    const driver = new WorldDriver(copy, { turn: () => this.#platform.turn() });
+    const answer = driver.client(host).request(request);
+    await driver.settle(answer, copy.now + LOOK_LIMIT);
+    return answer.catch((error: Error) => {
+      throw new Refusal(error.message);
+    });
+  }
+
+  /** What a line would do, tried on a copy of the moment that is shown. */
+  async #preview(loaded: LoadedWorld, typed: TypedCommand): Promise<void> {
+    const { previewCommand } = await this.#platform.loadCommands();
+    const runner = await loaded.commands();
+    await this.#exclusive(async () => {
+      if (loaded.isGone) return;
+      const preview = await previewCommand(loaded.travel.shown, runner, typed, this.#platform);
+      // What was spent on it is not made up for.
+      if (!this.#leader) this.#pacer.tick(this.#platform.wallNow());
+      this.#postAll({ type: 'preview', preview });
+    }).catch((error: unknown) => this.crash(error));
+  }
+
+  #fault(fault: Fault, isRepeated = false): FaultResult {
+    const other = isRepeated ? null : this.#other;
+    if (other) other.#fault(fault, true);
+    const { inputs, driver, terminals } = this.#loaded;
+    inputs.before();
+    const result = driver.world.fault(fault);
+    if (result.ok) inputs.note({ kind: 'fault', fault });
+    terminals?.powerMayHaveChanged();
+    driver.touch();
+    this.#current.lookAround();
+    return result;
+  }
+
+  #switchTo(id: number): void {
+    const playback = this.#current;
+    const before = playback.loaded.travel.branch;
+    playback.switchTo(id);
+    // No branch is on both sides: they change places.
+    const { branch } = playback.loaded.travel;
+    const other = this.#beside;
+    if (branch !== before && other && other.#loaded.travel.branch === branch) other.#current.switchTo(before.id);
+  }
+
+  #events({ from = 0, limit = 500, object }: Extract<PageCall, { call: 'events' }>): TraceEvent[] {
+    const found: TraceEvent[] = [];
+    const { branch, shown } = this.#loaded.travel;
+    for (const event of branch.world.events()) {
+      if (event.id > shown.lastEventId) break;
+      if (event.id < from || (object !== undefined && !event.objects.some((ref) => ref === object))) continue;
+      found.push(event);
+      if (found.length >= limit) break;
+    }
+    return found;
+  }
+
+  // --- time -----------------------------------------------------------------------------------------------------------------
+
+  #wake(): void {
+    if (this.#tickIsSet || !this.#playback || this.#crashed) return;
+    this.#setTick(0);
+  }
+
+  #setTick(ms: number): void {
+    this.#tickIsSet = true;
+    this.#platform.later(() => {
+      this.#tickIsSet = false;
+      this.#exclusive(() => this.#tick()).catch((error: unknown) => this.crash(error));
+    }, ms);
+  }
+
+  async #tick(): Promise<void> {
+    const playback = this.#playback;
+    if (!playback || this.#crashed) return;
+    const startedAt = this.#platform.wallNow();
+    await playback.tick(this.#beside ? TICK_BUDGET_MS / 2 : TICK_BUDGET_MS);
+    this.#kept.keepTime(playback.loaded, this.#pace, startedAt);
+    playback.publish();
+    const spent = this.#platform.wallNow() - startedAt;
+    // While time stands still there is a tick only when something comes from outside: a message, or `drawn`.
+    if (this.#pacer.playing && !this.#leader && !this.#tickIsSet) this.#setTick(Math.max(0, FRAME_MS - spent));
+  }
+
+  // --- beside one another -------------------------------------------------------------------------------------------------------
+
+  async #compare(wanted: CompareWith): Promise<void> {
+    if (this.#leader) throw new Refusal(t`this cluster is already part of a comparison`);
+    if ('branch' in wanted) {
+      const { travel, start } = this.#loaded;
+      const beside = wanted.branch === travel.branch.id ? null : travel.beside(wanted.branch);
+      if (!beside) throw new Refusal(t`there is no other branch ${wanted.branch}`);
+      this.#endCompare();
+      const other = new Session(this.#platform, this);
+      other.#load(start, { world: beside.branch.world, travel: beside });
+      this.#beside = other;
+      return this.#exclusive(() => this.#leadBeside());
+    }
+    await this.load(wanted.left.start);
+    this.#pacer.playing = false;
+    const other = new Session(this.#platform, this);
+    other.#load(wanted.right.start);
+    this.#beside = other;
+    this.#both = true;
+    await Promise.all([this.#prepare(wanted.left), other.#prepare(wanted.right)]);
+    await this.#align();
+    await this.#exclusive(() => this.#current.advance(wanted.settleSeconds));
+  }
+
+  /** What is done before anybody looks. */
+  async #prepare({ commands = [] }: ComparedStart): Promise<void> {
+    const loaded = this.#loaded;
+    const runner = await loaded.commands();
+    for (const { host, command } of commands) {
+      if (!loaded.hasHost(host)) throw new Refusal(t`no host is named "${host}"`);
+      await this.#exclusive(() => runner.run(host, command, DEFAULT_COLUMNS, RUN_SECONDS));
+    }
+  }
+
+  #endCompare(): void {
+    const other = this.#beside;
+    if (!other) return;
+    this.#beside = null;
+    this.#pacer.forget(other.#host);
+    other.#loaded.leave();
+    other.#playback = null;
+    this.#postAll({ type: 'compare-over' });
+  }
+
+  /** The other side, if what is done on this one is done there, too. */
+  get #other(): Session | null {
+    const other = this.#leader ?? this.#beside;
+    return other && (this.#leader ?? this).#both ? other : null;
+  }
+
+  /** Runs a command line on the other side, too, from this very moment. `isScript`: time passes there until it has ended. */
+  async #runBeside(host: string, command: string, isScript = false): Promise<void> {
+    const other = this.#other;
+    if (!other) return;
+    const loaded = other.#loaded;
+    if (!loaded.hasHost(host)) return;
+    const runner = await loaded.commands();
+    loaded.inputs.before();
+    const ended = isScript
+      ? other.#exclusive(() => runner.run(host, command, DEFAULT_COLUMNS, RUN_SECONDS))
+      : runner.start(host, command, DEFAULT_COLUMNS)!.ended;
+    other.#wake();
+    const { exit, screen } = await ended;
+    this.#postAll({ type: 'ran-beside', host, command, exit, screen: screen.join('\n') });
+  }
+
+  #startLoad(page: PageView, order: LoadOrder): number {
+    const id = startLoad(page, order);
+    const other = this.#other;
+    if (other) this.#loadsBeside.set(id, other.#ownNetwork.startLoad(order));
+    return id;
+  }
+
+  #stopLoad(page: PageView, id: number): void {
+    page.network?.stopLoad(id);
+    const other = this.#other;
+    if (!other) return;
+    // Both sides may have had their ambient clients before the comparison began.
+    const ambientOf = (side: Session) =>
+      side.#loaded.driver.world.snapshot().network?.loads.find(({ ambient }) => ambient)?.id;
+    const twin = (id === ambientOf(this) ? ambientOf(other) : this.#loadsBeside.get(id)) ?? null;
+    if (twin !== null) other.#ownNetwork.stopLoad(twin);
+  }
+
+  /** The network as nobody's page uses it. */
+  get #ownNetwork(): PageNetwork {
+    const { driver, inputs } = this.#loaded;
+    return new PageNetwork(driver, inputs, () => {});
+  }
+
+  /** The other side comes to the moment that is shown here. */
+  async #leadBeside(): Promise<void> {
+    const other = this.#beside;
+    if (!other || !this.#playback) return;
+    const { now } = this.#loaded.travel.shown;
+    await other.#exclusive(() => other.#comeTo(now));
+  }
+
+  /** After something that took time on one side only, the other one follows. */
+  async #align(): Promise<void> {
+    const leader = this.#leader ?? this;
+    const other = leader.#beside;
+    if (!other || !leader.#playback) return;
+    const { travel } = other.#loaded;
+    const ahead = travel.isPast ? 0 : travel.shown.now;
+    const { travel: leading } = leader.#loaded;
+    if (!leading.isPast && ahead > leading.shown.now) await leader.#exclusive(() => leader.#comeTo(ahead));
+    await leader.#exclusive(() => leader.#leadBeside());
+  }
+
+  async #comeTo(at: Micros): Promise<void> {
+    if (!this.#crashed) await this.#playback?.comeTo(at);
+  }
+}
+
+function fail(page: PageView, id: number, message: string): void {
+  page.post({ type: 'failed', id, message });
+}
+
+function startLoad({ network }: PageView, order: LoadOrder): number {
+  const id = network?.startLoad(order) ?? null;
+  if (id === null)
+    throw new Refusal(t`a load generator needs a target, 1 to 1000 requests per second and a time limit`);
+  return id;
+}
+
+/** Does a call concern time, which two sides have in common? */
+function isOfTime({ call }: PageCall): boolean {
+  return call === 'advance' || call === 'step' || call === 'look' || call === 'stop-at';
+}
+
+/** Does a request change nothing? */
+function isLook({ method }: ApiRequest): boolean {
+  return method === 'GET' || method === 'HEAD';
+}
+
+/** How much time may pass for a request while time stands still. */
+function limitOf(request: ApiRequest): number {
+  return isLook(request) ? LOOK_LIMIT : CHANGE_LIMIT;
+}

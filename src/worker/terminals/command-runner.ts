@@ -1,0 +1,283 @@
+/**
+ * Hosts as their shells see them, on top of the driver: files, programs, one terminal or script at a time. `run` plays a single
+ * command the way a person would: in a terminal of so many columns, looking at the screen when it has ended.
+ */
+
+import { completeDocker, completeDockerCompose, docker, dockerCompose } from '../../cli/docker/docker.ts';
+import { editors } from '../../cli/editor/lazy-editors.ts';
+import { hostTools } from '../../cli/host/host-tools.ts';
+import { completeDockerMachine, dockerMachine } from '../../cli/machine/docker-machine.ts';
+import { netTools } from '../../cli/net/net-tools.ts';
+import type { Fault } from '../../protocol/faults.ts';
+import { type Snapshot, usualLink } from '../../protocol/snapshot.ts';
+import { CancelSource } from '../../shell/os/cancel.ts';
+import { createHostFiles, MemoryFiles, type MemoryFilesData } from '../../shell/os/memory-files.ts';
+import { TextInput } from '../../shell/os/streams.ts';
+import type {
+  Completer,
+  FileSystem,
+  HostContext,
+  Machine,
+  MachineNetwork,
+  MachineOrder,
+  OutputStream,
+  Program,
+} from '../../shell/process.ts';
+import { HOME, Shell } from '../../shell/shell.ts';
+import { TerminalSession } from '../../shell/terminal-session.ts';
+import { Screen } from '../../shell/text/screen.ts';
+import { DAEMON_JSON } from '../../shell/tools/daemon-json.ts';
+import type { WorldDriver } from '../simulation/world-driver.ts';
+import { help } from './help-command.ts';
+
+/** Programs on top of the shell's own. */
+export const programs: ReadonlyMap<string, Program> = new Map([
+  ['docker', docker],
+  ['docker-compose', dockerCompose],
+  ['docker-machine', dockerMachine],
+  ['help', help],
+  ...editors,
+  ...netTools,
+  ...hostTools,
+]);
+
+/** What completes their arguments. */
+export const completers: ReadonlyMap<string, Completer> = new Map([
+  ['docker', completeDocker],
+  ['docker-compose', completeDockerCompose],
+  ['docker-machine', completeDockerMachine],
+]);
+
+/** A command line as it stands at a prompt. */
+export interface TypedCommand {
+  host: string;
+  command: string;
+  /** The shell it would run in. */
+  shell: Shell;
+}
+
+/** What a command left on the screen. */
+export interface CommandResult {
+  exit: number;
+  screen: string[];
+}
+
+/** Makes hosts and shells; remembers each host's files. */
+export class CommandRunner {
+  readonly driver: WorldDriver;
+  #hosts = new Map<string, HostContext>();
+  #shells = new Map<string, Shell>();
+  readonly #homeFiles: Readonly<Record<string, string>>;
+  /** The saved disks of hosts that this cluster does not have. They are saved again, so that no file is lost. */
+  readonly #spareDisks: Record<string, MemoryFilesData>;
+  /** One list for all hosts: those that are made later are added to it. */
+  readonly #machines: Machine[] = [];
+  /** Told when a program has acted on a machine's power or daemon. */
+  onFault: () => void = () => {};
+
+  /** `homeFiles`: what each host's home has in it from the beginning; `kept`: all files of hosts that had some before. */
+  constructor(
+    driver: WorldDriver,
+    hosts: readonly { name: string; address: string }[],
+    homeFiles: Readonly<Record<string, string>> = {},
+    kept: Readonly<Record<string, MemoryFilesData>> = {},
+  ) {
+    this.driver = driver;
+    this.#homeFiles = homeFiles;
+    for (const { name, address } of hosts)
+      this.#addHost(name, address, Object.hasOwn(kept, name) ? kept[name] : undefined);
+    this.#spareDisks = Object.fromEntries(Object.entries(kept).filter(([name]) => !this.#hosts.has(name)));
+  }
+
+  host(name: string): HostContext | undefined {
+    return this.#hosts.get(name);
+  }
+
+  #addHost(name: string, address: string, kept?: MemoryFilesData): void {
+    const { driver } = this;
+    const clock = driver.clockOf(name);
+    const files = new MemoryFiles(kept ?? createHostFiles(name, address, clock.now()), () => clock.now());
+    if (!kept) this.#fillHome(files);
+    this.#machines.push(this.#machine(name, address));
+    this.#hosts.set(name, {
+      name,
+      address,
+      api: driver.client(name),
+      clock,
+      files,
+      network: driver.network({ machine: name }),
+      machines: this.#machines,
+      createMachine: (order) => this.createMachine(order),
+    });
+  }
+
+  #fillHome(files: FileSystem): void {
+    for (const [file, text] of Object.entries(this.#homeFiles)) files.write(`${HOME}/${file}`, text);
+  }
+
+  /** The next free address of the machines' network is its own. One that was removed and is made again has its old address and a new disk. */
+  createMachine({ name, cpus, memoryBytes, engine }: Partial<MachineOrder> & { name: string }): string | null {
+    const known = this.#hosts.get(name)?.address;
+    const address = known ?? nextAddress([...this.#hosts.values()].map((host) => host.address));
+    const result = this.driver.fault({
+      kind: 'machine-create',
+      machine: name,
+      address,
+      cpus,
+      memoryBytes,
+      ...(engine && { engine: engine.settings }),
+    });
+    if (!result.ok) return result.error.message;
+    if (known === undefined) this.#addHost(name, address);
+    else this.#renew(name, address);
+    if (engine) this.#hosts.get(name)?.files.write(DAEMON_JSON, engine.file);
+    this.onFault();
+    return null;
+  }
+
+  #renew(name: string, address: string): void {
+    const files = this.#hosts.get(name)!.files as MemoryFiles;
+    files.changeDisk(createHostFiles(name, address, this.driver.clockOf(name).now()));
+    this.#fillHome(files);
+    // What was set in its shell is gone, too.
+    this.#shells.delete(name);
+  }
+
+  /** All files of all hosts. */
+  files(): Record<string, MemoryFilesData> {
+    return Object.fromEntries([...this.#hosts].map(([host, { files }]) => [host, (files as MemoryFiles).data]));
+  }
+
+  /** The disks that differ from a fresh host's, which is all that saved work needs. */
+  changedFiles(): Record<string, MemoryFilesData> {
+    const changed = Object.entries(this.files()).filter(([host, disk]) => !this.#isFresh(host, disk));
+    const spare = Object.entries(this.#spareDisks).filter(([host]) => !this.#hosts.has(host));
+    return Object.fromEntries([...changed, ...spare]);
+  }
+
+  #isFresh(host: string, { files, directories }: MemoryFilesData): boolean {
+    const fresh = new MemoryFiles(createHostFiles(host, this.#hosts.get(host)!.address, 0), () => 0);
+    this.#fillHome(fresh);
+    const { data } = fresh;
+    return (
+      Object.keys(files).length === Object.keys(data.files).length &&
+      Object.keys(directories).length === Object.keys(data.directories).length &&
+      Object.keys(directories).every((path) => path in data.directories) &&
+      Object.entries(files).every(([path, { text }]) => data.files[path]?.text === text)
+    );
+  }
+
+  /** A shell of its own on a host: what one terminal sets, another does not see. `like`: it begins as a copy of that one. */
+  createShell(host: string, like?: Shell): Shell | null {
+    const context = this.#hosts.get(host);
+    return context ? new Shell(context, programs, like) : null;
+  }
+
+  /** The same hosts in another world, with copies of their files. */
+  fork(driver: WorldDriver): CommandRunner {
+    return new CommandRunner(driver, [...this.#hosts.values()], {}, structuredClone(this.files()));
+  }
+
+  /** A machine as `docker-machine` has it. */
+  #machine(name: string, address: string): Machine {
+    const { driver } = this;
+    const act = (fault: Fault): string | null => {
+      const result = driver.fault(fault);
+      this.onFault();
+      return result.ok ? null : result.error.message;
+    };
+    const daemon = () => driver.world.snapshot().machines.find((view) => view.name === name)?.daemon;
+    return {
+      name,
+      address,
+      api: driver.client(name),
+      exists: () => driver.world.snapshot().machines.some((view) => view.name === name),
+      state: () => {
+        const machine = driver.world.snapshot().machines.find((view) => view.name === name);
+        if (!machine) return { power: false, daemon: 'stopped', cable: false };
+        return { power: machine.power, daemon: machine.daemon, cable: machine.cable };
+      },
+      act: (kind) => act({ kind, machine: name }),
+      inject: act,
+      network: () => networkOf(driver.world.snapshot(), name),
+      startDaemon: (engine) =>
+        act({ kind: daemon() === 'running' ? 'daemon-restart' : 'daemon-start', machine: name, engine }),
+      run: (commandLine, streams) => this.#newShell(name).execute(commandLine, streams),
+      logIn: (write, { columns, rows }, edit) => {
+        const session = new TerminalSession(this.#newShell(name), completers, write, columns, rows);
+        session.openEditor = edit;
+        const left = new Promise<number>((resolve) => {
+          session.onLeave = resolve;
+        });
+        return { left, input: (data) => session.input(data), close: () => session.close() };
+      },
+    };
+  }
+
+  #newShell(host: string): Shell {
+    const shell = this.createShell(host);
+    if (!shell) throw new Error(`no host is named ${host}`);
+    return shell;
+  }
+
+  /** Starts a command in the host's shell for scripts, which keeps its variables and directory from one command to the next. */
+  start(host: string, command: string, columns: number): { ended: Promise<CommandResult>; interrupt(): void } | null {
+    const shell = this.#shells.get(host) ?? this.createShell(host);
+    if (!shell) return null;
+    this.#shells.set(host, shell);
+    const screen = new Screen(columns);
+    const output: OutputStream = {
+      closed: false,
+      terminal: { columns, rows: screen.rowCount },
+      write: (text) => screen.write(text),
+    };
+    const source = new CancelSource();
+    this.driver.touch();
+    const io = { stdin: new TextInput(''), stdout: output, stderr: output, signal: source.signal };
+    const ended = shell.execute(command, io).then((exit) => ({ exit, screen: screen.lines() }));
+    return {
+      ended,
+      interrupt: () => {
+        source.abort();
+        this.driver.touch();
+      },
+    };
+  }
+
+  /** Runs a command to its end, advancing the world by itself; after `limitSeconds` of virtual time it gets Ctrl-C. */
+  async run(host: string, command: string, columns: number, limitSeconds: number): Promise<CommandResult> {
+    const running = this.start(host, command, columns);
+    if (!running) throw new Error(`no host named ${host}`);
+    const limit = this.driver.world.now + limitSeconds * 1_000_000;
+    if (!(await this.driver.settle(running.ended, limit))) {
+      running.interrupt();
+      await this.driver.settle(running.ended, limit + 1_000_000);
+    }
+    return running.ended;
+  }
+}
+
+function networkOf({ machines, links = [] }: Snapshot, name: string): MachineNetwork {
+  const own = links.filter(({ from, to }) => from === name || to === name);
+  const far = (isIncoming: boolean): { name: string; address: string }[] =>
+    machines.filter((other) =>
+      own.some(({ from, to, cut }) => cut && (isIncoming ? from : to) === other.name && other.name !== name),
+    );
+  return {
+    closedPorts: machines.find((machine) => machine.name === name)?.closedPorts ?? [],
+    cutFrom: far(true),
+    cutTo: far(false),
+    quality: {
+      delayMs: Math.max(usualLink.delayMs, ...own.map(({ delayMs }) => delayMs)),
+      loss: Math.max(0, ...own.map(({ loss }) => loss)),
+    },
+  };
+}
+
+/** Behind the highest one that there is. */
+function nextAddress(addresses: readonly string[]): string {
+  const numbers = addresses.map((address) => address.split('.').map(Number));
+  const [a = 192, b = 168, c = 99] = numbers[0] ?? [];
+  const last = Math.max(100, ...numbers.filter((each) => each[2] === c).map((each) => each[3] ?? 0));
+  return last < 254 ? `${a}.${b}.${c}.${last + 1}` : `${a}.${b}.${c + 1}.${addresses.length}`;
+}

@@ -1,0 +1,192 @@
+/**
+ * The terminal of one host. It runs a shell session while the host has power. A power cut ends the session, and the next
+ * one starts with the unfinished line.
+ */
+import { t } from '@lingui/core/macro';
+import { isDestructive } from '../../cli/docker/destructive.ts';
+import { utf8Bytes } from '../../lib/base64.ts';
+import { whyNotWritable } from '../../shell/os/memory-files.ts';
+import { resolvePath } from '../../shell/os/paths.ts';
+import type { InputStream } from '../../shell/process.ts';
+import type { Shell } from '../../shell/shell.ts';
+import { noteLine, promptOf, TerminalSession, terminalLines } from '../../shell/terminal-session.ts';
+import { type CommandRunner, completers } from './command-runner.ts';
+
+export interface TerminalSize {
+  columns: number;
+  rows: number;
+}
+
+/** The callbacks of a terminal. */
+export interface TerminalEvents {
+  /** A command line is run. */
+  command(source: string): void;
+  /** The line at the prompt became destructive, or stopped being so. */
+  destructive?(isDestructive: boolean): void;
+  /** A preview of the line was requested. */
+  preview?(source: string, shell: Shell): void;
+  /** Opens an editor in the page; absent where there is none. */
+  edit?: InputStream['edit'];
+}
+
+const HIDE_CURSOR = '\x1b[?25l';
+const SHOW_CURSOR = '\x1b[?25h';
+
+/** Drops escape sequences and control characters, Enter among them. */
+const printable = (data: string): string => data.replace(/\p{Cc}(?:\[[\d;]*[A-Za-z~])?/gu, '');
+
+export class HostTerminal {
+  readonly host: string;
+  readonly #runner: CommandRunner;
+  readonly #write: (bytes: string) => void;
+  #size: TerminalSize;
+  /** Null while the machine is powered off. */
+  #session: TerminalSession | null = null;
+  /** Simplified: bash would lose what was typed since it began; here the arrow keys still find it after a power cut. */
+  #history: string[];
+
+  readonly #on: TerminalEvents;
+  #isDestructive = false;
+  /** The unfinished line. Without power, typing adds to it until another terminal or a new shell takes it over. */
+  #draft = '';
+  /** Gets the keys that were already on their way when the page moved to another host. */
+  #successor: HostTerminal | null = null;
+
+  constructor(
+    host: string,
+    runner: CommandRunner,
+    write: (bytes: string) => void,
+    size: TerminalSize,
+    power: boolean,
+    on: TerminalEvents,
+    history: readonly string[] = [],
+  ) {
+    this.#on = on;
+    this.#history = [...history];
+    this.host = host;
+    this.#runner = runner;
+    this.#write = write;
+    this.#size = size;
+    if (power) this.#begin();
+    else this.#reportPowerOff();
+  }
+
+  /** The machine's power now. */
+  setPower(on: boolean): void {
+    if (on === (this.#session !== null)) return;
+    if (on) {
+      this.#write(SHOW_CURSOR);
+      const draft = this.#draft;
+      this.#successor = null;
+      this.#begin();
+      this.#insert(draft);
+      return;
+    }
+    this.#session?.close();
+    this.#session = null;
+    this.#reportPowerOff();
+  }
+
+  /** Keys and pastes. */
+  input(data: string): void {
+    if (this.#session) this.#session.input(data);
+    else if (this.#successor) this.#successor.#insert(data);
+    else {
+      if (this.#draft === '' || data.includes('\r')) this.#reportPowerOff();
+      this.#draft += printable(data);
+    }
+  }
+
+  /** Puts the unfinished line at the prompt of `successor`. It is not run there, because it was meant for this host. */
+  handOverTo(successor: HostTerminal): void {
+    if (this.#session) return;
+    successor.#insert(this.#draft);
+    this.#draft = '';
+    this.#successor = successor;
+  }
+
+  #insert(data: string): void {
+    const text = printable(data);
+    if (text !== '') this.#session?.input(text);
+  }
+
+  /** Types a command and presses Enter. */
+  type(command: string): void {
+    if (this.#session) this.#session.type(command);
+    else this.#reportPowerOff();
+  }
+
+  /** A line was run in another host's terminal. */
+  remember(line: string): void {
+    if (this.#session) this.#session.remember(line);
+    else this.#history.push(line);
+  }
+
+  /** Prints a line that is no command. */
+  note(text: string): void {
+    if (this.#session) this.#session.note(text);
+    else this.#write(noteLine(text));
+  }
+
+  /** Prints the command that a button stands for, and adds it to the history. */
+  echo(command: string): void {
+    this.report(promptOf(this.host, this.#session?.shell.promptDirectory ?? '~') + command);
+    this.remember(command);
+  }
+
+  /** Prints the output of a button's command. */
+  report(text: string): void {
+    if (this.#session) this.#session.report(text);
+    else this.#write(terminalLines(text));
+  }
+
+  /** A file that was dropped here is written where the shell is; a line says so. */
+  drop(name: string, text: string): void {
+    const shell = this.#session?.shell;
+    const { host } = this;
+    if (!shell) return this.note(t`${name} was not written: ${host} is powered off.`);
+    const { files } = shell.host;
+    const path = resolvePath(shell.cwd, name);
+    const why = whyNotWritable(files, path);
+    const isThere = files.read(path) !== null;
+    if (why === null) files.write(path, text);
+    const size = utf8Bytes(text).length;
+    if (why !== null) this.note(t`${path} was not written: ${why}`);
+    else this.note(isThere ? t`Replaced ${path} (${size} bytes).` : t`Wrote ${path} (${size} bytes).`);
+  }
+
+  resize({ columns, rows }: TerminalSize): void {
+    this.#size = { columns, rows };
+    this.#session?.resize(columns, rows);
+  }
+
+  #begin(): void {
+    const shell = this.#runner.createShell(this.host);
+    if (!shell) throw new Error(`no host is named ${this.host}`);
+    shell.history.push(...this.#history);
+    this.#history = shell.history;
+    this.#session = new TerminalSession(shell, completers, this.#write, this.#size.columns, this.#size.rows);
+    this.#session.onCommand = (source) => this.#on.command(source);
+    this.#session.openEditor = this.#on.edit;
+    this.#draft = '';
+    this.#session.onLine = (line) => {
+      this.#draft = line ?? '';
+      this.#noteLine(this.#draft);
+    };
+    const { preview } = this.#on;
+    if (preview) this.#session.onPreview = (source) => preview(source, shell);
+  }
+
+  #noteLine(line: string): void {
+    const isDestructiveNow = isDestructive(line);
+    if (isDestructiveNow === this.#isDestructive) return;
+    this.#isDestructive = isDestructiveNow;
+    this.#on.destructive?.(isDestructiveNow);
+  }
+
+  #reportPowerOff(): void {
+    this.#noteLine('');
+    const { host } = this;
+    this.#write(HIDE_CURSOR + noteLine(t`${host} is powered off. Start it to get a prompt.`));
+  }
+}

@@ -1,0 +1,151 @@
+/**
+ * The terminals of a world, one per host. What they write is gathered and sent in pieces, so that a command that prints a
+ * thousand lines is a few messages; while the page is behind with drawing, only the end of a flood is kept.
+ */
+import { t } from '@lingui/core/macro';
+import type { CancelSignal } from '../../protocol/api.ts';
+import type { EditedText } from '../../shell/process.ts';
+import { noteLine } from '../../shell/terminal-session.ts';
+import type { CommandRunner, TypedCommand } from './command-runner.ts';
+import { HostTerminal, type TerminalSize } from './host-terminal.ts';
+
+/** More than this many characters wait for the page only by losing their beginning. */
+const MAX_WAITING = 200_000;
+
+/** As bash's HISTSIZE. */
+const MAX_LINES = 500;
+
+/** Size of a terminal that the page has not opened yet. */
+const USUAL_SIZE = { columns: 100, rows: 30 };
+
+/** What terminals need to know of their world. */
+export interface TerminalSurroundings {
+  /** Has this machine power? */
+  hasPower(host: string): boolean;
+  /** There is something to `take`. */
+  onOutput(): void;
+  /** A command line is run. */
+  onCommand?(host: string, command: string): void;
+  /** A line that takes something away stands at a host's prompt, or no longer does. */
+  onDestructive?(host: string, isDestructive: boolean): void;
+  /** Somebody wants to know what a line would do. */
+  onPreview?(typed: TypedCommand): void;
+  /** A program opens a text in an editor; resolves when that is closed. */
+  edit?(host: string, text: EditedText, signal: CancelSignal): Promise<number>;
+}
+
+export class TerminalSessions {
+  readonly #runner: CommandRunner;
+  readonly #surroundings: TerminalSurroundings;
+  readonly #terminals = new Map<string, HostTerminal>();
+  /** Lines run in any of them, for those that are opened later. */
+  readonly #lines: string[] = [];
+  readonly #output = new Map<string, string>();
+  /** All that was written, for a page that comes later. */
+  readonly #screens = new Map<string, string>();
+
+  constructor(runner: CommandRunner, surroundings: TerminalSurroundings) {
+    this.#runner = runner;
+    this.#surroundings = surroundings;
+  }
+
+  /** The terminal of a host; null if there is no such host. */
+  open(host: string, size?: TerminalSize): HostTerminal | null {
+    const existing = this.#terminals.get(host);
+    if (existing) {
+      if (size) existing.resize(size);
+      return existing;
+    }
+    if (!this.#runner.host(host)) return null;
+    const write = (bytes: string) => this.#write(host, bytes);
+    const power = this.#surroundings.hasPower(host);
+    const { edit } = this.#surroundings;
+    const terminal = new HostTerminal(
+      host,
+      this.#runner,
+      write,
+      size ?? USUAL_SIZE,
+      power,
+      {
+        command: (command) => {
+          this.#share(host, command);
+          this.#surroundings.onCommand?.(host, command);
+        },
+        destructive: (isDestructive) => this.#surroundings.onDestructive?.(host, isDestructive),
+        preview: (command, shell) => this.#surroundings.onPreview?.({ host, command, shell }),
+        ...(edit && { edit: (text, signal) => edit(host, text, signal) }),
+      },
+      this.#lines,
+    );
+    this.#terminals.set(host, terminal);
+    return terminal;
+  }
+
+  /**
+   * Lines run on one host are found by the arrow keys on all others.
+   * Simplified: each machine's bash would have a history of its own; one person sits before all of these terminals.
+   */
+  #share(from: string, line: string): void {
+    if (!line.startsWith(' ')) this.#lines.push(line);
+    if (this.#lines.length > MAX_LINES) this.#lines.shift();
+    for (const [host, terminal] of this.#terminals) if (host !== from) terminal.remember(line);
+  }
+
+  /** Continues in the terminal of `to` what was being typed on `from`, which has lost power. */
+  move(from: string, to: string, note: string): void {
+    const target = this.open(to);
+    if (!target) return;
+    target.note(note);
+    this.#terminals.get(from)?.handOverTo(target);
+  }
+
+  /** Machines may have lost their power or got it back. */
+  powerMayHaveChanged(): void {
+    for (const [host, terminal] of this.#terminals) terminal.setPower(this.#surroundings.hasPower(host));
+  }
+
+  /** Prints a line that is no command in every terminal that is open. */
+  noteAll(text: string): void {
+    for (const terminal of this.#terminals.values()) terminal.note(text);
+  }
+
+  /** What was written since the last time, by host. */
+  take(): [host: string, data: string][] {
+    const taken = [...this.#output];
+    for (const [host, bytes] of taken) append(this.#screens, host, bytes);
+    this.#output.clear();
+    return taken;
+  }
+
+  /** What terminals showed before this world came back. */
+  restore(screens: Readonly<Record<string, string>>): void {
+    for (const [host, text] of Object.entries(screens))
+      if (this.#runner.host(host)) this.#write(host, `${text}\r\n${noteLine(t`Session restored.`)}`);
+  }
+
+  /** The disks that saved work has to carry. */
+  files(): ReturnType<CommandRunner['files']> {
+    return this.#runner.changedFiles();
+  }
+
+  /** What has been taken so far, by host. */
+  screens(): ReadonlyMap<string, string> {
+    return this.#screens;
+  }
+
+  #write(host: string, bytes: string): void {
+    append(this.#output, host, bytes);
+    this.#surroundings.onOutput();
+  }
+}
+
+function append(texts: Map<string, string>, host: string, bytes: string): void {
+  const text = (texts.get(host) ?? '') + bytes;
+  texts.set(host, text.length > MAX_WAITING ? endOf(text) : text);
+}
+
+/** The end of a flood, from the beginning of a line. */
+function endOf(text: string): string {
+  const kept = text.slice(-MAX_WAITING / 2);
+  return `\r\n[...]\r\n${kept.slice(kept.indexOf('\n') + 1)}`;
+}

@@ -1,0 +1,131 @@
+/**
+ * Finds why a task is not on a node, and the smallest change that would bring it there. Each change is made on a copy of the simulation,
+ * with ordinary commands and faults, and the copy's own scheduler decides the result.
+ */
+import type { EventOf } from '../../protocol/events.ts';
+import type { Fit, TriedChange } from '../../protocol/fit.ts';
+import type { NodeRejection } from '../../protocol/reasons.ts';
+import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
+import type { World, WorldCheckpoint } from '../simulation/world.ts';
+import { WorldDriver } from '../simulation/world-driver.ts';
+import type { CommandRunner } from '../terminals/command-runner.ts';
+import { type Change, changesFor } from './fit-remedies.ts';
+
+/** Long enough for a node to boot and register, and for the task to be assigned. */
+const HORIZON = 40_000_000;
+const SAMPLE = 250_000;
+const COLUMNS = 200;
+const COMMAND_SECONDS = 30;
+
+export interface FitPlatform {
+  restoreWorld(checkpoint: WorldCheckpoint): World;
+  turn(): Promise<void>;
+}
+
+/** Returns null if the task or the node does not exist. */
+export async function makeFit(
+  world: World,
+  runner: CommandRunner,
+  taskId: string,
+  machine: string,
+  platform: FitPlatform,
+): Promise<Fit | null> {
+  const snapshot = world.snapshot();
+  const task = snapshot.tasks.find(({ id }) => id === taskId);
+  const host = snapshot.machines.find(({ name }) => name === machine);
+  if (!task?.serviceName || !host) return null;
+  const isHere = task.machine === machine;
+  const rejections = isHere ? [] : rejectionsOf(world, task, machine);
+  const wanted = isHere ? [] : changesFor(snapshot, task, host, rejections);
+  const changes: TriedChange[] = [];
+  for (const change of wanted) {
+    changes.push(await tried(world, runner, task, machine, change, platform));
+    // The remaining changes are larger, so the first that works is enough.
+    if (changes.at(-1)?.result === 'here') break;
+  }
+  const name = task.slot > 0 ? `${task.serviceName}.${task.slot}` : task.serviceName;
+  return { service: task.serviceName, task: name, machine, rejections, isHere, changes };
+}
+
+/** Combines the node's current status with the scheduler's newest verdict on it for this service. */
+function rejectionsOf(world: World, task: TaskView, machine: string): NodeRejection[] {
+  let traced: readonly NodeRejection[] = [];
+  for (const { id, kind, data, objects } of world.events()) {
+    if (id > world.lastEventId) break;
+    if ((kind !== 'scheduler.unfit' && kind !== 'scheduler.decision') || !data.refused) continue;
+    if (objects.includes(`task:${task.id}`) || objects.includes(`service:${task.serviceId}`))
+      traced = data.refused.find(([name]) => name === machine)?.[4] ?? [];
+  }
+  const others = traced.filter(({ code }) => code !== 'not-ready' && code !== 'availability');
+  const node = world.snapshot().nodes.find((one) => one.machine === machine);
+  if (node && node.state !== 'ready') return [{ code: 'not-ready', state: node.state }, ...others];
+  return node && node.availability !== 'active'
+    ? [{ code: 'availability', availability: node.availability }, ...others]
+    : others;
+}
+
+/** Makes the change on a copy and reports where the copy's scheduler assigns the task. */
+async function tried(
+  world: World,
+  runner: CommandRunner,
+  task: TaskView,
+  machine: string,
+  { words, commands, faults }: Change,
+  platform: FitPlatform,
+): Promise<TriedChange> {
+  const copy = platform.restoreWorld(world.checkpoint());
+  copy.abandonClients();
+  const driver = new WorldDriver(copy, { turn: () => platform.turn() });
+  const shell = runner.fork(driver);
+  const from = copy.now;
+  const lastEvent = copy.lastEventId;
+  const host = copy.snapshot().quorum?.leader;
+  if (!host) return { words, commands, faults, result: 'not', machine: null, seconds: 0 };
+  for (const one of faults) copy.fault(one);
+  for (const line of commands) await shell.run(host, line, COLUMNS, COMMAND_SECONDS);
+  await until(driver, () => decisionOf(copy, task, lastEvent) !== undefined);
+  const decision = decisionOf(copy, task, lastEvent);
+  const seconds = (copy.now - from) / 1e6;
+  if (!decision) return { words, commands, faults, result: 'not', machine: null, seconds };
+  const chosen = decision.data.node;
+  const refused = decision.data.refused ?? [];
+  const fits = !refused.some(([name]) => name === machine) && isReady(copy.snapshot(), machine);
+  return {
+    words,
+    commands,
+    faults,
+    result: chosen === machine ? 'here' : fits ? 'fits' : 'not',
+    machine: chosen,
+    seconds,
+  };
+}
+
+/** Returns the copy's newest decision about the task's slot after the event with id `after`. */
+function decisionOf(copy: World, task: TaskView, after: number): EventOf<'scheduler.decision'> | undefined {
+  const current = currentTask(copy.snapshot(), task);
+  if (!current) return undefined;
+  let found: EventOf<'scheduler.decision'> | undefined;
+  for (const event of copy.events())
+    if (event.id > after && event.kind === 'scheduler.decision' && event.objects.includes(`task:${current.id}`))
+      found = event;
+  return found;
+}
+
+async function until(driver: WorldDriver, isDone: () => boolean): Promise<void> {
+  const end = driver.world.now + HORIZON;
+  while (driver.world.now < end && !isDone()) await driver.advance(Math.min(end, driver.world.now + SAMPLE));
+}
+
+const isReady = ({ nodes }: Snapshot, machine: string): boolean =>
+  nodes.some((node) => node.machine === machine && node.state === 'ready');
+
+/** Returns the slot's current task; an update may have replaced the original one. */
+function currentTask({ tasks }: Snapshot, { serviceId, slot, id }: TaskView): TaskView | undefined {
+  const own = tasks.filter(
+    (task) =>
+      task.serviceId === serviceId &&
+      (slot > 0 ? task.slot === slot : task.id === id) &&
+      ['running', 'ready'].includes(task.desiredState),
+  );
+  return own.sort((a, b) => a.createdAt - b.createdAt).at(-1);
+}

@@ -1,0 +1,114 @@
+/** What a command would do is found out on a copy; the world does not notice. */
+import { beforeEach, describe, expect, test } from 'vitest';
+import type { Checkpoint } from '../../engine/checkpoint.ts';
+import { Cluster } from '../../engine/cluster.ts';
+import type { Preview } from '../../protocol/preview.ts';
+import { createMessageTurn } from '../simulation/message-turn.ts';
+import { WorldDriver } from '../simulation/world-driver.ts';
+import { CommandRunner } from '../terminals/command-runner.ts';
+import { previewCommand } from './preview.ts';
+
+const turn = createMessageTurn();
+const platform = {
+  restoreWorld: (checkpoint: unknown) => Cluster.restore(checkpoint as Checkpoint),
+  wallNow: () => 0,
+  turn,
+};
+
+const hosts = [1, 2, 3, 4, 5].map((number) => ({ name: `node${number}`, address: `192.168.99.10${number}` }));
+
+let cluster: Cluster;
+let runner: CommandRunner;
+
+beforeEach(async () => {
+  cluster = Cluster.create({
+    name: 'test',
+    title: 'test',
+    seed: 4,
+    profile: 'docker',
+    hosts,
+    managers: 3,
+    workers: 2,
+    services: [{ name: 'web', image: 'nginx:1.26', replicas: 6 }],
+  });
+  const driver = new WorldDriver(cluster, { turn });
+  runner = new CommandRunner(driver, hosts);
+});
+
+async function preview(command: string, host = 'node1', before = ''): Promise<Preview> {
+  if (before !== '') await runner.run(host, before, 100, 60);
+  const shell = runner.createShell(host)!;
+  return previewCommand(cluster, runner, { host, command, shell }, platform);
+}
+
+const words = (found: Preview) => found.verdicts.map(({ text, grave }) => `${grave ? '! ' : ''}${text}`);
+
+describe('what would be', () => {
+  test.each<[command: string, ...verdicts: string[]]>([
+    ['docker service rm web', '! The service web would be removed, with its 6 tasks.'],
+    ['docker service scale web=2', 'web would have 2/2 replicas.'],
+    ['docker service ls', 'Nothing would change within 30 s.'],
+    ['docker service rm nosuch', '! The command would fail: Error response from daemon: service nosuch not found'],
+    [
+      'docker node demote node2',
+      '! The swarm could not tolerate another manager failure (2 of 2 reachable).',
+      'node2 would become a worker.',
+    ],
+    ['docker-machine kill node4', '! node4 would be marked Down.'],
+    ['docker service update --image nginx:1.27 web', 'web would run nginx:1.27.'],
+  ])('%s', async (command, ...verdicts) => {
+    expect(words(await preview(command))).toEqual(expect.arrayContaining([expect.stringContaining(verdicts[0]!)]));
+  });
+
+  test('drained, a node gives its tasks to the others', async () => {
+    const found = await preview('docker node update --availability drain node5');
+    const there = cluster
+      .snapshot()
+      .tasks.filter(({ machine }) => machine === 'node5')
+      .map(({ id }) => id);
+    expect(words(found)).toContain('node5 would be drained.');
+    expect(found.goes.sort()).toEqual(there.sort());
+    expect(found.comes).toHaveLength(there.length);
+    expect(found.comes.every(({ machine }) => machine !== null && machine !== 'node5')).toBe(true);
+  });
+
+  test('two of three managers gone: quorum would be lost', async () => {
+    const found = await preview('docker-machine kill node2 node3');
+    expect(words(found)[0]).toMatch(/^! Quorum would be lost, with 1 of 3 managers reachable\./);
+    expect(found.lost).toEqual(['node2', 'node3']);
+  });
+
+  test('an update in place is never below its parallelism', async () => {
+    const found = await preview('docker service update --force --update-parallelism 2 web');
+    expect(words(found)).toContain('web would temporarily drop to 4/6 replicas.');
+  });
+
+  test('files and variables are those of the shell it is typed in', async () => {
+    await runner.run('node1', 'echo web > name', 100, 10);
+    expect(words(await preview('docker service rm $(cat name)'))).toEqual([
+      '! The service web would be removed, with its 6 tasks.',
+    ]);
+    await preview('rm name; docker service ls');
+    expect((await runner.run('node1', 'cat name', 100, 10)).screen).toEqual(['web']);
+  });
+
+  test('what asks is answered with yes', async () => {
+    await runner.run('node1', 'docker volume create store', 100, 10);
+    expect(words(await preview('docker volume prune -a'))).toEqual(['The volume store on node1 would be removed.']);
+  });
+});
+
+test.each([
+  'docker service rm web',
+  'docker node update --availability drain node5',
+  'docker-machine kill node1',
+  'docker swarm leave --force',
+])('the world does not notice: %s', async (command) => {
+  const twin = Cluster.restore(cluster.checkpoint());
+  const { eventHash, now, executed, lastEventId } = cluster;
+  await preview(command);
+  expect(cluster).toMatchObject({ eventHash, now, executed, lastEventId });
+  cluster.advance(now + 20_000_000);
+  twin.advance(now + 20_000_000);
+  expect(cluster.eventHash).toBe(twin.eventHash);
+});
