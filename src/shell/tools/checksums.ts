@@ -1,4 +1,7 @@
 /** `md5sum`, `sha1sum`, `sha256sum`, `sha512sum`, `cksum`: print and check sums. Source: RFC 1321, FIPS 180-4, POSIX `cksum`. */
+import { md5 as md5Bytes, sha1 as sha1Bytes } from '@noble/hashes/legacy.js';
+import { sha512 as sha512Bytes } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { sha256 } from '../../lib/sha256.ts';
 import { splitLines } from '../os/line-reader.ts';
 import { resolvePath } from '../os/paths.ts';
@@ -7,130 +10,14 @@ import { bytesOf } from '../text/bytes.ts';
 import { parseOptions } from '../text/getopt.ts';
 import { fail, openInputs } from './tool-input.ts';
 
-/** The text's bytes, filled up to blocks of 64 with its length at the end. */
-function padded(text: string, isLittleEndian: boolean): DataView {
-  const bytes = bytesOf(text);
-  const size = Math.ceil((bytes.length + 9) / 64) * 64;
-  const view = new DataView(new ArrayBuffer(size));
-  for (const [index, byte] of [...bytes].entries()) view.setUint8(index, byte);
-  view.setUint8(bytes.length, 0x80);
-  const low = (bytes.length * 8) >>> 0;
-  const high = Math.floor(bytes.length / 0x20000000);
-  view.setUint32(size - 8, isLittleEndian ? low : high, isLittleEndian);
-  view.setUint32(size - 4, isLittleEndian ? high : low, isLittleEndian);
-  return view;
+/** Adapts a hash function to take a text and return hex digits. */
+function hexDigest(hash: (bytes: Uint8Array) => Uint8Array): (text: string) => string {
+  return (text) => bytesToHex(hash(Uint8Array.from(bytesOf(text))));
 }
 
-const rotate = (value: number, by: number): number => (value << by) | (value >>> (32 - by));
-
-const md5Shifts = [7, 12, 17, 22, 5, 9, 14, 20, 4, 11, 16, 23, 6, 10, 15, 21];
-const md5Constants = Array.from({ length: 64 }, (_, i) => Math.floor(Math.abs(Math.sin(i + 1)) * 2 ** 32) | 0);
-
-/** MD5 in hexadecimal digits. */
-export function md5(text: string): string {
-  const view = padded(text, true);
-  const state = [0x67452301, 0xefcdab89 | 0, 0x98badcfe | 0, 0x10325476];
-  for (let block = 0; block < view.byteLength; block += 64) {
-    let [a, b, c, d] = state as [number, number, number, number];
-    for (let i = 0; i < 64; i++) {
-      const round = i >> 4;
-      const mixed = [(b & c) | (~b & d), (d & b) | (~d & c), b ^ c ^ d, c ^ (b | ~d)][round]!;
-      const at = [i, (5 * i + 1) % 16, (3 * i + 5) % 16, (7 * i) % 16][round]!;
-      const sum = (a + mixed + md5Constants[i]! + view.getInt32(block + at * 4, true)) | 0;
-      [a, d, c, b] = [d, c, b, (b + rotate(sum, md5Shifts[round * 4 + (i % 4)]!)) | 0];
-    }
-    for (const [index, value] of [a, b, c, d].entries()) state[index] = (state[index]! + value) | 0;
-  }
-  const out = new DataView(new ArrayBuffer(16));
-  for (const [index, value] of state.entries()) out.setInt32(index * 4, value, true);
-  return hex(out);
-}
-
-/** SHA-1 in hexadecimal digits. */
-export function sha1(text: string): string {
-  const view = padded(text, false);
-  const state = [0x67452301, 0xefcdab89 | 0, 0x98badcfe | 0, 0x10325476, 0xc3d2e1f0 | 0];
-  const words = new Int32Array(80);
-  for (let block = 0; block < view.byteLength; block += 64) {
-    for (let i = 0; i < 80; i++)
-      words[i] =
-        i < 16
-          ? view.getInt32(block + i * 4)
-          : rotate(words[i - 3]! ^ words[i - 8]! ^ words[i - 14]! ^ words[i - 16]!, 1);
-    let [a, b, c, d, e] = state as [number, number, number, number, number];
-    for (let i = 0; i < 80; i++) {
-      const [mixed, constant] =
-        i < 20
-          ? [(b & c) | (~b & d), 0x5a827999]
-          : i < 40
-            ? [b ^ c ^ d, 0x6ed9eba1]
-            : i < 60
-              ? [(b & c) | (b & d) | (c & d), 0x8f1bbcdc]
-              : [b ^ c ^ d, 0xca62c1d6];
-      const next = (rotate(a, 5) + mixed! + e + constant! + words[i]!) | 0;
-      [e, d, c, b, a] = [d, c, rotate(b, 30), a, next];
-    }
-    for (const [index, value] of [a, b, c, d, e].entries()) state[index] = (state[index]! + value) | 0;
-  }
-  const out = new DataView(new ArrayBuffer(20));
-  for (const [index, value] of state.entries()) out.setInt32(index * 4, value);
-  return hex(out);
-}
-
-/** The first `count` primes: SHA-512's constants come of their roots. */
-function primes(count: number): bigint[] {
-  const found: bigint[] = [];
-  for (let number = 2n; found.length < count; number++)
-    if (found.every((prime) => number % prime !== 0n)) found.push(number);
-  return found;
-}
-
-/** The first 64 bits behind the point of a prime's root. */
-function rootFraction(prime: bigint, degree: 2n | 3n): bigint {
-  const wanted = prime << (64n * degree);
-  let root = 0n;
-  for (let bit = 1n << 68n; bit > 0n; bit >>= 1n) if ((root | bit) ** degree <= wanted) root |= bit;
-  return root & MASK;
-}
-
-const MASK = (1n << 64n) - 1n;
-let sha512Constants: { start: bigint[]; rounds: bigint[] } | null = null;
-
-/** SHA-512 in hexadecimal digits. */
-export function sha512(text: string): string {
-  sha512Constants ??= {
-    start: primes(8).map((prime) => rootFraction(prime, 2n)),
-    rounds: primes(80).map((prime) => rootFraction(prime, 3n)),
-  };
-  const { start, rounds } = sha512Constants;
-  const bytes = bytesOf(text);
-  const view = new DataView(new ArrayBuffer(Math.ceil((bytes.length + 17) / 128) * 128));
-  for (const [index, byte] of [...bytes, 0x80].entries()) view.setUint8(index, byte);
-  view.setBigUint64(view.byteLength - 8, BigInt(bytes.length) * 8n);
-  const turn = (value: bigint, by: bigint): bigint => (value >> by) | ((value << (64n - by)) & MASK);
-  const state = [...start];
-  const words = new Array<bigint>(80).fill(0n);
-  for (let block = 0; block < view.byteLength; block += 128) {
-    for (let i = 0; i < 80; i++) {
-      if (i < 16) words[i] = view.getBigUint64(block + i * 8);
-      else {
-        const [early, late] = [words[i - 15]!, words[i - 2]!];
-        const mixed =
-          (turn(early, 1n) ^ turn(early, 8n) ^ (early >> 7n)) + (turn(late, 19n) ^ turn(late, 61n) ^ (late >> 6n));
-        words[i] = (words[i - 16]! + words[i - 7]! + mixed) & MASK;
-      }
-    }
-    let [a, b, c, d, e, f, g, h] = state as [bigint, bigint, bigint, bigint, bigint, bigint, bigint, bigint];
-    for (let i = 0; i < 80; i++) {
-      const choice = (e & f) ^ (~e & MASK & g);
-      const first = h + (turn(e, 14n) ^ turn(e, 18n) ^ turn(e, 41n)) + choice + rounds[i]! + words[i]!;
-      const second = (turn(a, 28n) ^ turn(a, 34n) ^ turn(a, 39n)) + ((a & b) ^ (a & c) ^ (b & c));
-      [h, g, f, e, d, c, b, a] = [g, f, e, (d + first) & MASK, c, b, a, (first + second) & MASK];
-    }
-    for (const [index, value] of [a, b, c, d, e, f, g, h].entries()) state[index] = (state[index]! + value) & MASK;
-  }
-  return state.map((value) => value.toString(16).padStart(16, '0')).join('');
-}
+export const md5 = hexDigest(md5Bytes);
+export const sha1 = hexDigest(sha1Bytes);
+export const sha512 = hexDigest(sha512Bytes);
 
 /** The check sum of POSIX `cksum`: a CRC of the bytes and their number. */
 function crc(bytes: readonly number[]): number {
@@ -155,10 +42,6 @@ export const cksum: Program = async (process) => {
   }
   return status;
 };
-
-function hex(view: DataView): string {
-  return Array.from({ length: view.byteLength }, (_, i) => view.getUint8(i).toString(16).padStart(2, '0')).join('');
-}
 
 function sumTool(tool: string, sum: (text: string) => string): Program {
   return async (process) => {

@@ -4,6 +4,7 @@ import { splitLines } from '../os/line-reader.ts';
 import { resolvePath } from '../os/paths.ts';
 import type { Process, Program } from '../process.ts';
 import { parseOptions } from '../text/getopt.ts';
+import { type Change, changesBetween } from './line-changes.ts';
 import { fail, openInputs } from './tool-input.ts';
 
 /** The text of an operand; null after a complaint. */
@@ -12,53 +13,6 @@ async function textOf(process: Process, tool: string, name: string, prefix = '')
     process.stderr.write(`${tool}: ${prefix}${each}: ${reason}\n`);
   });
   return input ? input.text() : null;
-}
-
-/** A stretch of lines that differs: `from` to `to` of the one, and of the other; ends excluded. */
-interface Change {
-  from: number;
-  to: number;
-  otherFrom: number;
-  otherTo: number;
-}
-
-/** Beyond this many cells the lines in between are all said to have changed. */
-const MAX_CELLS = 4_000_000;
-
-/** What turns one list into the other: from their longest common part. */
-function changesBetween(a: readonly string[], b: readonly string[]): Change[] {
-  let start = 0;
-  while (start < a.length && start < b.length && a[start] === b[start]) start++;
-  let end = 0;
-  while (end < a.length - start && end < b.length - start && a[a.length - 1 - end] === b[b.length - 1 - end]) end++;
-  const rows = a.length - start - end;
-  const columns = b.length - start - end;
-  if (rows * columns > MAX_CELLS)
-    return [{ from: start, to: start + rows, otherFrom: start, otherTo: start + columns }];
-  const lengths = Array.from({ length: rows + 1 }, () => new Uint32Array(columns + 1));
-  for (let i = rows - 1; i >= 0; i--)
-    for (let j = columns - 1; j >= 0; j--)
-      lengths[i]![j] =
-        a[start + i] === b[start + j]
-          ? lengths[i + 1]![j + 1]! + 1
-          : Math.max(lengths[i + 1]![j]!, lengths[i]![j + 1]!);
-  const changes: Change[] = [];
-  let i = 0;
-  let j = 0;
-  while (i < rows || j < columns) {
-    if (i < rows && j < columns && a[start + i] === b[start + j]) {
-      i++;
-      j++;
-      continue;
-    }
-    const change: Change = { from: start + i, to: 0, otherFrom: start + j, otherTo: 0 };
-    while ((i < rows || j < columns) && !(i < rows && j < columns && a[start + i] === b[start + j])) {
-      if (j >= columns || (i < rows && lengths[i + 1]![j]! >= lengths[i]![j + 1]!)) i++;
-      else j++;
-    }
-    changes.push({ ...change, to: start + i, otherTo: start + j });
-  }
-  return changes;
 }
 
 export const diff: Program = async (process) => {
