@@ -496,10 +496,10 @@ export class Cluster {
       ({ machine, name, kind, data }) => at(machine).swarm.manager?.timer(name, kind, data),
     );
     kernel.on<{ machine: string; token: string }>('manager.control-timeout', ({ machine, token }) =>
-      at(machine).swarm.manager?.controlTimeout(token),
+      at(machine).swarm.manager?.calls.timeout(token),
     );
     kernel.on<{ machine: string; token: string }>('manager.control-poll', ({ machine, token }) =>
-      at(machine).swarm.manager?.forward(token),
+      at(machine).swarm.manager?.calls.forward(token),
     );
     kernel.on<string>('agent.connect', (name) => at(name).swarm.agent?.connect());
     kernel.on<string>('agent.report', (name) => at(name).swarm.agent?.report());

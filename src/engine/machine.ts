@@ -471,7 +471,7 @@ export class Machine {
       swarm: this.swarmStatus(),
       control: (token: string, request: ControlRequest) => {
         const { manager } = this.swarm;
-        if (manager) manager.control(token, request);
+        if (manager) manager.calls.call(token, request);
         else this.later('machine.control-done', { token, result: { ok: false, error: NOT_A_MANAGER } });
       },
       swarmInit: (token, request) => this.swarm.init(token, request),

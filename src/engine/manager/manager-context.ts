@@ -1,8 +1,10 @@
 /** The interfaces between a manager and the leader subsystems that talk to agents or change the Raft membership. */
 import type { EventId, Micros, ObjectRef } from '../../protocol/events.ts';
 import type { MessageLabel } from '../hardware/hardware.ts';
+import type { Store } from '../store/store.ts';
 import type { ManagerMessageKind, ManagerMessages, Relayed } from './messages.ts';
-import type { LeaderContext } from './subsystem.ts';
+import type { RaftNode } from './raft-node.ts';
+import type { LeaderContext, Subsystem } from './subsystem.ts';
 
 /** What a manager's subsystems may do beyond the store: send messages and change the raft group. */
 export interface ManagerContext extends LeaderContext {
@@ -43,4 +45,13 @@ export interface Silence {
   heardAt: Micros;
   downAt: Micros;
   periods: number;
+}
+
+/** The parts of a manager that `ControlCalls` and `RequestRouter` use. */
+export interface ManagerView {
+  readonly store: Store;
+  readonly raftNode: RaftNode;
+  readonly isLeading: boolean;
+  subsystem<T extends Subsystem>(name: string): T | undefined;
+  requestWrite(writer: string, data?: unknown): void;
 }

@@ -1,6 +1,6 @@
 /** What a host knows of its part in a swarm: on its disk, and while its daemon runs. */
 import type { AgentState } from '../agent/agent.ts';
-import type { ManagerState } from '../manager/manager.ts';
+import type { ManagerState } from '../manager/manager-state.ts';
 import type { RemoteManager } from '../manager/messages.ts';
 import type { Availability, NodeRole, RootCertificate } from '../store/objects.ts';
 import type { OwnCertificate } from './node-certificate.ts';

@@ -12,8 +12,7 @@ import { Agent, type AgentState, forgetAgent, initialAgent } from '../agent/agen
 import type { Executor } from '../agent/executor.ts';
 import { CERTIFICATES_EXPIRED, SWARM_LOCKED, WORKER_NODE } from '../dockerd/errors.ts';
 import type { Outcome, SwarmInit, SwarmJoin } from '../dockerd/host.ts';
-import { NEW_CONNECTION } from '../hardware/channel.ts';
-import { diskFlush, diskSet } from '../hardware/disk.ts';
+import { diskFlush } from '../hardware/disk.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
 import { extended } from '../kernel/extended.ts';
 import { swarmId } from '../kernel/ids.ts';
@@ -22,28 +21,30 @@ import { milliseconds, SIMULATION_EPOCH_MS, seconds } from '../kernel/time.ts';
 import { newRootCertificate } from '../manager/ca/root-certificate.ts';
 import type { ControlResult } from '../manager/controlapi/control-request.ts';
 import { DEFAULT_CLUSTER_SPEC } from '../manager/controlapi/defaults.ts';
-import { initialManager, Manager, type ManagerState } from '../manager/manager.ts';
+import { Manager } from '../manager/manager.ts';
+import { initialManager, type ManagerState } from '../manager/manager-state.ts';
 import {
   type CertificateReply,
   type CertificateRequest,
   MANAGER_PORT,
-  type ManagerMessages,
   type RaftJoinReply,
   type RemoteManager,
   type ResourceReply,
 } from '../manager/messages.ts';
-import { HEALTH, HEALTH_ANSWERS, hostOf, portOf } from '../manager/raft-node.ts';
+import { HEALTH, hostOf, portOf } from '../manager/raft-node.ts';
 import {
   forgetRaft,
   foundingMember,
   hasRaftLog,
-  joiningMember,
   returningMember,
   rewriteAsOnlyMember,
 } from '../manager/raft-node-state.ts';
-import type { Node, NodeDescription, RootCertificate, TlsInfo } from '../store/objects.ts';
+import type { NodeDescription, RootCertificate, TlsInfo } from '../store/objects.ts';
 import { initialStore, type StoreEvent, type StoreState } from '../store/store.ts';
-import { backoff, certificateOf, type OwnCertificate, renewalDelay } from './node-certificate.ts';
+import { CertificateClient } from './certificate-client.ts';
+import type { OwnCertificate } from './node-certificate.ts';
+import { NodeIo, RETRY } from './node-io.ts';
+import { RaftJoiner } from './raft-joiner.ts';
 import { type Identity, initialSwarmNode, type SwarmNodeState } from './swarm-node-state.ts';
 
 export interface SwarmNodeHost {
@@ -69,24 +70,14 @@ export interface SwarmNodeHost {
 
 /** `moby: daemon/cluster/cluster.go swarmConnectTimeout` */
 const JOIN_TIMEOUT: Micros = seconds(20);
-const RETRY: Micros = seconds(1);
-/** `swarmkit: ca/certificates.go DownloadRootCA, RequestAndSaveNewCertificates`: five tries, each followed by a pause. */
-const JOIN_TRIES = 5;
-const JOIN_RETRY: Micros = seconds(2);
-/** `swarmkit: ca/renewer.go RenewTLSExponentialBackoff` */
-const RENEWAL_BACKOFF = { base: seconds(5), factor: seconds(5), max: seconds(3600) };
-const REQUEST_TIMEOUT: Micros = seconds(5);
 /** How long a node whose manager has stopped waits for another role. `swarmkit: node/node.go roleChangeTimeout` */
 const ROLE_CHANGE_TIMEOUT: Micros = seconds(16);
-/** `swarmkit: node/node.go`: before a new certificate is asked for. */
-const RENEWAL_PAUSE: Micros = milliseconds(500);
 /** What stopping agent and manager takes. */
 const LEAVE_TIME: Micros = milliseconds(800);
 /** A manager that stops waits so long for connections to end. `swarmkit: manager/manager.go stopTimeout` */
 const STOP_TIMEOUT: Micros = seconds(8);
 /** From a manager that knows the cluster to a control API that answers. Measured: joins of managers take 0.6 s. */
 const CONTROL_START = { least: milliseconds(550), most: milliseconds(800) };
-const DISK_KEY = 'swarm.identity';
 
 const JOIN_TIMEOUT_TEXT =
   'Timeout was reached before node joined. The attempt to join the swarm will continue in the background. Use the "docker info" command to see the current swarm status of your node.';
@@ -99,6 +90,9 @@ export class SwarmNode {
   private readonly hardware: Hardware;
   private readonly machine: string;
   private readonly host: SwarmNodeHost;
+  private readonly io: NodeIo;
+  private readonly certificates: CertificateClient;
+  private readonly raftJoiner: RaftJoiner;
 
   constructor(kernel: Kernel, hardware: Hardware, machine: string, state: SwarmNodeState, host: SwarmNodeHost) {
     this.kernel = kernel;
@@ -106,15 +100,30 @@ export class SwarmNode {
     this.machine = machine;
     this.state = state;
     this.host = host;
+    this.io = new NodeIo(kernel, hardware, machine, state);
+    this.certificates = new CertificateClient(kernel, hardware, machine, state, this.io, {
+      controlAvailable: () => this.controlAvailable,
+      admitted: (identity) => this.admitted(identity),
+      failJoin: (message) => this.failJoin(message),
+      roleChanged: (reply) => this.roleChanged(reply),
+      reregister: (reason) => this.agent?.reregister(reason),
+    });
+    this.raftJoiner = new RaftJoiner(kernel, hardware, machine, state, this.io, {
+      profile: host.profile,
+      manager: () => this.manager,
+      startManager: (manager) => this.startManager(manager),
+      stopManager: () => this.stopManager(),
+    });
     if (state.manager) this.manager = this.makeManager(state.manager);
     if (state.agent) this.agent = this.makeAgent(state.agent);
   }
 
-  // ---- what the API asks for
+  // ---- API requests
 
   init(token: string, request: SwarmInit): void {
     if (this.state.identity) return this.forceNewCluster(token, request.advertiseAddress);
-    if (this.isDiskFull) return this.host.swarmDone(token, { ok: false, status: 500, message: this.noSpaceText() });
+    if (this.io.isDiskFull)
+      return this.host.swarmDone(token, { ok: false, status: 500, message: this.io.noSpaceText() });
     const nodeId = swarmId(this.kernel.random('ids', this.machine));
     const raftId = swarmId(this.kernel.random('raft-ids'));
     const address = request.advertiseAddress;
@@ -125,7 +134,7 @@ export class SwarmNode {
       this.kernel.random('certificates', 'root'),
       SIMULATION_EPOCH_MS + this.kernel.now / 1000,
     );
-    this.saveIdentity({
+    this.io.saveIdentity({
       nodeId,
       role: 'manager',
       advertise: address,
@@ -135,7 +144,7 @@ export class SwarmNode {
       certificate: foundersCertificate(rootCa, this.hardware.wallClock(this.machine)),
       unlockKey: '',
     });
-    this.scheduleRenewal();
+    this.certificates.scheduleRenewal();
     this.kernel.begin('swarm.init', this.machine, [`machine:${this.machine}`, `node:${nodeId}`], { address });
     const bootstrap = {
       nodeId,
@@ -169,10 +178,10 @@ export class SwarmNode {
     this.agent?.saveNow();
     this.stopAgent();
     rewriteAsOnlyMember(this.hardware, this.machine, { raftId, nodeId, address: advertise });
-    this.saveIdentity({ ...identity, advertise, managers: [{ nodeId, address: advertise }] });
+    this.io.saveIdentity({ ...identity, advertise, managers: [{ nodeId, address: advertise }] });
     this.state.localState = 'pending';
     this.state.pending = { kind: 'init', token };
-    this.schedule(stopTime, 'swarm.start-manager', {});
+    this.io.schedule(stopTime, 'swarm.start-manager', {});
   }
 
   /**
@@ -198,10 +207,10 @@ export class SwarmNode {
       advertise: request.advertiseAddress,
       refusals: 0,
     };
-    this.schedule(JOIN_TIMEOUT, 'swarm.join-timeout', { token });
+    this.io.schedule(JOIN_TIMEOUT, 'swarm.join-timeout', { token });
     this.kernel.begin('swarm.join', this.machine, [`machine:${this.machine}`], { remotes: request.remoteAddresses });
-    if (this.isDiskFull) return this.failJoin(this.noSpaceText());
-    this.requestCertificate();
+    if (this.io.isDiskFull) return this.failJoin(this.io.noSpaceText());
+    this.certificates.request();
   }
 
   leave(token: string): void {
@@ -209,7 +218,7 @@ export class SwarmNode {
     const stopTime = this.stopTime();
     this.forget();
     this.host.removeTaskContainers();
-    this.schedule(stopTime, 'swarm.left', { token });
+    this.io.schedule(stopTime, 'swarm.left', { token });
   }
 
   /** What stopping agent and manager takes: connections with managers that have fallen silent do not end by themselves. */
@@ -238,7 +247,7 @@ export class SwarmNode {
     this.stopAgent();
     this.kernel.endIncarnation(`${this.machine}/swarm`);
     forgetAgent(this.hardware, this.machine);
-    this.saveIdentity(null);
+    this.io.saveIdentity(null);
     Object.assign(this.state, initialSwarmNode());
     this.host.membershipChanged(false);
   }
@@ -247,8 +256,7 @@ export class SwarmNode {
 
   /** The daemon starts: takes up what the disk has. */
   resume(): void {
-    const { disk } = this.hardware.machine(this.machine);
-    const identity = disk.durable[DISK_KEY] as Identity | undefined;
+    const identity = this.io.loadIdentity();
     Object.assign(this.state, initialSwarmNode());
     if (!identity) return;
     this.state.identity = identity;
@@ -267,7 +275,7 @@ export class SwarmNode {
   private startFromDisk(identity: Identity): void {
     this.state.error = '';
     if (identity.certificate.expiresAt <= this.hardware.wallClock(this.machine)) return this.expired(identity);
-    this.scheduleRenewal();
+    this.certificates.scheduleRenewal();
     this.startManagerFromDisk();
     this.startAgent(identity);
   }
@@ -277,11 +285,11 @@ export class SwarmNode {
     const { identity } = this.state;
     if (identity?.role !== 'manager' || this.manager) return;
     const { durable } = this.hardware.machine(this.machine).disk;
-    if (!identity.raftId) return this.joinRaft();
+    if (!identity.raftId) return this.raftJoiner.join();
     if (!hasRaftLog(durable)) {
       this.kernel.begin('raft.log-lost', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {});
-      this.saveIdentity({ ...identity, raftId: '' });
-      return this.joinRaft();
+      this.io.saveIdentity({ ...identity, raftId: '' });
+      return this.raftJoiner.join();
     }
     const { raftId, nodeId, advertise: address } = identity;
     const { state, snapshot } = returningMember(durable, { raftId, nodeId, address, profile: this.host.profile });
@@ -310,76 +318,9 @@ export class SwarmNode {
 
   // ---- joining
 
-  private requestCertificate(): void {
-    const { joining, identity } = this.state;
-    const attempt = ++this.state.certificateAttempt;
-    const address = joining && this.pick(joining.addresses);
-    const to = joining ? this.at(address) : this.authority();
-    const port = address ? portOf(address) : MANAGER_PORT;
-    const request: CertificateRequest = {
-      origin: this.machine,
-      token: joining?.token ?? '',
-      nodeId: joining ? '' : (identity?.nodeId ?? ''),
-      hostname: this.machine,
-      availability: joining?.availability ?? 'active',
-    };
-    if (to) this.dial(to.name, 'ca.request', request, port);
-    this.schedule(REQUEST_TIMEOUT, 'swarm.certificate-timeout', { attempt });
-  }
-
-  /** Whom to ask for a new certificate: the manager on this machine, else one of the others. */
-  private authority(): { name: string } | undefined {
-    const { identity } = this.state;
-    if (!identity) return undefined;
-    if (this.controlAvailable) return { name: this.machine };
-    const others = identity.managers.filter(({ nodeId }) => nodeId !== identity.nodeId);
-    return this.at(this.pick(others.map(({ address }) => address)));
-  }
-
-  private at(address: string | null): { name: string } | undefined {
-    return address === null ? undefined : this.hardware.machineAt(hostOf(address));
-  }
-
-  private certificate(reply: CertificateReply): void {
-    this.state.certificateAttempt++;
-    if (this.state.joining) this.admitted(reply);
-    else if (this.state.renewing) this.renewed(reply);
-  }
-
-  /** Simplified: an answer does not say which request it is to; a real one would have ended with the connection of an earlier attempt. */
-  private admitted(reply: CertificateReply): void {
-    const { joining } = this.state;
-    if (!joining) return;
-    if (!reply.ok) {
-      if (reply.final)
-        this.joinRefused(
-          reply.final === 'plain' ? reply.message : `rpc error: code = ${reply.final} desc = ${reply.message}`,
-        );
-      else this.schedule(RETRY, 'swarm.certificate', {});
-      return;
-    }
-    if (this.isDiskFull) return this.failJoin(this.noSpaceText());
-    this.state.joining = null;
-    const identity: Identity = {
-      nodeId: reply.nodeId,
-      role: reply.role,
-      advertise: joining.advertise,
-      raftId: '',
-      managers: reply.managers,
-      rootCa: reply.rootCa,
-      certificate: certificateOf(reply),
-      unlockKey: '',
-    };
-    this.saveIdentity(identity);
-    this.scheduleRenewal();
+  private admitted(identity: Identity): void {
     this.startAgent(identity);
-    if (reply.role === 'manager') this.joinRaft();
-  }
-
-  /** Asks again some times before it gives up. */
-  private joinRefused(message: string): void {
-    if (++this.state.joining!.refusals >= JOIN_TRIES) this.schedule(JOIN_RETRY, 'swarm.join-refused', { message });
-    else this.schedule(JOIN_RETRY, 'swarm.certificate', {});
+    if (identity.role === 'manager') this.raftJoiner.join();
   }
 
   private failJoin(message: string): void {
@@ -388,133 +329,14 @@ export class SwarmNode {
     if (pending) this.host.swarmDone(pending.token, { ok: false, status: 500, message });
   }
 
-  /** Asks the managers to be made a member of the raft group. */
-  private joinRaft(): void {
-    const { identity } = this.state;
-    if (identity?.role !== 'manager' || (this.manager && !this.isForgotten())) return;
-    // A node that cannot even write its manager's certificate does not get so far as to ask.
-    if (this.isDiskFull) return this.schedule(RETRY, 'swarm.join-raft', {});
-    const known = this.state.agent?.managers.length ? this.state.agent.managers : identity.managers;
-    const others = known.filter((manager) => manager.nodeId !== identity.nodeId);
-    const to = this.at(this.pick(others.map(({ address }) => address)));
-    const attempt = ++this.state.attempt;
-    const payload: ManagerMessages['raft.join'] = {
-      origin: this.machine,
-      nodeId: identity.nodeId,
-      address: identity.advertise,
-      incarnation: (this.state.joinIncarnation ||= swarmId(this.kernel.random('raft-joins'))),
-    };
-    if (to) this.dial(to.name, 'raft.join', payload);
-    this.schedule(REQUEST_TIMEOUT, 'swarm.raft-timeout', { attempt });
-  }
-
-  /** Its manager runs, and has not learnt that it is a member of the raft group. */
-  private isForgotten(): boolean {
-    const { raftId = '' } = this.state.identity ?? {};
-    return this.manager?.raftNode.raft.state.configuration.members.has(raftId) === false;
-  }
-
-  private joinedRaft(reply: RaftJoinReply): void {
-    const { identity } = this.state;
-    if (!identity || (this.manager && !this.isForgotten()) || identity.role !== 'manager') return;
-    // An answer on its way for long may make the node a member that has been removed since. SwarmKit's ends with its call.
-    if (reply.incarnation !== this.state.joinIncarnation) return;
-    this.state.attempt++;
-    if (!reply.ok) return this.schedule(RETRY, 'swarm.join-raft', {});
-    this.stopManager();
-    this.state.joinIncarnation = '';
-    this.saveIdentity({ ...identity, raftId: reply.raftId, managers: reply.members });
-    this.startManager(
-      initialManager(
-        joiningMember(
-          reply.raftId,
-          identity.nodeId,
-          identity.advertise,
-          this.host.profile,
-          reply.members.map(({ raftId }) => raftId),
-        ),
-        initialStore(),
-        null,
-      ),
-    );
-  }
-
-  // ---- certificates and change of role
-
-  /**
-   * The node's object says which role its certificate should have, and whether a new one is wanted. News of that ends the wait after a renewal that
-   * has failed, which may be long. `swarmkit: ca/renewer.go Renew`
-   */
-  private certificateMayHaveChanged(node: Node): void {
-    const { identity, renewing, failedRenewal, certificateAttempt, reportedRole } = this.state;
-    this.state.reportedRole = node.role;
-    if (!identity || (renewing && failedRenewal !== certificateAttempt)) return;
-    const isNewRole = node.role !== identity.role && !(renewing && node.role === reportedRole);
-    if (!isNewRole && node.certificate.state !== 'rotate') return;
-    this.state.renewing = true;
-    this.state.certificateAttempt++;
-    this.schedule(RENEWAL_PAUSE, 'swarm.certificate', {});
-  }
-
-  /** A certificate is renewed at a random moment between half and four fifths of its life. */
-  private scheduleRenewal(): void {
-    const { certificate } = this.state.identity!;
-    const delay = renewalDelay(
-      certificate,
-      this.hardware.wallClock(this.machine),
-      this.kernel.random(`renewals.${this.machine}`),
-    );
-    this.schedule(delay, 'swarm.certificate', { renews: certificate.issuedAt });
-  }
-
-  /** The time to renew has come, unless there is a newer certificate already. */
-  private renewalDue(issuedAt: Micros): void {
-    const { identity, renewing } = this.state;
-    if (!identity || renewing || identity.certificate.issuedAt !== issuedAt) return;
-    this.state.renewing = true;
-    this.kernel.begin('certificate.due', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {
-      expiresAt: identity.certificate.expiresAt,
-    });
-    this.requestCertificate();
-  }
-
-  private renewed(reply: CertificateReply): void {
-    const { identity } = this.state;
-    if (!identity) return;
-    // One that cannot be written is not used. `swarmkit: ca/certificates.go RequestAndSaveNewCertificates`
-    if (!reply.ok || this.isDiskFull) {
-      const rng = this.kernel.random(`renewals.${this.machine}`);
-      const attempt = (this.state.failedRenewal = this.state.certificateAttempt);
-      const wait = backoff(RENEWAL_BACKOFF, ++this.state.renewalFailures, rng);
-      return this.schedule(wait, 'swarm.certificate-timeout', { attempt });
-    }
-    this.state.renewing = false;
-    this.state.renewalFailures = 0;
-    const certificate = certificateOf(reply);
-    const isNewIssuer = certificate.issuer.publicKey !== identity.certificate.issuer.publicKey;
-    this.saveIdentity({ ...identity, certificate });
-    this.scheduleRenewal();
-    if (reply.role !== identity.role) this.roleChanged(reply);
-    if (isNewIssuer) this.agent?.reregister({ code: 'certificate-changed' });
-  }
-
-  /** The managers trust a new root. */
-  private rootMayHaveChanged(rootCa: RootCertificate): void {
-    const { identity } = this.state;
-    if (!identity || identity.rootCa.publicKey === rootCa.publicKey) return;
-    this.saveIdentity({ ...identity, rootCa });
-    this.kernel.begin('certificate.root', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {
-      digest: rootCa.digest,
-    });
-    this.agent?.reregister({ code: 'root-changed' });
-  }
+  // ---- role changes
 
   /** The key of the cluster object locks this manager's disk. `swarmkit: manager/manager.go updateKEK` */
   private persistUnlockKey(): void {
     const { identity } = this.state;
     const cluster = this.manager?.cluster;
     if (!cluster || !identity || identity.role !== 'manager' || identity.unlockKey === cluster.unlockKey) return;
-    this.saveIdentity({ ...identity, unlockKey: cluster.unlockKey });
+    this.io.saveIdentity({ ...identity, unlockKey: cluster.unlockKey });
     this.kernel.emit('manager.unlock-key', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {
       locks: cluster.unlockKey !== '',
     });
@@ -528,14 +350,14 @@ export class SwarmNode {
     this.state.joinIncarnation = '';
     // First, so that the log is gone for good when the new role is on the disk.
     if (reply.role === 'worker') this.stopManager();
-    this.saveIdentity({
+    this.io.saveIdentity({
       ...identity,
       role: reply.role,
       managers: reply.managers,
       raftId: reply.role === 'manager' ? identity.raftId : '',
       unlockKey: reply.role === 'manager' ? identity.unlockKey : '',
     });
-    if (reply.role === 'manager') this.joinRaft();
+    if (reply.role === 'manager') this.raftJoiner.join();
     else this.agent?.reconnect();
   }
 
@@ -548,10 +370,10 @@ export class SwarmNode {
   removedFromRaft(): void {
     if (!this.manager || !this.state.identity) return;
     this.kernel.begin('manager.removed', this.machine, [`machine:${this.machine}`], {});
-    this.saveIdentity({ ...this.state.identity, raftId: '' });
+    this.io.saveIdentity({ ...this.state.identity, raftId: '' });
     this.stopManager();
     this.agent?.reconnect();
-    this.schedule(ROLE_CHANGE_TIMEOUT, 'swarm.force-renewal', {});
+    this.io.schedule(ROLE_CHANGE_TIMEOUT, 'swarm.force-renewal', {});
   }
 
   /**
@@ -563,9 +385,9 @@ export class SwarmNode {
     if (identity?.role !== 'manager' || this.manager || identity.raftId) return;
     if (!renewing) {
       this.state.renewing = true;
-      this.requestCertificate();
+      this.certificates.request();
     }
-    this.schedule(ROLE_CHANGE_TIMEOUT, 'swarm.start-manager', {});
+    this.io.schedule(ROLE_CHANGE_TIMEOUT, 'swarm.start-manager', {});
   }
 
   /** The disk takes no more: the manager is gone until it is tried again. `swarmkit: manager/manager.go Run, node/node.go` */
@@ -574,19 +396,19 @@ export class SwarmNode {
     this.kernel.begin('manager.failed', this.machine, [`machine:${this.machine}`], { error });
     this.endManager();
     this.agent?.reconnect();
-    this.schedule(ROLE_CHANGE_TIMEOUT, 'swarm.start-manager', {});
+    this.io.schedule(ROLE_CHANGE_TIMEOUT, 'swarm.start-manager', {});
   }
 
   // ---- messages and events
 
   receive(envelope: Envelope): void {
     const { kind } = envelope;
-    if (kind === 'ca.reply') this.certificate(envelope.payload as CertificateReply);
-    else if (kind === 'raft.join-reply') this.joinedRaft(envelope.payload as RaftJoinReply);
-    else if (kind.startsWith('relay.') && this.manager) this.manager.relay(envelope);
+    if (kind === 'ca.reply') this.certificates.handleReply(envelope.payload as CertificateReply);
+    else if (kind === 'raft.join-reply') this.raftJoiner.handleReply(envelope.payload as RaftJoinReply);
+    else if (kind.startsWith('relay.') && this.manager) this.manager.transport.relay(envelope);
     else if (AGENT_MESSAGES.has(kind)) this.agent?.receive(envelope);
     else if (kind === HEALTH.ask && this.manager === null && this.state.joinIncarnation !== '')
-      this.answerHealth(envelope);
+      this.raftJoiner.answerHealth(envelope);
     else if (this.manager === null || (kind === 'ca.request' && !this.listensOn(envelope.port)))
       this.hardware.onRefused(envelope);
     else if (kind.startsWith('raft.') && kind !== 'raft.join') this.manager.raftNode.receive(envelope);
@@ -598,54 +420,38 @@ export class SwarmNode {
     return port === MANAGER_PORT || port === portOf(this.state.identity?.advertise ?? '');
   }
 
-  /** A manager that waits to be made a member is there already. `swarmkit: manager/manager.go Run` */
-  private answerHealth({ from, payload }: Envelope): void {
-    this.hardware.send(HEALTH_ANSWERS, {
-      from: this.machine,
-      to: from,
-      port: MANAGER_PORT,
-      kind: HEALTH.answer,
-      payload,
-    });
-  }
-
   /** A message of ours is lost for good: the connection that it was part of is broken. */
   dropped(envelope: Envelope): void {
     this.agent?.dropped(envelope);
-    this.manager?.dropped(envelope);
+    this.manager?.router.dropped(envelope);
   }
 
   /** Nobody listened where a message of ours went. */
   refused(envelope: Envelope): void {
     const { kind } = envelope;
-    this.manager?.dropped(envelope);
+    this.manager?.router.dropped(envelope);
     if (kind === 'ca.request' && (envelope.payload as CertificateRequest).via === undefined) {
-      if (this.state.pending?.kind === 'join' && this.state.joining) {
-        const at = `${this.hardware.machine(envelope.to).address}:${envelope.port}`;
-        this.joinRefused(
-          `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing dial tcp ${at}: connect: connection refused"`,
-        );
-      } else this.schedule(RETRY, 'swarm.certificate', {});
-    } else if (kind === 'raft.join') this.schedule(RETRY, 'swarm.join-raft', {});
+      this.certificates.refused(envelope);
+    } else if (kind === 'raft.join') this.io.schedule(RETRY, 'swarm.join-raft', {});
     else if (kind.startsWith('dispatcher.') || kind.startsWith('resource.')) this.agent?.refused(envelope);
     else if (kind.startsWith('raft.')) this.manager?.raftNode.refused(envelope);
-    else this.manager?.refused(envelope);
+    else this.manager?.calls.refused(envelope);
   }
 
   /** A timer of this module. */
   event(kind: string, data: { token?: string; attempt?: number; renews?: Micros; message?: string }): void {
     switch (kind) {
       case 'swarm.certificate':
-        return data.renews === undefined ? this.requestCertificate() : this.renewalDue(data.renews);
+        return data.renews === undefined ? this.certificates.request() : this.certificates.renewalDue(data.renews);
       case 'swarm.join-raft':
-        return this.joinRaft();
+        return this.raftJoiner.join();
       case 'swarm.certificate-timeout':
-        if (data.attempt === this.state.certificateAttempt) this.requestCertificate();
+        if (data.attempt === this.state.certificateAttempt) this.certificates.request();
         return;
       case 'swarm.join-refused':
         return this.state.joining ? this.failJoin(data.message!) : undefined;
       case 'swarm.raft-timeout':
-        if (data.attempt === this.state.attempt) this.joinRaft();
+        if (data.attempt === this.state.attempt) this.raftJoiner.join();
         return;
       case 'swarm.control-ready':
         this.state.control = 'ready';
@@ -744,9 +550,9 @@ export class SwarmNode {
   private makeManager(state: ManagerState): Manager {
     return new Manager(this.kernel, this.hardware, this.machine, state, {
       controlDone: (token, result) => this.host.controlDone(token, result),
-      removedFromRaft: () => this.schedule(0, 'swarm.removed', {}),
-      raftFailed: (message) => this.schedule(0, 'swarm.raft-failed', { message }),
-      raftForgotten: () => this.schedule(0, 'swarm.join-raft', {}),
+      removedFromRaft: () => this.io.schedule(0, 'swarm.removed', {}),
+      raftFailed: (message) => this.io.schedule(0, 'swarm.raft-failed', { message }),
+      raftForgotten: () => this.io.schedule(0, 'swarm.join-raft', {}),
       preVote: this.host.preVote,
       progressed: () => this.progressed(),
       storeChanged: (events) => this.host.storeChanged(events),
@@ -759,55 +565,18 @@ export class SwarmNode {
       localManager: () => (this.controlAvailable ? this.machine : null),
       nodeChanged: (node) => {
         this.host.sessionChanged();
-        this.certificateMayHaveChanged(node);
+        this.certificates.nodeChanged(node);
       },
-      rootCaChanged: (rootCa) => this.rootMayHaveChanged(rootCa),
+      rootCaChanged: (rootCa) => this.certificates.rootCaChanged(rootCa),
       sessionOpened: () => {
         this.host.membershipChanged(true);
         this.maybeJoined();
       },
       managersChanged: (managers) => {
         const { identity } = this.state;
-        if (identity && !sameManagers(identity.managers, managers)) this.saveIdentity({ ...identity, managers });
+        if (identity && !sameManagers(identity.managers, managers)) this.io.saveIdentity({ ...identity, managers });
       },
       resourceDone: (token, result) => this.host.resourceDone(token, result),
-    });
-  }
-
-  private pick(addresses: readonly string[]): string | null {
-    return addresses.length === 0 ? null : addresses[this.kernel.random('joins').int(addresses.length)]!;
-  }
-
-  private get isDiskFull(): boolean {
-    return this.hardware.machine(this.machine).disk.full;
-  }
-
-  /** The first thing that a new node writes is the root certificate. As recorded. */
-  private noSpaceText(): string {
-    const file = `.tmp-swarm-root-ca.crt${this.kernel.random('temporary-files').int(1e9)}`;
-    return `write /var/lib/docker/swarm/certificates/${file}: no space left on device`;
-  }
-
-  private saveIdentity(identity: Identity | null): void {
-    this.state.identity = identity;
-    diskSet(this.hardware.machine(this.machine).disk, DISK_KEY, identity ?? undefined);
-    this.hardware.sync(this.machine, 'swarm', null);
-  }
-
-  /** Asks a manager for something, on a connection of its own. */
-  private dial<K extends 'ca.request' | 'raft.join'>(
-    to: string,
-    kind: K,
-    payload: ManagerMessages[K],
-    port = MANAGER_PORT,
-  ): void {
-    this.hardware.send(NEW_CONNECTION, { from: this.machine, to, port, kind, payload });
-  }
-
-  private schedule(delay: Micros, kind: string, data: Readonly<Record<string, unknown>>): void {
-    this.kernel.schedule(delay, kind, kind === 'swarm.left' ? this.machine : `${this.machine}/swarm`, {
-      machine: this.machine,
-      ...data,
     });
   }
 }

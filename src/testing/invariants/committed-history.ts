@@ -4,7 +4,7 @@
  * object and the subsystem that wrote it.
  */
 import type { Cluster } from '../../engine/cluster.ts';
-import type { StoreEntry } from '../../engine/manager/manager.ts';
+import type { StoreEntry } from '../../engine/manager/manager-state.ts';
 import type { RaftLog } from '../../engine/raft/log.ts';
 import type { Entry } from '../../engine/raft/types.ts';
 import type { Node, ObjectKind, Service, StoreObject, StoreObjects, Task } from '../../engine/store/objects.ts';

@@ -6,7 +6,7 @@
  * compared once it has caught up.
  */
 import type { Cluster } from '../../engine/cluster.ts';
-import type { StoreEntry } from '../../engine/manager/manager.ts';
+import type { StoreEntry } from '../../engine/manager/manager-state.ts';
 import type { ObjectKind, StoreObject } from '../../engine/store/objects.ts';
 import type { StoreState } from '../../engine/store/store.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';

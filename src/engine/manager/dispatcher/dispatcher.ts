@@ -320,9 +320,9 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
 
   /** One timer serves for several beats; it is set anew only where the period has become shorter. */
   private watchExpiry(nodeId: string, session: Session): void {
-    const { expiryTimer: look, expiresAt: at } = session;
-    if (look && look.at <= at) return;
-    if (look) this.context.cancel(look.timer);
+    const { expiryTimer, expiresAt: at } = session;
+    if (expiryTimer && expiryTimer.at <= at) return;
+    if (expiryTimer) this.context.cancel(expiryTimer.timer);
     session.expiryTimer = { at, timer: this.context.schedule(this.name, at - this.context.now, 'expire', nodeId) };
   }
 

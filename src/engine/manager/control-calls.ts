@@ -1,0 +1,169 @@
+/**
+ * Carries a daemon's control API calls to the leader and the results back. On the leader it also serves them.
+ * Source: `swarmkit: protobuf/plugin/raftproxy`, `manager/state/raft/raft.go LeaderConn`.
+ */
+import type { Micros } from '../../protocol/events.ts';
+import type { Envelope } from '../hardware/hardware.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import { seconds } from '../kernel/time.ts';
+import type { ControlApi } from './controlapi/control-api.ts';
+import { isRead } from './controlapi/control-api.ts';
+import { NO_LEADER } from './controlapi/control-errors.ts';
+import type { ControlError, ControlRequest, ControlResult } from './controlapi/control-request.ts';
+import type { ManagerView } from './manager-context.ts';
+import type { ManagerState } from './manager-state.ts';
+import type { ManagerTransport } from './manager-transport.ts';
+import type { ManagerMessages } from './messages.ts';
+
+/** The daemon's timeout for a swarm request. `moby: daemon/cluster/cluster.go swarmRequestTimeout` */
+const REQUEST_TIMEOUT: Micros = seconds(20);
+/** How often a call looks for a leader while there is none. `swarmkit: raft.go LeaderConn` */
+const LEADER_POLL: Micros = seconds(1);
+const DEADLINE: ControlError = { code: 'DeadlineExceeded', message: 'context deadline exceeded', wrapped: true };
+const LOST_LEADERSHIP: ControlError = {
+  code: 'Unknown',
+  message: 'raft: failed to process the request: node lost leader status',
+  wrapped: true,
+};
+
+/** Receives the result of a call that this machine's daemon made. */
+type OnDone = (token: string, result: ControlResult) => void;
+
+export class ControlCalls {
+  private readonly kernel: Kernel;
+  private readonly machine: string;
+  private readonly state: ManagerState;
+  private readonly manager: ManagerView;
+  private readonly transport: ManagerTransport;
+  private readonly done: OnDone;
+
+  constructor(
+    kernel: Kernel,
+    machine: string,
+    state: ManagerState,
+    manager: ManagerView,
+    transport: ManagerTransport,
+    done: OnDone,
+  ) {
+    this.kernel = kernel;
+    this.machine = machine;
+    this.state = state;
+    this.manager = manager;
+    this.transport = transport;
+    this.done = done;
+  }
+
+  /**
+   * A call of this machine's daemon to the control API; answered through `host.controlDone(token, ...)`, at the latest after 20 s.
+   * It goes to the leader; while no leader is known it waits, or fails at once if that has lasted more than ten ticks.
+   */
+  call(token: string, request: ControlRequest): void {
+    this.state.waiting[token] = { request, deadline: this.kernel.now + REQUEST_TIMEOUT, sentTo: null, waits: false };
+    this.kernel.schedule(REQUEST_TIMEOUT, 'manager.control-timeout', `${this.machine}/manager`, {
+      machine: this.machine,
+      token,
+    });
+    this.forward(token);
+  }
+
+  /** Tries to bring a waiting call to the leader. */
+  forward(token: string): void {
+    const call = this.state.waiting[token];
+    if (!call || call.sentTo !== null) return;
+    if (this.manager.isLeading) {
+      call.sentTo = this.machine;
+      this.serve(token, call.request, null);
+      return;
+    }
+    const leader = this.manager.raftNode.leaderMachine();
+    if (leader !== null && leader !== this.machine) {
+      call.sentTo = leader;
+      this.transport.send(
+        leader,
+        'control.request',
+        { token, request: call.request, origin: this.machine },
+        { note: call.request.op },
+      );
+      return;
+    }
+    // Only looked at once: who has begun to wait waits until the daemon's limit. `swarmkit: raft.go LeaderConn`
+    if (leader === null && !call.waits && this.manager.raftNode.lostQuorum)
+      return this.settle(token, { ok: false, error: NO_LEADER });
+    call.waits = true;
+    this.kernel.schedule(LEADER_POLL, 'manager.control-poll', `${this.machine}/manager`, {
+      machine: this.machine,
+      token,
+    });
+  }
+
+  timeout(token: string): void {
+    this.settle(token, { ok: false, error: DEADLINE });
+  }
+
+  /** Nobody listened where a message of ours went. */
+  refused(envelope: Envelope): void {
+    if (envelope.kind !== 'control.request') return;
+    const { token } = envelope.payload as ManagerMessages['control.request'];
+    const call = this.state.waiting[token];
+    if (!call) return;
+    call.sentTo = null;
+    this.kernel.schedule(LEADER_POLL, 'manager.control-poll', `${this.machine}/manager`, {
+      machine: this.machine,
+      token,
+    });
+  }
+
+  /** Handles a call that another manager has forwarded. */
+  handleRequest({ token, request, origin }: ManagerMessages['control.request']): void {
+    if (this.manager.isLeading) this.serve(token, request, origin);
+    else
+      this.reply(token, origin, { ok: false, error: this.manager.raftNode.lostQuorum ? NO_LEADER : LOST_LEADERSHIP });
+  }
+
+  handleReply({ token, result }: ManagerMessages['control.reply']): void {
+    this.settle(token, result);
+  }
+
+  /** Replies to a write once its turn has ended. `ok` is false if Raft did not accept the entry. */
+  writeDone(token: string, ok: boolean): void {
+    const replyTo = this.state.answerTo[token];
+    if (replyTo === undefined) return;
+    delete this.state.answerTo[token];
+    const result = this.manager.subsystem<ControlApi>('controlapi')?.takeResult(token);
+    this.reply(token, replyTo, ok && result ? result : { ok: false, error: LOST_LEADERSHIP });
+  }
+
+  /** Fails every write that is still waiting for its commit. */
+  leadershipLost(): void {
+    const answers = this.state.answerTo;
+    this.state.answerTo = {};
+    for (const token in answers) this.reply(token, answers[token] ?? null, { ok: false, error: LOST_LEADERSHIP });
+  }
+
+  private settle(token: string, result: ControlResult): void {
+    if (!this.state.waiting[token]) return;
+    delete this.state.waiting[token];
+    this.done(token, result);
+  }
+
+  /**
+   * Serves a call as leader; `replyTo` is the machine that asked, null for our own daemon.
+   *
+   * Reads are answered from this store at once, as SwarmKit does: neither read index nor lease asks a majority whether this is the leader
+   * still (Raft thesis 6.4). So they are linearizable as long as nobody else has been elected: a leader begins to serve only when it has
+   * applied an entry of its own term, and with it all that was ever committed before. One that is cut off and deposed shows what was,
+   * until CheckQuorum makes it step down, within two election times.
+   */
+  private serve(token: string, request: ControlRequest, replyTo: string | null): void {
+    const api = this.manager.subsystem<ControlApi>('controlapi');
+    if (!api) return this.reply(token, replyTo, { ok: false, error: LOST_LEADERSHIP });
+    if (isRead(request)) return this.reply(token, replyTo, api.read(request));
+    this.state.answerTo[token] = replyTo;
+    this.manager.requestWrite('controlapi', { token, request });
+  }
+
+  private reply(token: string, replyTo: string | null, result: ControlResult): void {
+    if (replyTo === null) this.settle(token, result);
+    else this.transport.sendBack(replyTo, 'control.reply', { token, result }, { ok: result.ok });
+  }
+}

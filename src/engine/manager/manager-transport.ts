@@ -1,0 +1,74 @@
+import { OPEN_CONNECTION } from '../hardware/channel.ts';
+import type { Envelope, Hardware, MessageLabel } from '../hardware/hardware.ts';
+import type { JoinRequester } from './membership.ts';
+import {
+  MANAGER_PORT,
+  type ManagerMessageKind,
+  type ManagerMessages,
+  type RaftJoinOutcome,
+  type Relayed,
+} from './messages.ts';
+
+/** Answers come on the connection of the request: no port that is closed to new ones stops them. */
+const REPLY_PORT = 0;
+
+export class ManagerTransport {
+  private readonly hardware: Hardware;
+  private readonly machine: string;
+
+  constructor(hardware: Hardware, machine: string) {
+    this.hardware = hardware;
+    this.machine = machine;
+  }
+
+  send<K extends ManagerMessageKind>(to: string, kind: K, payload: ManagerMessages[K], label: MessageLabel = {}): void {
+    this.hardware.send(OPEN_CONNECTION, { from: this.machine, to, port: MANAGER_PORT, kind, payload, label });
+  }
+
+  /** On the connection that the request has come by. */
+  sendBack<K extends ManagerMessageKind>(
+    to: string,
+    kind: K,
+    payload: ManagerMessages[K],
+    label: MessageLabel = {},
+  ): void {
+    this.hardware.send(OPEN_CONNECTION, { from: this.machine, to, port: REPLY_PORT, kind, payload, label });
+  }
+
+  answer<K extends ManagerMessageKind>(
+    to: Relayed,
+    kind: K,
+    payload: ManagerMessages[K],
+    label: MessageLabel = {},
+  ): void {
+    if (to.via === undefined || to.via === this.machine) this.sendBack(to.origin, kind, payload, label);
+    else {
+      // The manager in between hands it on as it is.
+      this.hardware.send(OPEN_CONNECTION, {
+        from: this.machine,
+        to: to.via,
+        port: REPLY_PORT,
+        kind: `relay.${kind}`,
+        payload: { to: to.origin, payload },
+        label,
+      });
+    }
+  }
+
+  answerJoin(to: JoinRequester, outcome: RaftJoinOutcome): void {
+    this.answer(to, 'raft.join-reply', { ...outcome, incarnation: to.incarnation });
+  }
+
+  /** Passes an answer of the leader on to the host that asked. */
+  relay(envelope: Envelope): void {
+    const { to, payload } = envelope.payload as { to: string; payload: unknown };
+    this.hardware.send(OPEN_CONNECTION, {
+      from: this.machine,
+      to,
+      port: REPLY_PORT,
+      kind: envelope.kind.slice('relay.'.length),
+      payload,
+      label: envelope.label,
+    });
+  }
+}

@@ -1,0 +1,132 @@
+/**
+ * Routes the requests of agents and joining nodes. The leader passes each to the subsystem that serves it; any other manager
+ * forwards it to the leader, or rejects it if there is none.
+ */
+import type { Micros } from '../../protocol/events.ts';
+import { OPEN_CONNECTION } from '../hardware/channel.ts';
+import type { Envelope, Hardware } from '../hardware/hardware.ts';
+import { extended } from '../kernel/extended.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import { seconds } from '../kernel/time.ts';
+import { NO_LEADER } from './controlapi/control-errors.ts';
+import type { ManagerView, MessageReceiver } from './manager-context.ts';
+import type { ManagerState } from './manager-state.ts';
+import type { ManagerTransport } from './manager-transport.ts';
+import { MANAGER_PORT, type ManagerMessageKind, type ManagerMessages, type Relayed } from './messages.ts';
+import type { Subsystem } from './subsystem.ts';
+
+/** Between two beats of an agent at most, with what is lost on the way. `swarmkit: dispatcher.go` */
+const MAX_HEARTBEAT_GAP: Micros = seconds(6);
+/** Messages of the streams between dispatcher and agents, also those that are passed on. */
+const STREAMED = /^(relay\.)?dispatcher\.(assignments|session-message|status)$/;
+/** Broken sessions remembered: an agent that was not heard of for so many has another session long since. */
+const MAX_BROKEN_SESSIONS = 1000;
+
+export class RequestRouter {
+  private readonly kernel: Kernel;
+  private readonly hardware: Hardware;
+  private readonly machine: string;
+  private readonly state: ManagerState;
+  private readonly manager: ManagerView;
+  private readonly transport: ManagerTransport;
+
+  constructor(
+    kernel: Kernel,
+    hardware: Hardware,
+    machine: string,
+    state: ManagerState,
+    manager: ManagerView,
+    transport: ManagerTransport,
+  ) {
+    this.kernel = kernel;
+    this.hardware = hardware;
+    this.machine = machine;
+    this.state = state;
+    this.manager = manager;
+    this.transport = transport;
+  }
+
+  /** Requests of agents and joining hosts: served by the leader, passed on to it by others. */
+  receive(kind: ManagerMessageKind, request: Relayed, from: string): void {
+    if (kind === 'dispatcher.heartbeat' && request.via === undefined) this.state.callers[from] = this.kernel.now;
+    if (this.isBroken(kind, request)) {
+      const { sessionId } = request as { sessionId: string } & Relayed;
+      const to: Relayed = from === request.origin ? { origin: request.origin } : request;
+      return this.transport.answer(to, 'dispatcher.refusal', { sessionId, message: 'session invalid' });
+    }
+    if (!this.manager.isLeading) {
+      const leader = this.manager.raftNode.leaderMachine();
+      if (leader !== null && leader !== this.machine && request.via === undefined) {
+        this.hardware.send(OPEN_CONNECTION, {
+          from: this.machine,
+          to: leader,
+          port: MANAGER_PORT,
+          kind,
+          payload: extended(request, { via: this.machine }),
+        });
+      } else this.refuse(kind, request, from);
+      return;
+    }
+    if (kind === 'raft.join') {
+      const join = request as ManagerMessages['raft.join'];
+      // A node that is to be a worker has no place here, whatever its certificate still says.
+      if (this.manager.store.get('node', join.nodeId)?.spec.desiredRole === 'manager')
+        this.manager.raftNode.checkJoiner(join);
+      else this.transport.answerJoin(join, { ok: false, message: `node ${join.nodeId} is not a manager` });
+    } else if (kind === 'ca.request') this.manager.requestWrite('ca', request);
+    else if (kind.startsWith('dispatcher.'))
+      this.manager.subsystem<Subsystem & MessageReceiver>('dispatcher')?.receive(kind, request);
+    else if (kind.startsWith('resource.'))
+      this.manager.subsystem<Subsystem & MessageReceiver>('resourceapi')?.receive(kind, request);
+    else if (kind.startsWith('logs.'))
+      this.manager.subsystem<Subsystem & MessageReceiver>('logbroker')?.receive(kind, request);
+  }
+
+  /**
+   * A message of ours is lost for good, or found nobody. What agents are told, and what they report, are streams: with a part of it missing the
+   * stream is broken, and at its next beat the agent is sent to open another session, which begins with everything.
+   */
+  dropped({ kind, payload }: Envelope): void {
+    const inner = kind.startsWith('relay.') ? (payload as { payload: unknown }).payload : payload;
+    if (!STREAMED.test(kind)) return;
+    const { sessionId } = inner as { sessionId?: string };
+    if (!sessionId) return;
+    this.state.brokenSessions.push(sessionId);
+    if (this.state.brokenSessions.length > MAX_BROKEN_SESSIONS) this.state.brokenSessions.shift();
+  }
+
+  private isBroken(kind: ManagerMessageKind, request: Relayed): boolean {
+    if (this.state.brokenSessions.length === 0 || !kind.startsWith('dispatcher.')) return false;
+    const { sessionId } = request as { sessionId?: string };
+    return sessionId !== undefined && this.state.brokenSessions.includes(sessionId);
+  }
+
+  /** No leader to serve it: the asker is told, and tries again later or elsewhere. */
+  private refuse(kind: ManagerMessageKind, request: Relayed, from: string): void {
+    const to: Relayed = from === request.origin ? { origin: request.origin } : request;
+    if (kind === 'raft.join') {
+      const { incarnation } = request as ManagerMessages['raft.join'];
+      this.transport.answerJoin({ ...to, incarnation }, { ok: false, message: NO_LEADER.message });
+    } else if (kind === 'ca.request') this.transport.answer(to, 'ca.reply', { ok: false, message: NO_LEADER.message });
+    else if (kind === 'logs.subscribe') {
+      const { id } = request as ManagerMessages['logs.subscribe'];
+      this.transport.answer(to, 'logs.end', { id, error: `rpc error: code = Unknown desc = ${NO_LEADER.message}` });
+    } else if (kind === 'resource.attach' || kind === 'resource.detach') {
+      const { token } = request as ManagerMessages['resource.attach'];
+      this.transport.answer(to, 'resource.reply', { token, result: { ok: false, error: NO_LEADER } });
+    } else if (kind.startsWith('dispatcher.')) {
+      const { sessionId } = request as { sessionId?: string };
+      this.transport.answer(to, 'dispatcher.refusal', { sessionId: sessionId ?? '', message: NO_LEADER.message });
+    }
+  }
+
+  /** True if an agent had its session here until its machine stopped responding. */
+  get hasSilentAgent(): boolean {
+    for (const [name, heard] of Object.entries(this.state.callers)) {
+      const lost = this.hardware.machine(name).downSince;
+      if (!this.hardware.answersArp(this.machine, name) && (lost === null || lost - heard < MAX_HEARTBEAT_GAP))
+        return true;
+    }
+    return false;
+  }
+}

@@ -1,0 +1,205 @@
+/**
+ * Gets a node's certificate from the managers' CA: with a token when the node joins, and again when the certificate ages, the
+ * role changes or the root is rotated. Source: `swarmkit: ca/certificates.go`, `ca/renewer.go`.
+ */
+import type { Micros } from '../../protocol/events.ts';
+import type { SessionEnd } from '../../protocol/reasons.ts';
+import type { Envelope, Hardware } from '../hardware/hardware.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import { milliseconds, seconds } from '../kernel/time.ts';
+import { type CertificateReply, type CertificateRequest, MANAGER_PORT } from '../manager/messages.ts';
+import { portOf } from '../manager/raft-node.ts';
+import type { Node, RootCertificate } from '../store/objects.ts';
+import { backoff, certificateOf, renewalDelay } from './node-certificate.ts';
+import { type NodeIo, REQUEST_TIMEOUT, RETRY } from './node-io.ts';
+import type { Identity, SwarmNodeState } from './swarm-node-state.ts';
+
+/** `swarmkit: ca/certificates.go DownloadRootCA, RequestAndSaveNewCertificates`: five tries, each followed by a pause. */
+const JOIN_TRIES = 5;
+const JOIN_RETRY: Micros = seconds(2);
+/** `swarmkit: ca/renewer.go RenewTLSExponentialBackoff` */
+const RENEWAL_BACKOFF = { base: seconds(5), factor: seconds(5), max: seconds(3600) };
+/** `swarmkit: node/node.go`: before a new certificate is asked for. */
+const RENEWAL_PAUSE: Micros = milliseconds(500);
+
+/** The swarm node, as its certificate client sees it. */
+export interface CertificateOwner {
+  controlAvailable(): boolean;
+  /** Called when a joining node has received and saved its first certificate. */
+  admitted(identity: Identity): void;
+  failJoin(message: string): void;
+  /** Called when a renewed certificate has a different role. */
+  roleChanged(reply: Extract<CertificateReply, { ok: true }>): void;
+  /** Makes the agent, if one runs, open a new session that reports the new TLS info. */
+  reregister(reason: SessionEnd): void;
+}
+
+export class CertificateClient {
+  private readonly kernel: Kernel;
+  private readonly hardware: Hardware;
+  private readonly machine: string;
+  private readonly state: SwarmNodeState;
+  private readonly io: NodeIo;
+  private readonly node: CertificateOwner;
+
+  constructor(
+    kernel: Kernel,
+    hardware: Hardware,
+    machine: string,
+    state: SwarmNodeState,
+    io: NodeIo,
+    node: CertificateOwner,
+  ) {
+    this.kernel = kernel;
+    this.hardware = hardware;
+    this.machine = machine;
+    this.state = state;
+    this.io = io;
+    this.node = node;
+  }
+
+  request(): void {
+    const { joining, identity } = this.state;
+    const attempt = ++this.state.certificateAttempt;
+    const address = joining && this.io.pick(joining.addresses);
+    const to = joining ? this.io.at(address) : this.authority();
+    const port = address ? portOf(address) : MANAGER_PORT;
+    const request: CertificateRequest = {
+      origin: this.machine,
+      token: joining?.token ?? '',
+      nodeId: joining ? '' : (identity?.nodeId ?? ''),
+      hostname: this.machine,
+      availability: joining?.availability ?? 'active',
+    };
+    if (to) this.io.dial(to.name, 'ca.request', request, port);
+    this.io.schedule(REQUEST_TIMEOUT, 'swarm.certificate-timeout', { attempt });
+  }
+
+  /** Whom to ask for a new certificate: the manager on this machine, else one of the others. */
+  private authority(): { name: string } | undefined {
+    const { identity } = this.state;
+    if (!identity) return undefined;
+    if (this.node.controlAvailable()) return { name: this.machine };
+    const others = identity.managers.filter(({ nodeId }) => nodeId !== identity.nodeId);
+    return this.io.at(this.io.pick(others.map(({ address }) => address)));
+  }
+
+  /** Handles a request that found nobody listening. */
+  refused(envelope: Envelope): void {
+    if (this.state.pending?.kind === 'join' && this.state.joining) {
+      const at = `${this.hardware.machine(envelope.to).address}:${envelope.port}`;
+      this.joinRefused(
+        `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing dial tcp ${at}: connect: connection refused"`,
+      );
+    } else this.io.schedule(RETRY, 'swarm.certificate', {});
+  }
+
+  handleReply(reply: CertificateReply): void {
+    this.state.certificateAttempt++;
+    if (this.state.joining) this.admitted(reply);
+    else if (this.state.renewing) this.renewed(reply);
+  }
+
+  /** Simplified: an answer does not say which request it is to; a real one would have ended with the connection of an earlier attempt. */
+  private admitted(reply: CertificateReply): void {
+    const { joining } = this.state;
+    if (!joining) return;
+    if (!reply.ok) {
+      if (reply.final)
+        this.joinRefused(
+          reply.final === 'plain' ? reply.message : `rpc error: code = ${reply.final} desc = ${reply.message}`,
+        );
+      else this.io.schedule(RETRY, 'swarm.certificate', {});
+      return;
+    }
+    if (this.io.isDiskFull) return this.node.failJoin(this.io.noSpaceText());
+    this.state.joining = null;
+    const identity: Identity = {
+      nodeId: reply.nodeId,
+      role: reply.role,
+      advertise: joining.advertise,
+      raftId: '',
+      managers: reply.managers,
+      rootCa: reply.rootCa,
+      certificate: certificateOf(reply),
+      unlockKey: '',
+    };
+    this.io.saveIdentity(identity);
+    this.scheduleRenewal();
+    this.node.admitted(identity);
+  }
+
+  /** Asks again some times before it gives up. */
+  private joinRefused(message: string): void {
+    if (++this.state.joining!.refusals >= JOIN_TRIES) this.io.schedule(JOIN_RETRY, 'swarm.join-refused', { message });
+    else this.io.schedule(JOIN_RETRY, 'swarm.certificate', {});
+  }
+
+  /**
+   * The node's object says which role its certificate should have, and whether a new one is wanted. News of that ends the wait after a renewal that
+   * has failed, which may be long. `swarmkit: ca/renewer.go Renew`
+   */
+  nodeChanged(node: Node): void {
+    const { identity, renewing, failedRenewal, certificateAttempt, reportedRole } = this.state;
+    this.state.reportedRole = node.role;
+    if (!identity || (renewing && failedRenewal !== certificateAttempt)) return;
+    const isNewRole = node.role !== identity.role && !(renewing && node.role === reportedRole);
+    if (!isNewRole && node.certificate.state !== 'rotate') return;
+    this.state.renewing = true;
+    this.state.certificateAttempt++;
+    this.io.schedule(RENEWAL_PAUSE, 'swarm.certificate', {});
+  }
+
+  /** A certificate is renewed at a random moment between half and four fifths of its life. */
+  scheduleRenewal(): void {
+    const { certificate } = this.state.identity!;
+    const delay = renewalDelay(
+      certificate,
+      this.hardware.wallClock(this.machine),
+      this.kernel.random(`renewals.${this.machine}`),
+    );
+    this.io.schedule(delay, 'swarm.certificate', { renews: certificate.issuedAt });
+  }
+
+  /** The time to renew has come, unless there is a newer certificate already. */
+  renewalDue(issuedAt: Micros): void {
+    const { identity, renewing } = this.state;
+    if (!identity || renewing || identity.certificate.issuedAt !== issuedAt) return;
+    this.state.renewing = true;
+    this.kernel.begin('certificate.due', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {
+      expiresAt: identity.certificate.expiresAt,
+    });
+    this.request();
+  }
+
+  private renewed(reply: CertificateReply): void {
+    const { identity } = this.state;
+    if (!identity) return;
+    // One that cannot be written is not used. `swarmkit: ca/certificates.go RequestAndSaveNewCertificates`
+    if (!reply.ok || this.io.isDiskFull) {
+      const rng = this.kernel.random(`renewals.${this.machine}`);
+      const attempt = (this.state.failedRenewal = this.state.certificateAttempt);
+      const wait = backoff(RENEWAL_BACKOFF, ++this.state.renewalFailures, rng);
+      return this.io.schedule(wait, 'swarm.certificate-timeout', { attempt });
+    }
+    this.state.renewing = false;
+    this.state.renewalFailures = 0;
+    const certificate = certificateOf(reply);
+    const isNewIssuer = certificate.issuer.publicKey !== identity.certificate.issuer.publicKey;
+    this.io.saveIdentity({ ...identity, certificate });
+    this.scheduleRenewal();
+    if (reply.role !== identity.role) this.node.roleChanged(reply);
+    if (isNewIssuer) this.node.reregister({ code: 'certificate-changed' });
+  }
+
+  /** The managers trust a new root. */
+  rootCaChanged(rootCa: RootCertificate): void {
+    const { identity } = this.state;
+    if (!identity || identity.rootCa.publicKey === rootCa.publicKey) return;
+    this.io.saveIdentity({ ...identity, rootCa });
+    this.kernel.begin('certificate.root', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {
+      digest: rootCa.digest,
+    });
+    this.node.reregister({ code: 'root-changed' });
+  }
+}

@@ -1,0 +1,107 @@
+import type { TimingProfile } from '../../protocol/start.ts';
+import type { Envelope, Hardware } from '../hardware/hardware.ts';
+import { swarmId } from '../kernel/ids.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { Manager } from '../manager/manager.ts';
+import { initialManager, type ManagerState } from '../manager/manager-state.ts';
+import { MANAGER_PORT, type ManagerMessages, type RaftJoinReply } from '../manager/messages.ts';
+import { HEALTH, HEALTH_ANSWERS } from '../manager/raft-node.ts';
+import { joiningMember } from '../manager/raft-node-state.ts';
+import { initialStore } from '../store/store.ts';
+import { type NodeIo, REQUEST_TIMEOUT, RETRY } from './node-io.ts';
+import type { SwarmNodeState } from './swarm-node-state.ts';
+
+/** The swarm node, as its Raft joiner sees it. */
+export interface RaftJoinerOwner {
+  readonly profile: TimingProfile;
+  manager(): Manager | null;
+  startManager(state: ManagerState): void;
+  stopManager(): void;
+}
+
+export class RaftJoiner {
+  private readonly kernel: Kernel;
+  private readonly hardware: Hardware;
+  private readonly machine: string;
+  private readonly state: SwarmNodeState;
+  private readonly io: NodeIo;
+  private readonly node: RaftJoinerOwner;
+
+  constructor(
+    kernel: Kernel,
+    hardware: Hardware,
+    machine: string,
+    state: SwarmNodeState,
+    io: NodeIo,
+    node: RaftJoinerOwner,
+  ) {
+    this.kernel = kernel;
+    this.hardware = hardware;
+    this.machine = machine;
+    this.state = state;
+    this.io = io;
+    this.node = node;
+  }
+
+  /** Asks the managers to be made a member of the raft group. */
+  join(): void {
+    const { identity } = this.state;
+    if (identity?.role !== 'manager' || (this.node.manager() && !this.isForgotten())) return;
+    // A node that cannot even write its manager's certificate does not get so far as to ask.
+    if (this.io.isDiskFull) return this.io.schedule(RETRY, 'swarm.join-raft', {});
+    const known = this.state.agent?.managers.length ? this.state.agent.managers : identity.managers;
+    const others = known.filter((manager) => manager.nodeId !== identity.nodeId);
+    const to = this.io.at(this.io.pick(others.map(({ address }) => address)));
+    const attempt = ++this.state.attempt;
+    const payload: ManagerMessages['raft.join'] = {
+      origin: this.machine,
+      nodeId: identity.nodeId,
+      address: identity.advertise,
+      incarnation: (this.state.joinIncarnation ||= swarmId(this.kernel.random('raft-joins'))),
+    };
+    if (to) this.io.dial(to.name, 'raft.join', payload);
+    this.io.schedule(REQUEST_TIMEOUT, 'swarm.raft-timeout', { attempt });
+  }
+
+  /** Its manager runs, and has not learnt that it is a member of the raft group. */
+  private isForgotten(): boolean {
+    const { raftId = '' } = this.state.identity ?? {};
+    return this.node.manager()?.raftNode.raft.state.configuration.members.has(raftId) === false;
+  }
+
+  handleReply(reply: RaftJoinReply): void {
+    const { identity } = this.state;
+    if (!identity || (this.node.manager() && !this.isForgotten()) || identity.role !== 'manager') return;
+    // An answer on its way for long may make the node a member that has been removed since. SwarmKit's ends with its call.
+    if (reply.incarnation !== this.state.joinIncarnation) return;
+    this.state.attempt++;
+    if (!reply.ok) return this.io.schedule(RETRY, 'swarm.join-raft', {});
+    this.node.stopManager();
+    this.state.joinIncarnation = '';
+    this.io.saveIdentity({ ...identity, raftId: reply.raftId, managers: reply.members });
+    this.node.startManager(
+      initialManager(
+        joiningMember(
+          reply.raftId,
+          identity.nodeId,
+          identity.advertise,
+          this.node.profile,
+          reply.members.map(({ raftId }) => raftId),
+        ),
+        initialStore(),
+        null,
+      ),
+    );
+  }
+
+  /** A manager that waits to be made a member is there already. `swarmkit: manager/manager.go Run` */
+  answerHealth({ from, payload }: Envelope): void {
+    this.hardware.send(HEALTH_ANSWERS, {
+      from: this.machine,
+      to: from,
+      port: MANAGER_PORT,
+      kind: HEALTH.answer,
+      payload,
+    });
+  }
+}
