@@ -1,6 +1,6 @@
 /** Many short random lives of small clusters; the seed in a failing test's name brings the same life back. */
 import { describe, expect, test } from 'vitest';
-import { type SimulationResult, simulate } from '../../testing/fixtures/raft/random-simulation.ts';
+import { type SimulationResult, simulateRaft } from '../../testing/fixtures/raft/random-simulation.ts';
 
 const SEEDS = 400;
 const STEPS = 3000;
@@ -9,7 +9,7 @@ describe('five safety properties hold under loss, reordering, duplication and cr
   const total: SimulationResult = { elections: 0, committed: 0, crashes: 0, changes: 0, snapshotsInstalled: 0 };
 
   test.each(Array.from({ length: SEEDS }, (_, i) => i + 1))('seed %i', (seed) => {
-    const result = simulate(seed, STEPS);
+    const result = simulateRaft(seed, STEPS);
     for (const key of Object.keys(total) as (keyof SimulationResult)[]) total[key] += result[key];
   });
 
@@ -22,6 +22,6 @@ describe('five safety properties hold under loss, reordering, duplication and cr
   });
 
   test('the same seed lives the same life', () => {
-    expect(simulate(7, STEPS)).toEqual(simulate(7, STEPS));
+    expect(simulateRaft(7, STEPS)).toEqual(simulateRaft(7, STEPS));
   });
 });
