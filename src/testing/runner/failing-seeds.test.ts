@@ -6,7 +6,7 @@ import { Run, type SimulationOptions } from '../simulation/simulation.ts';
 import type { Step } from '../simulation/step.ts';
 import { runSeeds, simulate } from './run-seeds.ts';
 
-/** Wall time, generous: test machines are shared. */
+/** A generous wall-clock limit, because test machines are shared. */
 const TIMEOUT = 400_000;
 
 const folder = new URL('../testdata/failing-seeds/', import.meta.url);

@@ -1,15 +1,14 @@
 /**
- * As `simulation.test.ts`, with other shares of what happens: programs that fail, nodes that change their roles, and
- * the raft group by itself, whose leaders are struck, whose members come and go, or which is left in peace. A file of its own, so that
- * both run at once.
+ * Like `seeds.test.ts`, for the other profiles: failing programs, exhausted addresses, role changes, unusual settings
+ * and the Raft stress tests. It is a separate file so that both run in parallel.
  */
 import { describe, expect, it } from 'vitest';
 import { runSeeds } from './run-seeds.ts';
 
-/** Wall time, generous: test machines are shared. */
+/** A generous wall-clock limit, because test machines are shared. */
 const TIMEOUT = 600_000;
 
-describe('programs that fail until their attempts are used up, and managers that are lost for good', () => {
+describe('profile failures: programs use up their restart attempts, and managers are lost permanently', () => {
   it('12 seeds', { timeout: TIMEOUT }, () => {
     const { troubles, commands } = runSeeds(1, 12, 'failures');
     expect(troubles).toEqual([]);
@@ -17,7 +16,7 @@ describe('programs that fail until their attempts are used up, and managers that
   });
 });
 
-describe('more that want addresses and ports than there are', () => {
+describe('profile crowded: addresses and ports run out', () => {
   it('20 seeds', { timeout: TIMEOUT }, () => {
     const { troubles, commands } = runSeeds(1, 20, 'crowded');
     expect(troubles).toEqual([]);
@@ -25,7 +24,7 @@ describe('more that want addresses and ports than there are', () => {
   });
 });
 
-describe('nodes that are promoted, demoted, taken out and let in', () => {
+describe('profile roles: nodes are promoted, demoted, removed and joined', () => {
   it('15 seeds', { timeout: TIMEOUT }, () => {
     const { troubles, commands } = runSeeds(1, 15, 'roles');
     expect(troubles).toEqual([]);
@@ -33,7 +32,7 @@ describe('nodes that are promoted, demoted, taken out and let in', () => {
   });
 });
 
-describe('swarms in which nothing is left at its default', () => {
+describe('profile settings: no setting keeps its default', () => {
   it('12 seeds', { timeout: TIMEOUT }, () => {
     const { troubles, commands } = runSeeds(1, 12, 'settings');
     expect(troubles).toEqual([]);
@@ -41,7 +40,7 @@ describe('swarms in which nothing is left at its default', () => {
   });
 });
 
-describe('storms of elections, where leaders are struck as soon as they are elected', () => {
+describe('profile elections: leaders fail right after they are elected', () => {
   it.each([1, 26])('25 seeds from %i', { timeout: TIMEOUT }, (from) => {
     const { troubles, elections } = runSeeds(from, 25, 'elections');
     expect(troubles).toEqual([]);
@@ -49,7 +48,7 @@ describe('storms of elections, where leaders are struck as soon as they are elec
   });
 });
 
-describe('members that are added and taken out while the group is in trouble', () => {
+describe('profile members: Raft membership changes during faults', () => {
   it.each([1, 26])('25 seeds from %i', { timeout: TIMEOUT }, (from) => {
     const { troubles, faults } = runSeeds(from, 25, 'members');
     expect(troubles).toEqual([]);
@@ -57,7 +56,7 @@ describe('members that are added and taken out while the group is in trouble', (
   });
 });
 
-describe('what is over within milliseconds, stretched until something else gets in between', () => {
+describe('profile races: short windows are stretched until operations overlap', () => {
   it('20 seeds', { timeout: TIMEOUT }, () => {
     const { troubles, elections } = runSeeds(1, 20, 'races');
     expect(troubles).toEqual([]);
@@ -65,7 +64,7 @@ describe('what is over within milliseconds, stretched until something else gets 
   });
 });
 
-describe('groups in which one thing happens after the other', () => {
+describe('profile calm: one fault at a time', () => {
   it('30 seeds', { timeout: TIMEOUT }, () => {
     const { troubles, faults } = runSeeds(1, 30, 'calm');
     expect(troubles).toEqual([]);

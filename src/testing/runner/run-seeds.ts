@@ -1,9 +1,15 @@
-/** Seeds in a row, for tests: what failed, with what to type to see it again, and how eventful they were. */
+/**
+ * Runs a range of seeds for tests. Reports each failure with the command that reproduces it, and totals of what
+ * happened.
+ */
 import { fileURLToPath } from 'node:url';
 import { bundledSimulation } from '../planted-bugs/plant-bug.ts';
 import { type FaultProfile, optionsOfSeed, replayCommand } from '../simulation/options.ts';
 
-/** The true engine in one file, as `npm run simulate` has it: the test runner makes a call of every use of an import. */
+/**
+ * The unmodified engine as one bundle, as `npm run simulate` uses it. Unbundled, Vitest turns every use of an import
+ * into a call.
+ */
 export const { simulate } = await bundledSimulation(fileURLToPath(new URL('../../..', import.meta.url)));
 
 export interface Totals {
@@ -14,7 +20,7 @@ export interface Totals {
   answers: number;
 }
 
-/** Runs seeds `from..from+count-1`, and tells of each that failed. */
+/** Runs seeds `from..from+count-1` and reports those that failed. */
 export function runSeeds(from: number, count: number, profile?: FaultProfile): Totals {
   const totals: Totals = { troubles: [], elections: 0, faults: 0, commands: 0, answers: 0 };
   for (let seed = from; seed < from + count; seed++) {

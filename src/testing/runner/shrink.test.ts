@@ -3,7 +3,7 @@ import type { SimulationResult, simulate } from '../simulation/simulation.ts';
 import type { Step } from '../simulation/step.ts';
 import { shrink } from './shrink.ts';
 
-/** A step a second, each known by the machine that it is about. */
+/** One step per second, each identified by its machine. */
 const steps: readonly Step[] = Array.from({ length: 40 }, (_, i) => ({
   at: i * 1_000_000,
   act: { kind: 'fault', fault: { kind: 'power-off', machine: `node${i}` } },
@@ -12,7 +12,7 @@ const steps: readonly Step[] = Array.from({ length: 40 }, (_, i) => ({
 const machines = (script: readonly Step[]): string[] =>
   script.map(({ act }) => (act.kind === 'fault' && 'machine' in act.fault ? act.fault.machine : ''));
 
-/** A simulation that breaks when the script has all of these steps. */
+/** Returns a fake simulation that fails if the script has all of these steps. */
 function breaksWith(needed: readonly string[], invariant = 'rule'): typeof simulate {
   return (_options, script = []) => {
     const has = needed.every((name) => machines(script).includes(name));
@@ -24,20 +24,20 @@ function breaksWith(needed: readonly string[], invariant = 'rule'): typeof simul
 const options = { seed: 1, minutes: 5, managers: 3, workers: 2 };
 const failed = { violation: { invariant: 'rule', message: '', at: 50, event: 1 }, steps };
 
-describe('a failing run is cut down', () => {
+describe('shrinking a failing run', () => {
   it.each([[['node7']], [['node0', 'node39']], [['node3', 'node4', 'node20']], [[]]])(
-    'to the steps that it takes: %j',
+    'keeps only the necessary steps: %j',
     (needed) => {
       const shrunk = shrink(options, failed, 60_000, breaksWith(needed));
       expect(machines(shrunk!.steps)).toEqual(needed);
     },
   );
 
-  it('only as long as the same rule breaks', () => {
+  it('requires the same invariant to fail', () => {
     expect(shrink(options, failed, 60_000, breaksWith(['node7'], 'another rule'))).toBeNull();
   });
 
-  it('as far as there is time', () => {
+  it('stops when its time budget is spent', () => {
     const shrunk = shrink(options, failed, 0, breaksWith(['node7']));
     expect(shrunk!.steps).toHaveLength(40);
   });

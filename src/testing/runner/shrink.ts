@@ -1,6 +1,6 @@
 /**
- * Cuts a failing run down: takes steps away, in large pieces first, as long as the same invariant breaks (delta debugging, Zeller and
- * Hildebrandt 2002). What is left is the shortest story that was found, not the shortest that there is.
+ * Shrinks a failing run by removing steps, large chunks first, as long as the same invariant fails (delta debugging,
+ * Zeller and Hildebrandt 2002). The result is the shortest script found, not necessarily the shortest possible.
  */
 import { type SimulationOptions, type SimulationResult, simulate } from '../simulation/simulation.ts';
 import type { Step } from '../simulation/step.ts';
@@ -10,13 +10,16 @@ type Failed = Pick<SimulationResult, 'violation' | 'steps'>;
 export interface Shrunk {
   readonly steps: readonly Step[];
   readonly result: SimulationResult;
-  /** How long a run of them is. */
+  /** The virtual duration of a run of these steps. */
   readonly minutes: number;
-  /** Runs that it took. */
+  /** The number of runs that shrinking took. */
   readonly runs: number;
 }
 
-/** `budgetMs` bounds the wall time: what has been reached by then is the answer. Null if the steps alone do not break it again. */
+/**
+ * Returns the best result found within `budgetMs` of wall time, or null if the steps alone do not reproduce the
+ * failure.
+ */
 export function shrink(
   options: SimulationOptions,
   failed: Failed,
@@ -50,7 +53,7 @@ export function shrink(
   return { steps, result, minutes: shortened(options, failed, steps).minutes, runs };
 }
 
-/** A run ends when it has broken: steps are over early, and so is the run, if it broke before it was mended. */
+/** Drops the steps after the failure, and shortens the run if it failed before the healing phase. */
 function shortened(
   options: SimulationOptions,
   { violation, steps: all }: Failed,
@@ -59,9 +62,9 @@ function shortened(
   const last = (steps.at(-1)?.at ?? 0) / 60e6;
   const broke = (violation?.at ?? 0) / 60;
   const mended = (all.at(-1)?.at ?? 0) / 60e6;
-  // Broken while it was being mended: that happens after the same time as before.
+  // A failure in the healing phase needs the original duration to recur.
   return broke <= mended + 0.01 ? { ...options, minutes: Math.max(last, broke) + EPILOGUE_MINUTES } : options;
 }
 
-/** Of a run's minutes so many are kept for its end. */
+/** The minutes of a run that are reserved for its final phase. */
 const EPILOGUE_MINUTES = 2.5;

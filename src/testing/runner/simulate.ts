@@ -1,13 +1,15 @@
 /**
- * `npm run simulate -- [--seeds N] [--from SEED] [--minutes M] [--managers K] [--workers W] [--profile NAME] [--out DIR] [--whole]`: seeded
- * runs with faults and checkers, each with the next profile in turn unless one or a size is named. A failing seed prints what broke, when,
- * and the command that shows it again, and is cut down to a short script, which is printed and kept as a session that the page opens
- * (`--whole`: not cut down). Exit 1 if any failed.
+ * `npm run simulate -- [--seeds N] [--from SEED] [--minutes M] [--managers K] [--workers W] [--profile NAME] [--out
+ * DIR] [--whole]` runs seeds under faults and checkers. It cycles through the profiles unless a profile or size is
+ * given. A failing seed prints the violation, its time and the command that reproduces it. Unless `--whole` is given,
+ * the run is then shrunk to a short script, printed, and saved as a session that the page opens. Exits with 1 if any
+ * seed failed.
  *
- * `npm run simulate -- --planted [--only TEXT]`: plants every known bug in turn, and prints after which seed, event and time it was found.
+ * `npm run simulate -- --planted [--only TEXT]` plants each known bug in turn and prints the seed, event and time at
+ * which it was caught.
  *
- * `npm run simulate -- --mutate PATH [--only TEXT] [--seeds N]`: plants a slip at every place of a file or folder in turn, and prints those
- * that no checker notices.
+ * `npm run simulate -- --mutate PATH [--only TEXT] [--seeds N]` applies each possible mutation to a file or folder in
+ * turn and prints the mutants that survive.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
@@ -28,13 +30,13 @@ import { describeStep } from '../simulation/step.ts';
 import { canBeOpened, linkOf, momentOf } from './session-export.ts';
 import { shrink } from './shrink.ts';
 
-// The whole engine runs, no part of it for long: half of the processor's time went into optimising functions with all that they call
-// folded in. Smaller pieces cost less than they save.
+// All of the engine runs, but no part for long, and V8 spent half of the CPU time optimising heavily inlined functions.
+// Less inlining is faster overall.
 setFlagsFromString('--max-inlined-bytecode-size-cumulative=250');
 setFlagsFromString('--interrupt-budget=120000');
 setFlagsFromString('--no-turbo-loop-peeling');
-// Nearly all of a world is gone with its seed, and need never leave the young heap (which `package.json` makes large); the code of rare
-// scenes is needed again some seeds later.
+// Nearly all objects die with their seed and should stay in the young generation, which `package.json` enlarges. The
+// bytecode of rare probes is needed again a few seeds later.
 setFlagsFromString('--no-allocation-site-pretenuring');
 setFlagsFromString('--no-flush-bytecode');
 
@@ -43,7 +45,7 @@ const USAGE = `usage: npm run simulate -- [--seeds N] [--from SEED] [--minutes M
        npm run simulate -- --planted [--only TEXT]
        npm run simulate -- --mutate PATH [--only TEXT] [--seeds N]`;
 
-/** Wall time for cutting one failing seed down. */
+/** The wall time allowed for shrinking one failing seed. */
 const SHRINK_MS = 60_000;
 
 interface Flags {
@@ -80,7 +82,7 @@ function readFlags(args: readonly string[]): Flags | null {
 
 async function runSeeds(flags: Flags, thread: WatchedThread): Promise<boolean> {
   const { seeds = 200, from = 1, ...size } = flags.numbers;
-  // In seconds, without what it takes to cut failing seeds down.
+  // In seconds, without the time spent shrinking.
   let [wall, busy] = [0, 0];
   const totals = { virtual: 0, events: 0, faults: 0, commands: 0, requests: 0, answers: 0, elections: 0 };
   let failed = 0;
@@ -100,7 +102,7 @@ async function runSeeds(flags: Flags, thread: WatchedThread): Promise<boolean> {
     console.log(
       `seed ${seed}: ${message}\n  at ${at.toFixed(6)} s, event ${event}\n  again: ${replayCommand(options)}`,
     );
-    // A run that does not end cannot be cut down.
+    // A run that hangs cannot be shrunk.
     if (result) await explain(options, result, flags);
   }
   const { virtual, events, faults, commands, requests, answers, elections } = totals;
@@ -116,14 +118,14 @@ async function runSeeds(flags: Flags, thread: WatchedThread): Promise<boolean> {
 }
 
 /**
- * Each kind of trouble in turn: what one of them hardly ever leads to happens in another one all the time. Each has swarms of its own size:
- * where one is asked for, it gets a bit of everything.
+ * Cycles through the profiles, because a situation that is rare in one is common in another. Each profile has its own
+ * swarm sizes, so an explicit size selects `mixed`.
  */
 function profileOf(seed: number, { managers, workers }: Flags['numbers']): FaultProfile {
   return managers === undefined && workers === undefined ? PROFILES[(seed - 1) % PROFILES.length]! : 'mixed';
 }
 
-/** The shortest script that is found for what broke, as a test and for the page. */
+/** Shrinks a failure and writes the result as a test script and as a session for the page. */
 async function explain(options: SimulationOptions, result: SimulationResult, { out, whole }: Flags): Promise<void> {
   const shrunk = whole ? null : shrink(options, result, SHRINK_MS);
   if (shrunk) {
@@ -169,6 +171,6 @@ if (!flags) {
   process.exitCode = 2;
 } else {
   const passed = await run(flags);
-  // Not `process.exit`: whoever started this program has something to clean up.
+  // Not `process.exit`, because the launcher still has to clean up.
   process.exitCode = passed ? 0 : 1;
 }

@@ -1,19 +1,19 @@
 /**
- * What users do, as data, and the Engine API requests that it takes: reads first where docker's own client reads first (the
- * version of what is to be changed, the ids of secrets), then the change. A command is a conversation: it yields requests and is
- * given their answers.
+ * User commands as data, and the Engine API requests that carry them out. Like the docker client, a command first reads
+ * what it needs (the object's version, the ids of secrets) and then writes. Each command is a generator that yields
+ * requests and receives their responses.
  */
 import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
 
-/** A service as a user wishes it, in Docker's own JSON, but for files, which are given by name. */
+/** A desired service in Docker's JSON. Secrets and configs are given by name. */
 export interface ServiceWish {
   spec: Spec;
   secrets?: readonly string[];
   configs?: readonly string[];
 }
 
-/** Docker's JSON of a service. */
+/** A service spec in Docker's JSON. */
 export type Spec = Record<string, unknown> & { Name: string };
 
 export type Command =
@@ -31,7 +31,7 @@ export type Command =
       op: 'swarm join';
       machine: string;
       role: 'Worker' | 'Manager';
-      /** The manager that is asked for the token and joined. */
+      /** The manager that supplies the token and is joined. */
       via: string;
       viaAddress: string;
       address: string;
@@ -73,13 +73,13 @@ export interface NodeChange {
   labels?: Record<string, string>;
 }
 
-/** A request of a conversation; `host` if it goes to another daemon than the first, `after` if its user takes some time before. */
+/** One request of a command. `host` overrides the daemon that it goes to, and `after` delays it. */
 export type Asked = { request: ApiRequest; host?: string; after?: Micros };
 export type Conversation = Generator<Asked, void, ApiResponse>;
 
 type Json = Record<string, unknown>;
 
-/** The requests that a command takes. It ends early where a read finds nothing. */
+/** Yields a command's requests. Ends early if a read finds nothing. */
 export function* converse(command: Command): Conversation {
   switch (command.op) {
     case 'service create': {
@@ -183,7 +183,7 @@ interface Found {
   Spec: Json;
 }
 
-/** Reads an object; null if it is not there. */
+/** Reads an object. Returns null if it does not exist. */
 function* found(path: string): Generator<Asked, Found | null, ApiResponse> {
   const { status, body } = yield { request: { method: 'GET', path } };
   if (status !== 200) return null;
@@ -249,7 +249,7 @@ function pause(after: Micros | undefined): { after?: Micros } {
   return after === undefined ? {} : { after };
 }
 
-/** References to files by name, as docker's client makes them; null if one is not there. */
+/** Resolves secret or config names to references, as the docker client does. Returns null if one is missing. */
 function* filesNamed(
   secrets: readonly string[],
   configs: readonly string[],
@@ -269,7 +269,7 @@ function* filesNamed(
   return { Secrets: Secrets!, Configs: Configs! };
 }
 
-/** Asks a manager for the token, then the machine itself joins. */
+/** Fetches the join token from a manager, then joins the machine. */
 function* join(command: Extract<Command, { op: 'swarm join' }>): Conversation {
   const { status, body } = yield { host: command.via, request: { method: 'GET', path: '/swarm' } };
   if (status !== 200) return;

@@ -1,6 +1,6 @@
 /**
- * The hand that does things to a world: puts in what steps say, carries on the conversations that commands are, and writes down
- * everything that went in, as a session that the page can play.
+ * Applies steps to a cluster. It injects faults, sends each command's requests as their responses arrive, and records
+ * all inputs as a session that the page can replay.
  */
 
 import type { Cluster } from '../../engine/cluster.ts';
@@ -20,7 +20,7 @@ export interface RunPosition {
   hash: string;
 }
 
-/** Hears what users asked daemons and were answered. `response` null: the daemon was not there, or broke off. */
+/** Observes API requests and responses. `response` is null if the daemon was down or dropped the request. */
 export interface ApiWitness {
   asked(id: number, host: string, request: ApiRequest): void;
   answered(id: number, response: ApiResponse | null): void;
@@ -29,26 +29,26 @@ export interface ApiWitness {
 interface Pending {
   conversation: Conversation | null;
   host: string;
-  /** For who waits for just this answer. */
+  /** Called with the response to this request. */
   told: ((response: ApiResponse | null) => void) | null;
 }
 
-/** An answer that streams, as far as it has come. */
+/** The part of a streaming response received so far. */
 export interface Heard {
-  /** Lines of output in the order of their coming, each behind the name of its stream. */
+  /** Output lines in order of arrival, each prefixed with its stream's name. */
   readonly lines: string[];
-  /** Null while more may come. */
+  /** Null while the stream is open. */
   end: { error: string | null } | null;
-  /** Whoever listens goes away. */
+  /** Closes the connection from the client's side. */
   hangUp(): void;
 }
 
 const TIMEOUT_MS = 4000;
 
 export class Hand {
-  /** What went in, in order. */
+  /** All inputs, in order. */
   readonly inputs: RecordedInput[] = [];
-  /** Where the world stood right after the last one. */
+  /** The run's position right after the last input. */
   lastInput: RunPosition | null = null;
   faults = 0;
   requests = 0;
@@ -56,7 +56,7 @@ export class Hand {
   private readonly cluster: Cluster;
   private readonly witness: ApiWitness | null;
   private readonly pending = new Map<number, Pending>();
-  /** What users will ask who take their time, earliest first. */
+  /** Delayed requests, earliest first. */
   private readonly later: { at: Micros; send(): void }[] = [];
   private readonly streams = new Map<number, Heard>();
   private readonly calls = new Map<number, (result: CallResult) => void>();
@@ -95,12 +95,12 @@ export class Hand {
     this.carryOn(conversation, host, conversation.next());
   }
 
-  /** One request to a daemon; `told` hears the answer, or null if there is none to come. */
+  /** Sends one request to a daemon. The callback gets the response, or null if none will come. */
   request(host: string, request: ApiRequest, told: ((response: ApiResponse | null) => void) | null = null): void {
     this.send(host, request, { conversation: null, host, told });
   }
 
-  /** One request whose answer streams. */
+  /** Sends one request with a streaming response. */
   listen(host: string, request: ApiRequest): Heard {
     const id = this.send(host, request, { conversation: null, host, told: null });
     const hangUp = (): void => {
@@ -112,7 +112,7 @@ export class Hand {
     return heard;
   }
 
-  /** One connection with its question; `told` hears how it ended. */
+  /** Opens a client connection with one request. The callback gets its outcome. */
   ask(
     origin: CallOrigin,
     target: { host: string; port: number },
@@ -133,7 +133,7 @@ export class Hand {
     this.deliver();
   }
 
-  /** Hands out what has come: conversations go on at once. */
+  /** Delivers the responses that have arrived. Commands continue at once. */
   deliver(): void {
     if (!this.cluster.hasReplies) return;
     for (const reply of this.cluster.takeReplies()) this.deliverOne(reply);
@@ -171,12 +171,12 @@ export class Hand {
     this.later.sort((a, b) => a.at - b.at);
   }
 
-  /** When somebody who hesitates goes on; infinite if nobody does. */
+  /** The time of the next delayed request, or infinity if there is none. */
   get due(): Micros {
     return this.later[0]?.at ?? Number.POSITIVE_INFINITY;
   }
 
-  /** Lets those go on whose time has come. */
+  /** Sends the delayed requests that are due. */
   goOn(): void {
     while (this.due <= this.cluster.now) this.later.shift()!.send();
   }
@@ -202,7 +202,7 @@ export class Hand {
     return container === null ? null : { machine: from.machine, container };
   }
 
-  /** The n-th running container of a machine, counted round. */
+  /** Returns the n-th running container of a machine, wrapping around. */
   private containerOn(machine: string, nth: number): string | null {
     const running: string[] = [];
     for (const { id, state } of this.cluster.machine(machine)?.runtime.state.containers.values() ?? [])

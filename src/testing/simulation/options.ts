@@ -1,4 +1,7 @@
-/** What a seed stands for: size and length of the swarm, which faults and commands it gets, and what to type to see it again. */
+/**
+ * Derives a run's options from its seed (swarm size, duration, fault profile), and formats the command that reproduces
+ * it.
+ */
 import type { Start, TimingProfile } from '../../protocol/start.ts';
 
 export interface SimulationOptions {
@@ -9,21 +12,25 @@ export interface SimulationOptions {
   workers: number;
   /** `mixed` when absent. */
   profile?: FaultProfile;
-  /** Leaves out the look at the disks, so that it can be seen what a broken promise leads to. */
+  /** Turns off the durability checker, to show the consequences of a write that was not persisted. */
   ignoreDisks?: boolean;
-  /** Leaves out the look at how members of the raft group handle single messages: for the same reason. */
+  /** Turns off the check of how Raft members handle each message, for the same reason. */
   ignoreSteps?: boolean;
-  /** Ends with the set pieces, whatever its seed. */
+  /** Ends with the fixed probes regardless of the seed. */
   setPieces?: boolean;
-  /** Where the run tells how far it is, for who watches from another thread: virtual time, and the number of the event under way. */
+  /** Shared memory for a watchdog thread: the virtual time and the number of the current event. */
   progress?: Float64Array;
 }
 
 /**
- * `mixed`: all commands, all faults, traffic, evenly over time. `services`: services are made, updated, scaled and rolled back
- * while machines fail rarely. `network`: networks, published ports and much traffic, closed ports and bad links. `failures`: programs that end
- * and fail, and are restarted a limited number of times. `crowded`: more want addresses and ports than there are. `roles`: nodes become managers and workers, come and go.
- * `settings`: nothing is left at its default, managers are locked, machines differ. The rest are for the raft group, see there: `elections`, `members`, `races`, `calm`.
+ * - `mixed`: all commands, faults and traffic, evenly over time.
+ * - `services`: services are created, updated, scaled and rolled back, with few faults.
+ * - `network`: networks, published ports, heavy traffic, closed ports and bad links.
+ * - `failures`: programs exit or fail under limited restart policies.
+ * - `crowded`: addresses and ports run out.
+ * - `roles`: nodes are promoted, demoted, removed and joined.
+ * - `settings`: no setting keeps its default, managers are locked, and machines differ.
+ * - `elections`, `members`, `races`, `calm`: the Raft stress tests in `stress/`.
  */
 export type FaultProfile =
   | 'mixed'
@@ -56,8 +63,9 @@ export function isRaftProfile(profile: FaultProfile | undefined): profile is Raf
 }
 
 /**
- * Size and length go by the seed: three or five managers, up to five workers, ten minutes. Storms of elections need five managers, and
- * have the fast timing of the paper or, every other one, swarm's own, in which a restart is shorter than a term.
+ * Derives size and duration from the seed: three or five managers, up to five workers, ten minutes. Election stress
+ * tests need five managers. They alternate between the paper's fast timing and Swarm's, in which a restart is shorter
+ * than a term.
  */
 export function optionsOfSeed(seed: number, profile: FaultProfile = 'mixed'): SimulationOptions {
   if (profile === 'elections')
@@ -79,8 +87,9 @@ export function optionsOfSeed(seed: number, profile: FaultProfile = 'mixed'): Si
 }
 
 /**
- * Does a run end with the set pieces (spread, rarities, succession)? They are the same each time, and in the larger swarms of `mixed` and
- * `network` take as long as all that the dice decide: there every fifth seed has them, which meets every size.
+ * Returns true if a run ends with the fixed probes (spread, rare cases, leader change). They never vary, and in the
+ * larger swarms of `mixed` and `network` they take as long as the random phase. There only every fifth seed has them,
+ * which covers every size.
  */
 export function hasSetPieces({ seed, profile = 'mixed', setPieces }: SimulationOptions): boolean {
   return setPieces ?? ((profile !== 'mixed' && profile !== 'network') || seed % 5 === 1);
@@ -90,15 +99,15 @@ export function timingOf(seed: number, profile: FaultProfile = 'mixed'): TimingP
   return profile === 'elections' && seed % 2 === 1 ? 'paper' : 'docker';
 }
 
-/** What to type to see a run again. */
+/** Returns the command that reproduces a run. */
 export function replayCommand({ seed, minutes, managers, workers, profile }: SimulationOptions): string {
   const size = `--minutes ${minutes} --managers ${managers} --workers ${workers}`;
   return `npm run simulate -- --from ${seed} --seeds 1 ${size}${profile ? ` --profile ${profile}` : ''}`;
 }
 
-/** The world that a run begins with. */
+/** Returns the scenario that a run starts with. */
 export function startOf({ seed, managers, workers, profile }: SimulationOptions): Start {
-  // One machine more, which is to join.
+  // One spare machine that can join later.
   const spare = profile === 'roles' ? 1 : 0;
   const hosts = Array.from({ length: managers + workers + spare }, (_, i) => ({
     name: `node${i + 1}`,
@@ -113,7 +122,7 @@ export function startOf({ seed, managers, workers, profile }: SimulationOptions)
     hosts,
     managers,
     workers,
-    // Pre-vote, which swarm has not, in some storms.
+    // Some stress tests turn on pre-vote, which Swarm does not use.
     ...(isStorm && profile !== 'members' && seed % 3 !== 0 && { preVote: profile === 'calm' || seed % 3 === 2 }),
     services: [
       {

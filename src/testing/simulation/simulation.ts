@@ -1,7 +1,7 @@
 /**
- * One seeded run: a random swarm under random commands and faults with checkers after every event (safety), then everything is
- * mended and must come to rest within a bound, answer as it should, and leave nothing behind when all is removed (liveness). The
- * same seed gives the same run; its steps, played again without the dice, give it too.
+ * One seeded run. First a random swarm gets random commands and faults, with checkers after every event (safety). Then
+ * all faults are cleared, and it must converge in bounded time, pass the probes, and leave nothing behind when
+ * everything is removed (liveness). The same seed gives the same run, and so does replaying its steps.
  */
 
 import { Cluster } from '../../engine/cluster.ts';
@@ -76,7 +76,7 @@ export {
 export interface SimulationResult {
   seed: number;
   violation: { invariant: string; message: string; at: number; event: number } | null;
-  /** Without those in which a scene has only waited for hours to pass: they cost next to nothing, and would flatter the speed. */
+  /** Excludes probes that only wait for hours. They cost almost nothing and would inflate the reported speed. */
   virtualSeconds: number;
   events: number;
   faults: number;
@@ -85,37 +85,40 @@ export interface SimulationResult {
   answers: number;
   elections: number;
   hash: string;
-  /** What was done to the swarm before it was mended: enough to see the run again. */
+  /** The steps before the healing phase, which are enough to reproduce the run. */
   steps: readonly Step[];
-  /** The world that it began with, and all that went in: a session that the page can play. */
+  /** The scenario. With `inputs` it forms a session that the page can replay. */
   start: Start;
   inputs: readonly RecordedInput[];
-  /** Where it ended, and where it stood at its last input. */
+  /** The run's final position. The next field is its position at the last input. */
   end: RunPosition;
   lastInput: RunPosition;
 }
 
 const SECOND = 1_000_000;
-/** After the last fault is mended everything must be at rest within this: elections, grace of unknown nodes, updates, delays. */
+/**
+ * The time to converge after the last fault is cleared. It covers elections, the grace period of unknown nodes, updates
+ * and delays.
+ */
 const SETTLE: Readonly<Record<string, Micros>> = { docker: 240 * SECOND, paper: 40 * SECOND };
-/** At rest is what stays so for a while. */
+/** A swarm counts as converged once it has stayed so for this long. */
 const REST: Micros = 15 * SECOND;
-/** Kept of the run's time for coming to rest, probes and removal. */
+/** The part of a run's duration that is reserved for convergence, probes and teardown. */
 const EPILOGUE: Readonly<Record<string, Micros>> = { docker: 150 * SECOND, paper: 40 * SECOND };
-/** Faults pile up until nothing works and nothing is tested: in long runs all are mended after so long, and it begins again. */
+/** Faults accumulate until nothing works and nothing is tested, so long runs clear them all at this interval. */
 const STRETCH: Micros = 450 * SECOND;
-/** After so many renewals that have failed a node may wait minutes, up to an hour, before the next: its keeper restarts it. */
+/** After this many failed renewals a node may back off for up to an hour, so its operator restarts it. */
 const LONG_BACKOFF = 6;
-/** Within this somebody is elected, if anybody can be. */
+/** If a leader can be elected at all, that happens within this time. */
 const PATIENCE: Readonly<Record<string, Micros>> = { docker: 45 * SECOND, paper: 1.5 * SECOND };
 
-/** Events of one microsecond: more are a loop. */
+/** More events than this in one microsecond indicate an endless loop. */
 const MOST_AT_ONCE = 250_000;
 
-/** What is broken when the engine itself has noticed that something cannot be, and stopped. */
+/** The invariant name that is reported when an assertion inside the engine fails. */
 export const ENGINE_ASSERTION = 'engine assertion';
 
-/** Runs a seed; with `script`, those steps in place of what the dice would say. */
+/** Runs a seed. A `script` replaces the randomly generated steps. */
 export function simulate(options: SimulationOptions, script?: readonly Step[]): SimulationResult {
   let run: Run | null = null;
   let violation: SimulationResult['violation'] = null;
@@ -163,7 +166,7 @@ const STORMS: Readonly<Record<RaftProfile, (ground: StormGround, end: Micros, pa
   calm: stormCalmly,
 };
 
-/** How often what is done, by profile: shares of faults and commands, the rest is traffic; and the longest pause. */
+/** Each profile's shares of faults and commands (the rest is traffic), and its longest pause between steps. */
 const TEMPO: Readonly<Record<FaultProfile, { faults: number; commands: number; pause: Micros }>> = {
   mixed: { faults: 0.4, commands: 0.3, pause: 9 * SECOND },
   services: { faults: 0.12, commands: 0.68, pause: 8 * SECOND },
@@ -178,7 +181,7 @@ const TEMPO: Readonly<Record<FaultProfile, { faults: number; commands: number; p
   calm: { faults: 0.6, commands: 0.4, pause: 12 * SECOND },
 };
 
-/** What is drawn where it is not everything. */
+/** The command weights of the profiles that do not use the default mix. */
 const DRAWS: Partial<Readonly<Record<FaultProfile, typeof SERVICE_DRAWS>>> = {
   services: SERVICE_DRAWS,
   network: NETWORK_DRAWS,
@@ -194,20 +197,20 @@ class Run implements RunContext {
   readonly steps: Step[] = [];
   commands = 0;
   elections = 0;
-  /** Time of the scenes that last for hours. */
+  /** The virtual time spent in probes that wait for hours. */
   waited: Micros = 0;
   private readonly profile: FaultProfile;
   private readonly timing: string;
   private readonly progress: Float64Array | undefined;
   /** In every fourth seed. */
   private readonly hasWrongClocks: boolean;
-  /** In the smallest swarms of `settings`: it takes most of an hour. */
+  /** In the smallest swarms of `settings`. It takes most of a virtual hour. */
   private readonly waitsForRenewal: boolean;
   /** In every other one of those. */
   private readonly waitsForADay: boolean;
   /** In every other seed of `roles` and `failures`. */
   private readonly meetsDisaster: boolean;
-  /** In those of `roles` that do not. */
+  /** In the other seeds of `roles`. */
   private readonly changesMembers: boolean;
   private readonly hasSetPieces: boolean;
   private readonly end: Micros;
@@ -254,7 +257,6 @@ class Run implements RunContext {
     return this.invariants.packets;
   }
 
-  /** Hears events as they are told; returns what ends it. */
   onEvent(listener: (event: TraceEvent) => void): () => void {
     this.listeners.push(listener);
     return () => {
@@ -264,7 +266,7 @@ class Run implements RunContext {
 
   // ---- the phase in which anything may happen
 
-  /** Does what the dice say. */
+  /** Generates and performs random steps. */
   draw(): void {
     if (isRaftProfile(this.profile)) return this.storm(this.profile);
     let mendedAt = 0;
@@ -288,7 +290,7 @@ class Run implements RunContext {
         ? drawPartition(this.cluster, dice)
         : [drawFault(this.cluster, dice, this.hasWrongClocks)];
     if (fate < faults + commands) {
-      // Users also do several things at once.
+      // Users sometimes issue several commands at once.
       const count = dice.chance(0.15) ? dice.between(2, 4) : 1;
       return Array.from({ length: count }, () => drawCommand(ground, DRAWS[profile]));
     }
@@ -307,11 +309,11 @@ class Run implements RunContext {
     STORMS[profile](ground, this.end, PATIENCE[this.timing]!);
   }
 
-  /** Does what is written. */
+  /** Performs the steps of a script. */
   play(script: readonly Step[]): void {
     let before: Step | null = null;
     for (const step of script) {
-      // What was done together is done together again: nothing happens in between.
+      // Steps that were simultaneous replay with no event in between.
       if (step.at !== before?.at || step.turn !== before.turn) this.reach(step);
       this.perform(step.act);
       before = step;
@@ -339,12 +341,10 @@ class Run implements RunContext {
 
   // ---- the phase in which all must come to rest
 
-  /** All in order again. */
   heal(): void {
     for (const fault of healing(this.cluster)) this.hand.fault(fault);
   }
 
-  /** Waits until nothing is left to be done, and stays so. Returns whether there is a swarm to ask more of: not where no majority can be had. */
   settle(): boolean {
     const begin = this.cluster.now;
     const until = begin + SETTLE[this.timing]!;
@@ -367,13 +367,12 @@ class Run implements RunContext {
     return true;
   }
 
-  /** Flooded gossip may take longer than a rest lasts: what it owed when the rest began is waited for. */
+  /** Flooded gossip may lag for longer than the stable period, so differences from its start are waited for. */
   private hasRestedSince(moment: Micros): boolean {
     if (this.cluster.now - moment < REST) return false;
     return isRaftProfile(this.profile) || !this.networkRest.hasDoubtsFrom(moment);
   }
 
-  /** Locked machines get their keys; those in no swarm, or in one that has removed them, join; nodes that no machine is any more are removed. */
   tidy(): void {
     if (isRaftProfile(this.profile)) return;
     const managers = this.cluster.machines.filter(({ swarm }) => swarm.manager !== null);
@@ -389,24 +388,30 @@ class Run implements RunContext {
       if (localState === 'inactive' && managers[0])
         this.hand.command(machine.name, joinBy(machine, managers[0], 'Worker'));
     }
-    // Two managers that are demoted at once each pass as not the last one.
+    // Two managers that are demoted at once both pass the last-manager check.
     if (![...this.history.tables.node.values()].some(({ spec }) => spec.desiredRole === 'manager'))
       this.promoteAnother();
     for (const { id, role, spec, status } of staleNodes(this)) {
       if (spec.desiredRole === 'manager') this.onManager({ op: 'node update', node: id, change: { role: 'worker' } });
-      // One that was promoted, and went before it was a member of the raft group, cannot be demoted, but removed.
+      // A node that was promoted but left before it joined the Raft group cannot be demoted, only removed.
       if (role !== spec.desiredRole || status.state !== 'ready')
         this.onManager({ op: 'node rm', node: id, force: true });
     }
   }
 
-  /** The last manager was removed: it goes on, but cannot leave before there is another. */
+  /**
+   * Promotes a node after the last manager was removed. That manager keeps running and cannot leave until there is
+   * another.
+   */
   private promoteAnother(): void {
     const heir = [...this.history.tables.node.values()].find(({ status }) => status.state === 'ready');
     if (heir) this.onManager({ op: 'node update', node: heir.id, change: { role: 'manager' } });
   }
 
-  /** It was away while all managers that it knows were replaced: nobody is left to tell it who they are now. */
+  /**
+   * Returns true if all managers that a node knows were replaced while it was away, so that it cannot find the current
+   * ones.
+   */
   private isLost({ swarm }: Machine): boolean {
     const { identity } = swarm.state;
     if (!identity || this.history.tables.node.get(identity.nodeId)?.status.state === 'ready') return false;
@@ -415,20 +420,20 @@ class Run implements RunContext {
     return leader !== undefined && !identity.managers.some(({ nodeId }) => managers.has(nodeId));
   }
 
-  /** What is still not as it should be, or null. */
+  /** Returns the first reason why the swarm has not converged, or null. */
   private unsettled(): Violation | null {
     const networks = this.networkRest.look();
     if (isRaftProfile(this.profile)) return raftUnrest(this.cluster);
     return raftUnrest(this.cluster) ?? unrest(this.cluster, this.history) ?? this.notMissedYet() ?? networks;
   }
 
-  /** With long heartbeats a node that no machine is any more counts as ready for longer than a rest lasts. */
+  /** With a long heartbeat period, a node without a machine stays ready for longer than the stable period. */
   private notMissedYet(): Violation | null {
     const node = staleNodes(this).find(({ status }) => status.state === 'ready');
     return node ? new Violation('nodes come to rest', `${node.description?.hostname} is gone, and still ready`) : null;
   }
 
-  /** At rest: asks what has known answers, then removes everything. */
+  /** Runs the probes on the converged swarm, then removes everything. */
   conclude(): void {
     if (isRaftProfile(this.profile)) return;
     if (this.profile === 'settings') this.restoreDefaults();
@@ -476,7 +481,7 @@ class Run implements RunContext {
     this.invariants.compare();
   }
 
-  /** Scenes with services of their own, the same whatever the seed. */
+  /** Runs the probes that create their own services and are the same for every seed. */
   private playSetPieces(): void {
     probeSpread(this, null);
     probeSpread(this, 'node.labels.zone');
@@ -484,7 +489,7 @@ class Run implements RunContext {
     probeSuccession(this);
   }
 
-  /** Probes restart daemons, and count on their coming back by themselves and in the usual time. */
+  /** Probes restart daemons and expect them to return unlocked and with the default heartbeat. */
   private restoreDefaults(): void {
     this.onManager({ op: 'swarm set', part: 'EncryptionConfig', fields: { AutoLockManagers: false } });
     this.advance(this.cluster.now + SECOND);
@@ -492,7 +497,7 @@ class Run implements RunContext {
     this.advance(this.cluster.now + SECOND);
   }
 
-  /** The allocator has in its books what it is writing, before anybody has committed it: then another look follows. */
+  /** The allocator's state includes writes that are not committed yet, so a mismatch is checked again. */
   private checkBooks(): void {
     let wrong = wrongBooks(this);
     for (let looks = 1; wrong && looks < 10; looks++) {
@@ -502,18 +507,15 @@ class Run implements RunContext {
     if (wrong) throw wrong;
   }
 
-  /** The machine of a leader at work. */
   leader(): Machine | undefined {
     return this.cluster.machines.find(({ swarm }) => swarm.manager?.isLeading);
   }
 
-  /** Asks the leader's own machine. */
   onManager(command: Command): void {
     const leader = this.leader();
     if (leader) this.hand.command(leader.name, command);
   }
 
-  /** The leader's allocator's own books, in the words of `AddressChecker.books`. */
   allocatorBooks(): string[] | null {
     const manager = this.leader()?.swarm.manager;
     return manager ? booksOf(manager) : null;
@@ -521,15 +523,15 @@ class Run implements RunContext {
 
   // ---- time
 
-  /** The world stands between two events of one microsecond. */
+  /** True if the run has stopped between two events of the same microsecond. */
   private isMidway = false;
   private ranNow = 0;
 
-  /** Runs to `until`, or until right after the event that makes `stop` true. Conversations go on as they are answered. */
+  /** Commands continue as their responses arrive. */
   advance(until: Micros, stop?: () => boolean): void {
     const { kernel } = this.cluster;
     for (;;) {
-      // Some users take their time between two requests.
+      // Stop early if a delayed request is due.
       const next = Math.min(until, Math.max(this.hand.due, this.cluster.now));
       while (!stop?.() && this.runNext(next)) {
         // The checkers look after every event.
@@ -560,7 +562,10 @@ class Run implements RunContext {
   }
 }
 
-/** One leader, and every member has what it has: who was removed before it had begun is told by nobody. */
+/**
+ * Requires one leader, with every member caught up. A node that was removed before it started is never notified, and is
+ * skipped.
+ */
 function raftUnrest({ machines }: Cluster): Violation | null {
   const leaders = machines.filter(({ swarm }) => swarm.manager?.isLeading);
   if (leaders.length !== 1) return new Violation('converges', `${leaders.length} leaders`);

@@ -1,15 +1,15 @@
 /**
- * What is done to a simulated swarm, and when: data, drawn from dice once, so that a run can be cut down, written out, and played
- * again without them.
+ * A simulation's inputs as timed data. They are generated once, so that a run can be shrunk, saved and replayed without
+ * the generator.
  */
 import type { Micros } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { Command } from './commands.ts';
 
-/** One thing done at one moment. */
+/** One action and its time. */
 export interface Step {
   at: Micros;
-  /** After so many events of that very microsecond; absent: after all of them. */
+  /** The number of events in that microsecond that run before the step. If absent, all of them do. */
   turn?: number;
   act: Act;
 }
@@ -21,13 +21,13 @@ export type Act =
   | { kind: 'command'; host: string; command: Command }
   | { kind: 'ask'; from: Asker; target: { host: string; port: number }; path: string };
 
-/** Who asks over the network: a client outside, a shell on a machine, or the n-th running container of a machine. */
+/** The origin of a request: an outside client, a shell on a machine, or a machine's n-th running container. */
 export type Asker =
   | { kind: 'outside' }
   | { kind: 'host'; machine: string }
   | { kind: 'container'; machine: string; nth: number };
 
-/** A step in one line, as a reader wants it. */
+/** Formats a step as one readable line. */
 export function describeStep({ at, act }: Step): string {
   return `${(at / 1e6).toFixed(6).padStart(11)} s  ${describeAct(act)}`;
 }

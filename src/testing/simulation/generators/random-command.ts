@@ -1,4 +1,4 @@
-/** What users might do next, drawn from dice, with an eye on what there is. */
+/** Generates random user commands that suit the swarm's current state. */
 import type { Cluster } from '../../../engine/cluster.ts';
 import type { Random } from '../../../engine/kernel/random.ts';
 import type { Machine } from '../../../engine/machine.ts';
@@ -7,16 +7,16 @@ import type { CommittedHistory } from '../../invariants/committed-history.ts';
 import type { Command, ServiceChange, ServiceWish } from '../commands.ts';
 import type { Act } from '../step.ts';
 
-/** What a draw may look at. */
+/** The state that generators may use. */
 export interface Ground {
   readonly cluster: Cluster;
   readonly history: CommittedHistory;
   readonly dice: Random;
-  /** Numbers the names of what is made. */
+  /** A counter for the names of new objects. */
   next: number;
 }
 
-/** Services that a swarm of this size carries at once: more only make runs slower. */
+/** The most services at once. More would only slow runs down. */
 const MOST_SERVICES = 5;
 const MOST_NETWORKS = 3;
 const ZONES = ['east', 'west'];
@@ -31,7 +31,7 @@ interface Named {
 
 export type Draw = (ground: Ground) => Command | null;
 
-/** How often each is drawn, in proportion. */
+/** The generators with their relative weights. */
 const DRAWS: readonly (readonly [weight: number, draw: Draw])[] = [
   [10, createService],
   [14, updateService],
@@ -52,7 +52,7 @@ const DRAWS: readonly (readonly [weight: number, draw: Draw])[] = [
   [6, look],
 ];
 
-/** A command, on some host: most often a manager, since workers refuse. */
+/** Draws a command and a host, usually a manager because workers refuse most commands. */
 export function drawCommand(ground: Ground, draws = DRAWS): Act {
   const { dice } = ground;
   const total = draws.reduce((sum, [weight]) => sum + weight, 0);
@@ -64,7 +64,7 @@ export function drawCommand(ground: Ground, draws = DRAWS): Act {
   }
 }
 
-/** The swarm from the point of view of its users: services come and go, are updated and scaled. */
+/** Weights for service work: create, remove, update and scale. */
 export const SERVICE_DRAWS: readonly (readonly [number, Draw])[] = [
   [12, createService],
   [24, updateService],
@@ -77,7 +77,7 @@ export const SERVICE_DRAWS: readonly (readonly [number, Draw])[] = [
   [3, look],
 ];
 
-/** Programs that end and fail, restarted a limited number of times: restarts, their delays and counts, and updates that go wrong. */
+/** Weights for programs that exit or fail under limited restart policies, and for updates that fail. */
 export const FAILURE_DRAWS: readonly (readonly [number, Draw])[] = [
   [16, createFailing],
   [14, updateService],
@@ -86,7 +86,7 @@ export const FAILURE_DRAWS: readonly (readonly [number, Draw])[] = [
   [6, changeAvailability],
 ];
 
-/** Who is in the swarm, and as what: nodes that are promoted, demoted, taken out and let in, tokens and certificates that are renewed. */
+/** Weights for membership: promoting, demoting, removing and joining nodes, and rotating tokens and certificates. */
 export const ROLE_DRAWS: readonly (readonly [number, Draw])[] = [
   [14, changeRole],
   [6, join],
@@ -101,7 +101,7 @@ export const ROLE_DRAWS: readonly (readonly [number, Draw])[] = [
   [2, look],
 ];
 
-/** What moves addresses, names and published ports. */
+/** Weights for commands that change addresses, DNS names and published ports. */
 export const NETWORK_DRAWS: readonly (readonly [number, Draw])[] = [
   [12, createService],
   [16, updateService],
@@ -183,19 +183,19 @@ function drawWish(ground: Ground): ServiceWish {
   return { spec, ...drawFiles(ground) };
 }
 
-/** A new name, but for those who forget that they have it already, in other letters. */
+/** Returns a new name, or occasionally an existing one in another letter case. */
 function freshName(ground: Ground, letter: string, taken: Iterable<Named>): string {
   const { dice } = ground;
   const names = [...taken].map(({ spec }) => spec.annotations.name);
   return names.length > 0 && dice.chance(0.08) ? pick(dice, names).toUpperCase() : `${letter}${ground.next++}`;
 }
 
-/** Snapshots so often that they happen. */
+/** Draws snapshot intervals short enough for snapshots to occur. */
 function drawLogSettings(dice: Random): { SnapshotInterval: number; LogEntriesForSlowFollowers: number } {
   return { SnapshotInterval: dice.between(5, 100), LogEntriesForSlowFollowers: dice.between(1, 20) };
 }
 
-/** Most run for ever; some fail, at once or after a while, some are never healthy, some have no image. */
+/** Draws a program. Most run forever; some fail at once or later, never become healthy, or have no image. */
 function program(dice: Random, fate: number): Record<string, unknown> {
   const grace = dice.chance(0.2) ? { StopGracePeriod: dice.between(1, 15) * SECOND } : {};
   if (fate === 1) return { Image: 'nosuch/image:1' };
@@ -351,7 +351,7 @@ function drawChange(ground: Ground): ServiceChange {
   }
 }
 
-/** Some users look, and change a while later what others may have changed meanwhile. */
+/** Sometimes delays a command's write after its read, so that it races with other users. */
 export function hesitation(dice: Random): { hesitates?: number } {
   return dice.chance(0.12) ? { hesitates: dice.between(1, 20) * 1_000_000 } : {};
 }
@@ -371,13 +371,13 @@ export function labelNode({ cluster, dice }: Ground): Command {
   };
 }
 
-/** Also the leader, and also machines that are off. */
+/** May pick the leader or a powered-off machine. */
 export function changeRole({ cluster, dice }: Ground): Command {
   const role = dice.chance(0.6) ? 'manager' : 'worker';
   return { op: 'node update', node: pick(dice, cluster.machines).name, change: { role }, ...hesitation(dice) };
 }
 
-/** Nodes of machines that have left, as a rule; also others, which is refused. */
+/** Usually picks a node whose machine has left. Removing any other is refused. */
 function removeNode(ground: Ground): Command | null {
   const { history, dice } = ground;
   const stale = staleNodes(ground);
@@ -385,13 +385,13 @@ function removeNode(ground: Ground): Command | null {
   return { op: 'node rm', node: node.id, force: dice.chance(0.5) };
 }
 
-/** Nodes that no machine is any more. */
+/** Returns the nodes that no longer belong to any machine. */
 export function staleNodes({ cluster, history }: Pick<Ground, 'cluster' | 'history'>): Node[] {
   const alive = new Set(cluster.machines.map(({ swarm }) => swarm.state.identity?.nodeId));
   return [...history.tables.node.values()].filter(({ id }) => !alive.has(id));
 }
 
-/** A worker goes. Managers do not: each that goes without being demoted takes a vote with it for good. */
+/** Makes a worker leave. A manager that left without being demoted would take its vote with it permanently. */
 export function leave({ cluster, history, dice }: Ground): Command | null {
   const machine = pick(dice, cluster.machines);
   const { identity } = machine.swarm.state;

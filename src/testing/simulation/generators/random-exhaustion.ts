@@ -1,6 +1,6 @@
 /**
- * What users do who want more addresses and ports than there are: networks of a few addresses, parts of networks, ports of all kinds, some
- * given automatically and some asked for that were given to others, and services that change their mind about all of it.
+ * Generates commands that exhaust addresses and ports: tiny subnets, IP ranges, automatic and conflicting published
+ * ports, and updates that change all of these.
  */
 import type { Random } from '../../../engine/kernel/random.ts';
 import type { Command } from '../commands.ts';
@@ -63,7 +63,7 @@ interface Port extends Record<string, unknown> {
   PublishMode: 'ingress' | 'host';
 }
 
-/** A few of those that automatic ones are given first are asked for by number, too. */
+/** Some explicit ports are at the start of the automatic range, so that they collide. */
 function drawManyPorts(dice: Random): Port[] {
   return Array.from({ length: dice.int(4) }, () => ({
     ...(dice.chance(0.3) && { Name: pick(dice, ['a', 'b']) }),

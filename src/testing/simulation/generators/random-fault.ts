@@ -1,11 +1,11 @@
-/** What may go wrong next, drawn from dice, and how all of it is put right again. */
+/** Generates random faults, and the faults that clear them all. */
 import type { Cluster } from '../../../engine/cluster.ts';
 import type { Random } from '../../../engine/kernel/random.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Act } from '../step.ts';
 import { pick } from './random-command.ts';
 
-/** The ports that swarm needs between machines. */
+/** The ports that Swarm needs between machines. */
 const PORTS = [
   { port: 2377, protocol: 'tcp' },
   { port: 7946, protocol: 'tcp' },
@@ -14,13 +14,13 @@ const PORTS = [
 ] as const;
 
 /**
- * A fault of any class. Those that mend are as frequent as those that break, so that a swarm keeps living. `clocks`: clocks go wrong too,
- * which makes all that depends on time hard to judge.
+ * Draws a fault of any class. Repairs are as frequent as failures, so that the swarm keeps working. `clocks` adds clock
+ * faults, which weaken every time-based check.
  */
 export function drawFault(cluster: Cluster, dice: Random, clocks = false): Act {
   const machine = pick(dice, cluster.machines).name;
   const others = cluster.machines.filter(({ name }) => name !== machine);
-  // A machine by itself has no links: faults of those are refused.
+  // A single machine has no links, so link faults are refused.
   const other = others.length > 0 ? pick(dice, others).name : machine;
   if (clocks && dice.chance(0.12)) return { kind: 'fault', fault: drawClock(machine, dice) };
   if (dice.chance(0.12)) return { kind: 'crash', machine, nth: dice.int(4), exitCode: pick(dice, [0, 1, 137]) };
@@ -76,7 +76,7 @@ function drawClock(machine: string, dice: Random): Fault {
   }
 }
 
-/** Several at once, in both directions: a swarm in two halves, or one machine cut off from some others. */
+/** Cuts several links in both directions: the swarm splits in two, or one machine loses some of its peers. */
 export function drawPartition(cluster: Cluster, dice: Random): Act[] {
   const names = cluster.machines.map(({ name }) => name);
   const side = new Set(names.filter(() => dice.chance(0.5)));
@@ -90,7 +90,10 @@ export function drawPartition(cluster: Cluster, dice: Random): Act[] {
   return acts;
 }
 
-/** Power, daemons, cables, links and ports: all in order again. What is in order already is refused, which does no harm. */
+/**
+ * Returns the faults that restore power, daemons, cables, links and ports. Those with nothing to restore are refused
+ * harmlessly.
+ */
 export function healing(cluster: Cluster): Fault[] {
   const faults: Fault[] = [];
   const names = cluster.machines.map(({ name }) => name);

@@ -1,6 +1,7 @@
 /**
- * What operators do who leave nothing at its default: they change heartbeats, histories and the life of certificates, lock the swarm and
- * rotate its key, give machines labels and graphics cards and take them away; their services ask for all that, and have volumes and templates.
+ * Generates commands that leave no default alone. They change heartbeats, history limits and certificate lifetimes,
+ * lock the swarm and rotate its key, and add or remove engine labels and GPUs. Their services depend on all of that and
+ * use volumes and templates.
  */
 import type { Random } from '../../../engine/kernel/random.ts';
 import type { Machine } from '../../../engine/machine.ts';
@@ -45,10 +46,10 @@ export const SETTINGS_DRAWS: readonly (readonly [number, Draw])[] = [
   [2, removeFile],
 ];
 
-/** A daemon is restarted with other labels and resources; or a worker gets an empty disk. */
+/** Restarts a daemon with other labels and resources, or wipes a worker's disk. */
 export function drawRefit(ground: Ground): Act {
   const { cluster, dice } = ground;
-  // Who may leave may be lost as well.
+  // Any worker that may leave may also lose its disk.
   const worker = dice.chance(0.15) ? leave(ground) : null;
   if (worker?.op === 'swarm leave')
     return { kind: 'fault', fault: { kind: 'disk-lost', machine: worker.machine, what: 'everything' } };
@@ -60,7 +61,10 @@ export function drawRefit(ground: Ground): Act {
   return { kind: 'fault', fault: { kind: 'daemon-restart', machine: pick(dice, cluster.machines).name, engine } };
 }
 
-/** Unlocks a locked machine with the key that it was locked with: operators keep them all. Null if it is not locked. */
+/**
+ * Returns the command that unlocks a machine with the key that locked it (operators keep old keys), or null if it is
+ * not locked.
+ */
 export function unlock({ name, swarm }: Machine): Extract<Command, { op: 'swarm unlock' }> | null {
   const { localState, identity } = swarm.state;
   return localState === 'locked' && identity ? { op: 'swarm unlock', machine: name, key: identity.unlockKey } : null;

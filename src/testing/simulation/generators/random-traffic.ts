@@ -1,9 +1,9 @@
-/** Requests of clients: to published ports on any machine, and between containers by name. */
+/** Generates client requests: to published ports on any machine, and between containers by name. */
 
 import type { Act } from '../step.ts';
 import { type Ground, pick } from './random-command.ts';
 
-/** A request by somebody who may be anywhere; null if there is nothing to ask. */
+/** Draws a request from a random origin. Returns null if there is no target. */
 export function drawRequest(ground: Ground): Act | null {
   const { cluster, history, dice } = ground;
   const services = [...history.tables.service.values()].filter(({ spec }) => spec.mode.kind !== 'replicated-job');

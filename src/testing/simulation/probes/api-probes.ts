@@ -1,6 +1,6 @@
 /**
- * Questions to the API of a swarm at rest. What lists say is what was decided (I16); what cannot be is refused and changes nothing (A7).
- * Users who are drawn by dice ask for such things only when they are overtaken by one another, which is rare.
+ * Probes the API of a converged swarm. Lists show the committed state (I16), and invalid requests are refused and
+ * change nothing (A7). Random commands are invalid only when they race with each other, which is rare.
  */
 import type { StoreObject } from '../../../engine/store/objects.ts';
 import type { ApiRequest, ApiResponse } from '../../../protocol/api.ts';
@@ -13,10 +13,10 @@ const SECOND = 1_000_000;
 const RUNNING = 512;
 const NO_ID = 'z'.repeat(25);
 
-/** Services with the numbers of their tasks that run, and nodes with their states. Throws `Violation`. */
+/** Checks the service list with its running task counts, and the node list with its states. Throws `Violation`. */
 export function probeLists(run: RunContext): void {
   const { history } = run;
-  // The leader answers in the same instant, and has applied all that was decided: nothing happens in between.
+  // The leader has applied all committed entries and responds in the same instant, so nothing changes in between.
   const services = ask(run, { method: 'GET', path: '/services', query: { status: 'true' } })?.body as api.Service[];
   checkList(
     'services',
@@ -43,7 +43,7 @@ function checkList(what: string, told: readonly string[] | undefined, decided: r
   if (is !== wanted) throw new Violation('I16 lists show what was decided', `${what} are [${is}], not [${wanted}]`);
 }
 
-/** For a swarm that has been cleared; leaves a secret, a network, and three services without tasks. Throws `Violation`. */
+/** Needs an empty swarm. Leaves a secret, a network and three services without tasks. Throws `Violation`. */
 export function probeRefusals(run: RunContext): void {
   run.onManager({ op: 'service create', wish: { spec: specOf('plain') } });
   run.onManager({ op: 'service create', wish: { spec: specOf('has-door', door('ingress')) } });
@@ -74,7 +74,7 @@ export function probeRefusals(run: RunContext): void {
   expectRefusal(run, 'the removal of the ingress network in use', { method: 'DELETE', path: '/networks/ingress' });
 }
 
-/** Nodes are not removed while they are in use, nor the last manager demoted; by force, or with others there, they are. Throws `Violation`. */
+/** Removing an active node needs force, and demoting a manager needs another manager. Throws `Violation`. */
 export function probeNodeChanges(run: RunContext): void {
   const { node: nodes } = run.history.tables;
   const ready = [...nodes.values()].filter(({ status }) => status.state === 'ready');
@@ -126,7 +126,7 @@ const task = (container: object, more: object = {}): object => ({
 });
 const File = { Name: 'file', UID: '0', GID: '0', Mode: 0o444 };
 
-/** Parts of a spec that no service may have. */
+/** Spec fragments that are invalid in any service. */
 const IMPOSSIBLE: Readonly<Record<string, object>> = {
   'a port that is published': door('ingress'),
   'a port of the host that is published': door('host'),
@@ -155,7 +155,7 @@ function expectSuccess(run: RunContext, what: string, request: ApiRequest): void
   if (status !== 200) throw new Violation('settled: writes succeed', `${what} is answered with ${status}`);
 }
 
-/** Asks the leader's daemon, and runs until right after the answer; null if none comes within a second. */
+/** Sends a request to the leader's daemon and runs until the response. Returns null if none comes within a second. */
 function ask(run: RunContext, request: ApiRequest): ApiResponse | null {
   let answer: ApiResponse | null = null;
   const leader = run.leader();

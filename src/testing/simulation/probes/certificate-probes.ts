@@ -1,4 +1,4 @@
-/** Scenes about who a node is and for how long: roles that change, certificates that run out, keys that are replaced. */
+/** Probes node identity: role changes, certificate expiry and key rotation. */
 import { Violation } from '../../invariants/violation.ts';
 import type { RunContext } from '../run-context.ts';
 import { create, nodeIdOf, pass, tasksOf, where, workerOf } from './lookups.ts';
@@ -8,8 +8,8 @@ const HOUR = 3600;
 const ORPHANED = 832;
 
 /**
- * N8 in the moments between the wish for another role and its end: a manager renews its certificate just as it is demoted, and is removed
- * just as it becomes a member again. What must come of it the checkers know.
+ * N8 during a role change: a manager renews its certificate just as it is demoted, and is removed just as it rejoins
+ * the Raft group. The checkers verify the outcome.
  */
 export function probeRoleChanges(run: RunContext): void {
   const { manager, state } = run.leader()?.swarm ?? {};
@@ -29,13 +29,13 @@ export function probeRoleChanges(run: RunContext): void {
   run.settle();
 }
 
-/** N8: all nodes get certificates for an hour; each renews its own between half and four fifths of that, by itself. */
+/** N8: all nodes get one-hour certificates, and each renews its own after 50% to 80% of that time. */
 export function probeRenewal(run: RunContext): void {
   const { tables } = run.history;
   const hour = HOUR * SECOND;
   run.onManager({ op: 'swarm set', part: 'CAConfig', fields: { NodeCertExpiry: hour * 1000, ForceRotate: 1000 } });
   run.advance(run.cluster.now + 60 * SECOND);
-  // One has to know by its disk when it is time.
+  // One node has to work out its renewal time from its disk.
   const worker = workerOf(run);
   if (worker) run.hand.fault({ kind: 'daemon-restart', machine: worker.name });
   const nodes = [...tables.node.values()].filter(({ status }) => status.state === 'ready');
@@ -50,8 +50,9 @@ export function probeRenewal(run: RunContext): void {
 }
 
 /**
- * For a swarm whose certificates last an hour. A worker is cut off for a day: the keys of the networks are replaced twice meanwhile, its
- * task is given up, and when it is back its certificate opens no door. `swarmkit: keymanager.go, dispatcher.go moveTasksToOrphaned`
+ * Needs one-hour certificates. A worker is disconnected for a day. Meanwhile the network keys rotate twice and its task
+ * is orphaned, and on its return its certificate is rejected. `swarmkit: keymanager.go, dispatcher.go
+ * moveTasksToOrphaned`
  */
 export function probeAbsence(run: RunContext): void {
   const worker = workerOf(run);

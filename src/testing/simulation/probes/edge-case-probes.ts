@@ -1,8 +1,8 @@
 /**
- * Corners of a service's life that take minutes of luck to reach by dice, played on a swarm that has been cleared: health checks that
- * flap, hang or fail at first, a container that does not stop for longer than anybody waits, a rollback that fails too, constraints that
- * change under a task that stays, updates on a dead machine, leaders that go with work half done.
- * Most of what must come of it the checkers know; outcomes that they cannot know are asked for here.
+ * Scripts edge cases that random runs rarely reach, on an empty swarm: health checks that flap, hang or fail at first,
+ * a container that outlasts the wait for it to stop, a rollback that fails too, constraints that change under a running
+ * task, updates on a dead machine, and leaders that fail with work half done. The checkers verify most outcomes, and
+ * these probes assert the rest.
  */
 import type { Machine } from '../../../engine/machine.ts';
 import type { Node, Cluster as Swarm } from '../../../engine/store/objects.ts';
@@ -30,7 +30,7 @@ const WEB = 'nginx:1.26';
 const DONE_AT_ONCE = { Image: 'alpine:3.20', Command: ['true'] };
 const GLOBAL = { Mode: { Global: {} } };
 
-/** Throws `Violation`. Leaves its services to be cleared. */
+/** Throws `Violation`. The caller removes the services that it leaves. */
 export function visitCorners(run: RunContext): void {
   const [node] = eligible(run.history);
   if (!node) return;
@@ -44,7 +44,7 @@ export function visitCorners(run: RunContext): void {
   run.onManager({ op: 'service update', service: 'twice-bad', change: { kind: 'image', image: 'nosuch/image:2' } });
   run.onManager({ op: 'service update', service: 'never-0', change: { kind: 'force' } });
   outliveConstraint(run, node);
-  // Until the task that does not stop is waited for no longer.
+  // Run until the wait for the task that does not stop has timed out.
   pass(run, 62);
   if (tasksOf(run, 'never-0').filter(({ status }) => status.state < RUNNING).length !== 1)
     throw new Violation('S13 nothing is stuck', 'a task that never had a node was replaced, and waits still');
@@ -52,7 +52,7 @@ export function visitCorners(run: RunContext): void {
   expectEnded(run, 'hangs', true);
   expectEnded(run, 'starts-slowly', true);
   const state = serviceNamed(run, 'twice-bad')?.updateStatus?.state;
-  // It has nothing to do if the task that failed was restarted by the spec before.
+  // The rollback has nothing to do if the failed task was already restarted with the previous spec.
   if (state !== 'rollback_paused' && state !== 'rollback_completed')
     throw new Violation('S11 update status', `the rollback of twice-bad cannot succeed, and its status is ${state}`);
   loseAssignment(run);
@@ -61,7 +61,10 @@ export function visitCorners(run: RunContext): void {
   runJobAgain(run);
 }
 
-/** A worker leaves, is restarted, and tries to come back with a token that was rotated meanwhile; then with the new one, drained. Throws `Violation`. */
+/**
+ * A worker leaves, restarts and tries to rejoin with a token that was rotated meanwhile. Then it joins, drained, with
+ * the new token. Throws `Violation`.
+ */
 export function joinWithOldToken(run: RunContext): void {
   const [worker, leader] = [workerOf(run), run.leader()];
   const [swarm] = run.history.tables.cluster.values();
@@ -90,7 +93,7 @@ export function joinWithOldToken(run: RunContext): void {
     throw new Violation('S6 drained nodes are empty', `${worker.name} joins as drained, and is ${availability}`);
 }
 
-/** Who asks where nothing answers is told so after 20 s. `moby: daemon/cluster/swarm.go swarmConnectTimeout` */
+/** Joining an address that does not respond fails after 20 s. `moby: daemon/cluster/swarm.go swarmConnectTimeout` */
 function joinNobody(run: RunContext, { name }: Machine, { joinTokens }: Swarm): void {
   const body = { ListenAddr: '0.0.0.0:2377', RemoteAddrs: ['192.168.99.250:2377'], JoinToken: joinTokens.worker };
   let status: number | undefined;
@@ -116,7 +119,10 @@ function createAll(run: RunContext): void {
   create(run, 'twice-bad', { Image: 'nosuch/image:1' }, { RestartPolicy }, configs);
 }
 
-/** Keys and spellings that are never drawn together: one service for which all hold, and one for each that holds nowhere. */
+/**
+ * Covers constraint keys and spellings that are never generated together: one service whose constraints all match, and
+ * one service per constraint that matches no node.
+ */
 function spellConstraints(run: RunContext, { status, description }: Node): void {
   const holding = [
     `node.ip==${status.address}`,
@@ -136,7 +142,10 @@ function checked(test: string, more: object = {}): object {
   return { Image: WEB, Healthcheck };
 }
 
-/** A task stays when its service asks for another label that its node has, and goes by that one from then on, but not while it is paused. */
+/**
+ * A task stays when its service switches to another label that its node has. The new label applies from then on, except
+ * while the node is paused.
+ */
 function outliveConstraint(run: RunContext, node: Node): void {
   const change = { kind: 'constraints', constraints: ['node.labels.second==yes'] } as const;
   run.onManager({ op: 'service update', service: 'moves-on', change });
@@ -149,7 +158,9 @@ function outliveConstraint(run: RunContext, node: Node): void {
   changeNode(run, node, { availability: 'active' });
 }
 
-/** A worker's cable is out for a moment, just when it is told of a task: no heartbeat is missed, and the task runs all the same. */
+/**
+ * A worker is briefly disconnected just as a task is assigned to it. It misses no heartbeat, and the task still runs.
+ */
 function loseAssignment(run: RunContext): void {
   const worker = workerOf(run);
   if (!worker) return;
@@ -162,7 +173,7 @@ function loseAssignment(run: RunContext): void {
     throw new Violation('S14 agents are told all', `${worker.name} has missed a task, and is not told again`);
 }
 
-/** The replacement waits for a task on a machine without power, until that node is down. */
+/** The replacement for a task on a powered-off machine waits until that node is marked down. */
 function updateOnDeadMachine(run: RunContext): void {
   const worker = workerOf(run);
   if (!worker) return;
@@ -176,8 +187,8 @@ function updateOnDeadMachine(run: RunContext): void {
 }
 
 /**
- * The leader loses its power in the very moment that a service is gone, and that a job is there: others have to go on. A task on its
- * machine is still waiting to be healthy.
+ * The leader loses power just after a service is removed and a job is created, so its successor has to finish both. A
+ * task on its machine is still waiting to become healthy.
  */
 function leaveWorkHalfDone(run: RunContext): void {
   create(run, 'half-removed', { Image: WEB }, where('node.labels.first==never'));
@@ -192,7 +203,7 @@ function leaveWorkHalfDone(run: RunContext): void {
   restartLeaderWhen(run, () => serviceNamed(run, 'half-begun') !== undefined);
 }
 
-/** What a replicated job has done stays in its history when it is run again. */
+/** A replicated job keeps its completed tasks in its history when it runs again. */
 function runJobAgain(run: RunContext): void {
   const done = tasksOf(run, 'half-begun').find(({ status }) => status.state === COMPLETE);
   run.onManager({ op: 'service update', service: 'half-begun', change: { kind: 'force' } });
@@ -201,7 +212,7 @@ function runJobAgain(run: RunContext): void {
     throw new Violation('S10 history', 'a job is run again, and what it had completed is forgotten');
 }
 
-/** Whether its health check has put an end to the one task of a service. */
+/** Asserts whether the health check has ended a service's only task. */
 function expectEnded(run: RunContext, name: string, hasEnded: boolean): void {
   const state = tasksOf(run, name)[0]?.status.state;
   if (state === undefined || state > RUNNING !== hasEnded)

@@ -1,6 +1,6 @@
 /**
- * A node that no longer has what its tasks were placed by: graphics cards, licences, room, a label. That the misplaced are rejected, and
- * that each had a reason, the checkers know; that no more go than have to is asked for here.
+ * Probes nodes that lose what their tasks were placed for: GPUs, licences, capacity or a label. The checkers verify
+ * that misplaced tasks are rejected for a reason. These probes assert that no more are rejected than necessary.
  */
 import type { Node } from '../../../engine/store/objects.ts';
 import { eligible } from '../../invariants/convergence-checker.ts';
@@ -11,7 +11,7 @@ import { changeNode, create, isRunning, machineOf, pass, restartLeaderWhen, task
 const WEB = { Image: 'nginx:1.26' };
 const TWO = { Mode: { Replicated: { Replicas: 2 } } };
 
-/** For a swarm that has been cleared. Throws `Violation`. Leaves its services to be cleared. */
+/** Needs an empty swarm. Throws `Violation`. The caller removes the services that it leaves. */
 export function probeEnforcement(run: RunContext): void {
   const leader = run.leader()?.swarm.state.identity?.nodeId;
   const node = eligible(run.history).find(({ id }) => id !== leader);
@@ -21,7 +21,7 @@ export function probeEnforcement(run: RunContext): void {
   lendLabel(run, node);
 }
 
-/** The daemon comes back with one of two cards and one of two licences. */
+/** The daemon restarts with one of its two GPUs and one of its two licences. */
 function loseEquipment(run: RunContext, node: Node): void {
   const equip = (...cards: string[]): void => {
     const resources = [...cards.map((value) => ({ kind: 'card', value })), { kind: 'licence', value: cards.length }];
@@ -33,7 +33,7 @@ function loseEquipment(run: RunContext, node: Node): void {
   };
   equip('A', 'B');
   pass(run, 20);
-  // Tasks that run end with their daemon; those that it has not heard of yet do not.
+  // Running tasks end with their daemon, but tasks that it has not received yet do not.
   for (const Kind of ['card', 'licence']) {
     const Reservations = { GenericResources: [{ DiscreteResourceSpec: { Kind, Value: 1 } }] };
     create(run, `needs-${Kind}`, WEB, { ...where(`node.id==${node.id}`), Resources: { Reservations } }, TWO);
@@ -48,7 +48,9 @@ function loseEquipment(run: RunContext, node: Node): void {
   expectRunning(run, 1, 'needs-licence');
 }
 
-/** Tasks of global services have their node before they have room on it: the next time that it is written, those too many are rejected. */
+/**
+ * Tasks of global services get their node before their resources. The excess is rejected when the node is next written.
+ */
 function overbook(run: RunContext, node: Node): void {
   const { nanoCpus, memoryBytes } = node.description!.resources;
   const halves = { cpu: { NanoCPUs: nanoCpus / 2 }, memory: { MemoryBytes: memoryBytes / 2 } };

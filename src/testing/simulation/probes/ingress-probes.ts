@@ -1,14 +1,17 @@
-/** The ingress network is removed and made anew with another subnet, as operators do whose own networks are in its way. */
+/**
+ * Removes the ingress network and recreates it with another subnet, as operators do when it overlaps their own
+ * networks.
+ */
 import { Violation } from '../../invariants/violation.ts';
 import type { RunContext } from '../run-context.ts';
 import { create, pass } from './lookups.ts';
 import { probeMesh } from './steady-state-probes.ts';
 
-/** For a swarm that has been cleared. Throws `Violation`. Leaves a service to be cleared. */
+/** Needs an empty swarm. Throws `Violation`. The caller removes the service that it leaves. */
 export function probeOtherIngress(run: RunContext): void {
   const ingress = () => [...run.history.tables.network.values()].find(({ spec }) => spec.ingress);
   run.onManager({ op: 'network rm', name: 'ingress' });
-  // Long enough for what the nodes keep of it to count as forgotten.
+  // Wait long enough that any leftover on the nodes counts as a leak.
   pass(run, 6);
   if (ingress()) throw new Violation('removal', 'nothing publishes a port, and the ingress network stays');
   const options = { Ingress: true, IPAM: { Config: [{ Subnet: '10.211.0.0/24' }] } };

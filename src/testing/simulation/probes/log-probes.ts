@@ -1,6 +1,7 @@
 /**
- * L1: `service logs` gives every line that the tasks' containers have written, once and in order, whichever manager is asked; says what it
- * could not get; and leaves nothing behind when it is over. Played on a swarm that has been cleared. `swarmkit: manager/logbroker`
+ * L1: `service logs` returns every line that the tasks' containers wrote, once and in order, on any manager. It reports
+ * the logs that it could not get, and leaves no subscription behind. Needs an empty swarm. `swarmkit:
+ * manager/logbroker`
  */
 import type { Machine } from '../../../engine/machine.ts';
 import type { LogLine } from '../../../engine/runtime/container.ts';
@@ -13,10 +14,10 @@ import { containerOf, create, isRunning, nodeIdOf, pass, serviceNamed, tasksOf, 
 const RULE = 'L1 logs are whole';
 const BOTH = { stdout: '1', stderr: '1' };
 
-/** Which of a container's lines are wanted. */
+/** Selects the expected lines of a container. */
 type Choice = (lines: readonly LogLine[], taskId: string) => readonly LogLine[];
 
-/** Throws `Violation`. Leaves its services to be cleared. */
+/** Throws `Violation`. The caller removes the services that it leaves. */
 export function probeLogs(run: RunContext): void {
   const nodes = eligible(run.history).length;
   if (nodes === 0) return;
@@ -64,14 +65,14 @@ function readWhatIsThere(run: RunContext): void {
   expectEnd(unplaced, `task ${waiting?.id} has not been scheduled`);
 }
 
-/** Tasks come on nodes that had none, a node loses its session and gets another one: no line is lost, none comes twice. */
+/** No line is lost or repeated when tasks start on new nodes, or when a node gets a new session. */
 function follow(run: RunContext, nodes: number): void {
   const all = listen(run, '/services/chatty/logs', { ...BOTH, follow: '1' });
   const errors = listen(run, '/services/chatty/logs', { stderr: '1', follow: '1' });
   pass(run, 3);
   run.onManager({ op: 'service update', service: 'chatty', change: { kind: 'replicas', replicas: 2 * nodes } });
   pass(run, 7);
-  // Not in the moment in which a line is on its way.
+  // Avoid an instant at which a line is in flight.
   const isQuiet = (): boolean =>
     [...run.cluster.hardware.state.inFlight.values()].every(({ kind }) => !/logs\./.test(kind));
   run.advance(run.cluster.now + 1_000_000, isQuiet);
@@ -86,7 +87,7 @@ function follow(run: RunContext, nodes: number): void {
   pass(run, 1);
 }
 
-/** A daemon that has started anew has forgotten who follows, and is told again. */
+/** A restarted daemon has lost its subscriptions and receives them again. */
 function followAcrossRestart(run: RunContext, heard: Heard, worker: Machine): void {
   run.hand.fault({ kind: 'daemon-restart', machine: worker.name });
   pass(run, 15);
@@ -107,7 +108,7 @@ function followAcrossRestart(run: RunContext, heard: Heard, worker: Machine): vo
       );
 }
 
-/** A node whose daemon has stopped is not waited for, and is named. */
+/** A node whose daemon has stopped is named in the error and not waited for. */
 function missNode(run: RunContext): void {
   const worker = workerOf(run);
   if (!worker || !tasksOf(run, 'brief').some(({ nodeId }) => nodeId === nodeIdOf(worker))) return;
@@ -121,7 +122,7 @@ function missNode(run: RunContext): void {
   pass(run, 10);
 }
 
-/** Who follows by another manager is told when the leader is gone. */
+/** A client that follows logs through another manager is told when the leader fails. */
 function outliveLeader(run: RunContext): void {
   const leader = run.leader();
   if (!leader || run.cluster.machines.filter(({ swarm }) => swarm.manager).length < 2) return;
@@ -134,14 +135,14 @@ function outliveLeader(run: RunContext): void {
   run.settle();
 }
 
-/** Asks a manager that does not lead, where there is one. */
+/** Sends the request to a follower if there is one. */
 function listen(run: RunContext, path: string, query: Record<string, string>): Heard {
   const managers = run.cluster.machines.filter(({ swarm }) => swarm.manager);
   const { name } = managers.find(({ swarm }) => !swarm.manager?.isLeading) ?? managers[0]!;
   return run.hand.listen(name, { method: 'GET', path, query: { ...query, details: '1' } });
 }
 
-/** Lines of different tasks may come in any order. */
+/** Lines of different tasks may arrive in any order. */
 function expectLines(run: RunContext, heard: Heard, name: string, choice: Choice): void {
   const service = serviceNamed(run, name)?.id;
   let count = 0;
@@ -159,7 +160,7 @@ function expectLines(run: RunContext, heard: Heard, name: string, choice: Choice
   if (count !== heard.lines.length) throw new Violation(RULE, `among the lines of ${name} are those of others`);
 }
 
-/** `words`: what its error must say; null: it has none. */
+/** Asserts that the stream ended with an error that contains `words`, or without one if that is null. */
 function expectEnd({ end }: Heard, words: string | null): void {
   if (!end) throw new Violation(RULE, 'logs that nothing more can come of do not end');
   if (words === null ? end.error !== null : !end.error?.includes(words))

@@ -1,4 +1,4 @@
-/** What scenes share: services and their tasks by name, as they were decided, changes of a node that are seen through, and small services. */
+/** Shared by the probes: lookups in the committed history, node updates with retries, and small test services. */
 import type { Machine } from '../../../engine/machine.ts';
 import type { Container } from '../../../engine/runtime/container.ts';
 import type { Node, Service, Task } from '../../../engine/store/objects.ts';
@@ -9,25 +9,25 @@ import type { RunContext } from '../run-context.ts';
 const SECOND = 1_000_000;
 const RUNNING = 512;
 const COMPLETE = 576;
-/** Until a write is decided. */
+/** Long enough for a write to commit. */
 const MOMENT = 100_000;
 
 export function serviceNamed({ history }: RunContext, name: string): Service | undefined {
   return [...history.tables.service.values()].find(({ spec }) => spec.annotations.name === name);
 }
 
-/** None where there is no such service. */
+/** Returns a service's tasks, or none if the service does not exist. */
 export function tasksOf(run: RunContext, name: string): Task[] {
   const service = serviceNamed(run, name);
   return service ? [...run.history.tasksOfService(service.id)] : [];
 }
 
-/** It runs and is meant to, as a service's or as a job's. */
+/** Returns true if a service's or job's task is running and should be. */
 export function isRunning({ status, desiredState }: Task): boolean {
   return status.state === RUNNING && (desiredState === RUNNING || desiredState === COMPLETE);
 }
 
-/** Refused if the node has changed since it was read: then it is asked again. */
+/** Updates a node, and retries if it has changed since it was read. */
 export function changeNode(run: RunContext, { id }: Node, change: Omit<NodeChange, 'role'>): void {
   const isDone = (): boolean => {
     const { availability, annotations } = run.history.tables.node.get(id)!.spec;
@@ -44,7 +44,7 @@ export function where(...Constraints: string[]): object {
   return { Placement: { Constraints } };
 }
 
-/** One replica, which is not restarted unless `task` says so. */
+/** Creates a service with one replica, which is not restarted unless `task` says so. */
 export function create(
   run: RunContext,
   Name: string,
@@ -57,13 +57,13 @@ export function create(
   run.onManager({ op: 'service create', wish: { spec } });
 }
 
-/** The machine of a worker that takes tasks. */
+/** Returns the machine of a worker that accepts tasks. */
 export function workerOf({ cluster, history }: RunContext): Machine | undefined {
   const workers = eligible(history).filter(({ role }) => role === 'worker');
   return cluster.machines.find((machine) => workers.some(({ id }) => id === nodeIdOf(machine)));
 }
 
-/** Empty for a machine in no swarm. */
+/** Returns a machine's node id, or an empty string if it is not in a swarm. */
 export function nodeIdOf({ swarm }: Machine): string {
   return swarm.state.identity?.nodeId ?? '';
 }
@@ -76,13 +76,13 @@ export function machineOf({ cluster }: RunContext, nodeId: string): Machine {
   return cluster.machines.find((machine) => nodeIdOf(machine) === nodeId)!;
 }
 
-/** The container of a task, on whichever machine. */
+/** Finds a task's container on any machine. */
 export function containerOf({ cluster }: RunContext, task: string | undefined): Container | undefined {
   const containers = cluster.machines.flatMap(({ runtime }) => [...runtime.state.containers.values()]);
   return containers.find(({ taskId }) => taskId === task);
 }
 
-/** Cuts the leader's power for a moment as soon as it is time, and waits until the swarm has had a leader for a while. */
+/** Power-cycles the leader as soon as `isTime` is true, then waits until the swarm has had a leader for a while. */
 export function restartLeaderWhen(run: RunContext, isTime: () => boolean): void {
   run.advance(run.cluster.now + SECOND, isTime);
   const leader = run.leader();

@@ -1,4 +1,4 @@
-/** Scenes about the raft group as users meet it: changes of members that cannot be made at once, and a majority that is lost. */
+/** Probes Raft membership as users see it: changes that cannot be made at once, and loss of quorum. */
 import type { Machine } from '../../../engine/machine.ts';
 import type { Node } from '../../../engine/store/objects.ts';
 import type { ApiRequest, ApiResponse } from '../../../protocol/api.ts';
@@ -11,10 +11,10 @@ const SECOND = 1_000_000;
 const QUORUM = 'Q1 users are told of the majority';
 const NODES: ApiRequest = { method: 'GET', path: '/nodes' };
 
-/** Gives the swarm three managers first, if it has the machines. Throws `Violation`. */
+/** First brings the swarm to three managers, if it has enough machines. Throws `Violation`. */
 export function probeMembers(run: RunContext): void {
   const ready = (): Node[] => [...run.history.tables.node.values()].filter(({ status }) => status.state === 'ready');
-  // Who was removed has to leave before it can join.
+  // A removed node has to leave before it can join again.
   for (let rounds = 0; rounds < 4 && ready().length < 3; rounds++) {
     run.tidy();
     pass(run, 12);
@@ -34,7 +34,10 @@ export function probeMembers(run: RunContext): void {
   for (const scene of [loseQuorum, holdUpDemotion]) if (run.settle() && followers(run).length === 2) scene(run);
 }
 
-/** Who cannot be reached is not made a member: it would count, and never answer. `swarmkit: raft.go Join, checkHealth` */
+/**
+ * An unreachable node is not added to the Raft group, where it would count towards the quorum and never respond.
+ * `swarmkit: raft.go Join, checkHealth`
+ */
 function promoteBehindFirewall(run: RunContext, node: Machine): void {
   const door = { machine: node.name, port: 2377, protocol: 'tcp' } as const;
   run.hand.fault({ kind: 'port-close', ...door });
@@ -51,8 +54,9 @@ function promoteBehindFirewall(run: RunContext, node: Machine): void {
 }
 
 /**
- * The leader of three is demoted just as another manager has stopped. The next leader cannot take it out without losing the
- * majority, and has to try again by itself when the third is back; every other time the node is removed meanwhile. `swarmkit: role_manager.go`
+ * The leader of three managers is demoted just as another has stopped. The next leader cannot remove it without losing
+ * quorum, and must retry when the third returns. In every other run the node is removed meanwhile. `swarmkit:
+ * role_manager.go`
  */
 function holdUpDemotion(run: RunContext): void {
   const [leader, { name: machine, hardwareState }] = [run.leader()!, followers(run)[0]!];
@@ -74,8 +78,9 @@ function holdUpDemotion(run: RunContext): void {
 }
 
 /**
- * Q1, what users are told while managers are lost one by one: who is unreachable; that nobody can be spared; an error for a write that
- * cannot be decided; and for reads too, after a wait at first, and at once when there has been no leader for ten ticks.
+ * Q1: checks the API's responses while managers are lost one by one. It reports unreachable managers, refuses a removal
+ * that would lose quorum, and fails a write that cannot commit. Reads fail too: after a timeout at first, and at once
+ * after ten ticks without a leader.
  * `swarmkit: raft.go LeaderConn, CanRemoveMember`, `moby: daemon/cluster/cluster.go swarmRequestTimeout`
  */
 function loseQuorum(run: RunContext): void {
@@ -111,7 +116,7 @@ function loseQuorum(run: RunContext): void {
   if (run.settle()) outwaitElection(run);
 }
 
-/** A manager that has just lost its leader keeps a call, and brings it to the next one. */
+/** A manager that has just lost its leader holds a request and forwards it to the next leader. */
 function outwaitElection(run: RunContext): void {
   const leader = run.leader()!;
   const others = followers(run);
@@ -135,7 +140,7 @@ function expectUnreachable(run: RunContext, leader: Machine, lost: Machine): voi
       throw new Violation(QUORUM, `${lost.name} is cut off, and ${ID} is said to be ${ManagerStatus.Reachability}`);
 }
 
-/** A request, and what has come of it so far. */
+/** A request and its response, if that has arrived. */
 interface Call {
   readonly request: ApiRequest;
   answer: { response: ApiResponse; seconds: number } | null;
@@ -151,7 +156,10 @@ function ask({ hand, cluster }: RunContext, { name }: Machine, request: ApiReque
   return call;
 }
 
-/** `words`: of status and body. It has taken `least` to `most` seconds, give or take the daemon's own time. */
+/**
+ * Asserts that status and body match `words`, and that the response took `least` to `most` seconds plus the daemon's
+ * own time.
+ */
 function expectAnswer({ request, answer }: Call, words: RegExp, least: number, most: number): void {
   const said = answer && `${answer.response.status} ${JSON.stringify(answer.response.body).slice(0, 200)}`;
   if (said && words.test(said) && answer.seconds >= least && answer.seconds <= most + 0.1) return;

@@ -1,7 +1,7 @@
 /**
- * What dice hardly ever bring about, done to a swarm that has come to rest: a machine with graphics cards and labels of its engine, one
- * port for tcp and udp, a job that falters, replicas that are scaled away while one of them is down, a node that is paused while what runs on
- * it ends or is updated. What must come of it the checkers know; only what would wait for ever is asked for here.
+ * Scripts situations that random runs rarely reach, on a converged swarm: a machine with GPUs and engine labels, one
+ * port for both TCP and UDP, a job with failures, a scale-down while a replica is down, and a node that is paused while
+ * its tasks end or are updated. The checkers verify the outcomes; these probes assert only that nothing waits forever.
  */
 import type { Node } from '../../../engine/store/objects.ts';
 import { eligible } from '../../invariants/convergence-checker.ts';
@@ -45,10 +45,10 @@ export function bringAboutRarities(run: RunContext): void {
   run.advance(run.cluster.now + 6 * SECOND);
   changeNode(run, node, { availability: 'active' });
   run.advance(run.cluster.now + 8 * SECOND);
-  // The history of the slot that went last is there until the service changes again.
+  // The history of the last removed slot stays until the service changes again.
   const slots = new Set(tasksOf(run, 'shrinks').map(({ slot }) => slot)).size;
   if (slots > 2) throw new Violation('S10 history', `shrinks was scaled down twice, and has tasks in ${slots} slots`);
-  // To be waited for by the next leader.
+  // The next leader has to wait out this task's restart delay.
   crash(run, machine, 'patient');
 }
 
@@ -76,7 +76,7 @@ interface Wish {
   generic?: object[];
   ports?: object[];
   command?: string;
-  /** Seconds until it is restarted. */
+  /** The restart delay in seconds. */
   delay?: number;
 }
 
@@ -98,14 +98,14 @@ function create(
       ...(generic && { Resources: { Reservations: { GenericResources: generic } } }),
     },
     Mode,
-    // Jobs are refused with one.
+    // Jobs must not have an update config.
     ...(!command && { UpdateConfig: { Parallelism: 0, Monitor: NANOS } }),
     EndpointSpec: { Mode: 'vip', Ports: ports ?? [] },
   };
   run.onManager({ op: 'service create', wish: { spec } });
 }
 
-/** The program of the service's lowest slot on a machine fails. */
+/** Crashes the service's lowest slot on a machine. */
 function crash(run: RunContext, machine: string, service: string): void {
   const containers = [...run.cluster.machine(machine)!.runtime.state.containers.values()];
   const container = tasksOf(run, service)
@@ -116,7 +116,7 @@ function crash(run: RunContext, machine: string, service: string): void {
   if (container) run.hand.fault({ kind: 'container-crash', machine, container: container.id, exitCode: 1 });
 }
 
-/** One fails; before it is started again the service is to have one replica less. */
+/** Crashes one replica, and scales the service down by one before it restarts. */
 function loseOneAndScale(run: RunContext, machine: string, replicas: number): void {
   crash(run, machine, 'shrinks');
   run.advance(run.cluster.now + 2 * SECOND);

@@ -1,6 +1,6 @@
 /**
- * What is in a container besides its image, on a swarm that has been cleared: T1, what templates stand for; T2, the place on an overlay of a
- * container that a user has started. `swarmkit: template/context.go, manager/resourceapi/allocator.go`
+ * Probes an empty swarm for T1, the expansion of templates in containers, and T2, the attachment of a standalone
+ * container to an overlay network. `swarmkit: template/context.go, manager/resourceapi/allocator.go`
  */
 import type { Machine } from '../../../engine/machine.ts';
 import type { Task } from '../../../engine/store/objects.ts';
@@ -13,7 +13,7 @@ import { containerOf, isRunning, machineOf, pass, tasksOf } from './lookups.ts';
 const TEMPLATES = 'T1 templates are filled in';
 const PLACES = 'T2 containers have places on overlays';
 
-/** Throws `Violation`. Leaves its service and files to be cleared. */
+/** Throws `Violation`. The caller removes the service, secrets and configs that it leaves. */
 export function probeTemplates(run: RunContext): void {
   const leader = run.leader();
   if (!leader || eligible(run.history).length === 0) return;
@@ -35,13 +35,13 @@ export function probeTemplates(run: RunContext): void {
   if (tasks.length !== 2) throw new Violation(TEMPLATES, `${tasks.length} of 2 tasks with a templated config run`);
   for (const { id, serviceId, nodeId, slot } of tasks) {
     const is = containerOf(run, id)?.config.files?.find(({ path }) => path === '/form')?.text;
-    // A secret that is no template is told as it is.
+    // A secret that is not a template is delivered unchanged.
     const wanted = `${serviceId} filled front ${nodeId} ${id} filled.${slot}.${id} ${slot} {{.Task.Slot}} a=b`;
     if (is !== wanted) throw new Violation(TEMPLATES, `a config says "${is}", not "${wanted}"`);
   }
 }
 
-/** Throws `Violation`. Leaves its networks to be cleared. */
+/** Throws `Violation`. The caller removes the networks that it leaves. */
 export function probePlaces(run: RunContext): void {
   const node = eligible(run.history).at(-1);
   if (!node) return;
@@ -67,7 +67,7 @@ export function probePlaces(run: RunContext): void {
   const given = place.networks[0]?.addresses[0];
   if (!interfaces.some(({ address }) => given?.startsWith(`${address}/`)))
     throw new Violation(PLACES, `a container is given ${given}, and has ${interfaces.map(({ address }) => address)}`);
-  // Refused: the checkers know.
+  // The checkers verify that this is refused.
   run.onManager({ op: 'network rm', name: 'open' });
   pass(run, 1);
   for (const name of ['closed', 'open'])
@@ -85,7 +85,7 @@ function post(
   ask(run, machine, { method: 'POST', path, query, ...(body && { body }) });
 }
 
-/** And gives it time. */
+/** Sends a request to a machine's daemon and lets time pass. */
 function ask(run: RunContext, { name }: Machine, request: ApiRequest): void {
   run.hand.request(name, request);
   pass(run, 3);

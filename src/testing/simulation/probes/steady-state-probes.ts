@@ -1,6 +1,6 @@
 /**
- * Questions put to a swarm at rest, whose answers are known: names resolve to the tasks that run (N4), every node answers on every
- * published port (N5), a fresh service is spread evenly (S8). They go through the same doors as those of users.
+ * Probes a converged swarm through the same interfaces that users have: names resolve to the running tasks (N4), every
+ * node answers on every published port (N5), and a new service is spread evenly (S8).
  */
 import type { Service, Task } from '../../../engine/store/objects.ts';
 import type { Hop } from '../../../protocol/network-view.ts';
@@ -13,7 +13,7 @@ import { changeNode, serviceNamed } from './lookups.ts';
 const SECOND = 1_000_000;
 const RUNNING = 512;
 
-/** Asks every node on every published port of a service with a task that runs. */
+/** Sends a request to every node on every published port of each service that has a running task. */
 export function probeMesh(run: RunContext): void {
   const silent = new Set<string>();
   for (const service of run.history.tables.service.values()) {
@@ -21,7 +21,8 @@ export function probeMesh(run: RunContext): void {
     if (!running.some((task) => answersHttp(service, task))) continue;
     for (const { publishMode, protocol, publishedPort: port, targetPort } of service.endpoint?.ports ?? []) {
       if (publishMode !== 'ingress' || protocol !== 'tcp' || targetPort !== 80) continue;
-      // A task that outlived two changes of its service's ports still has its own: an automatic port may be another one now.
+      // A task that outlived two changes of its service's ports keeps its old ones, and an automatic port may have
+      // changed since.
       if (!running.every((task) => targetOf(task, port) === targetPort) || isShared(run, service.id, port)) continue;
       for (const machine of run.cluster.machines) {
         if (!isMember(run, machine.swarm.state.identity?.nodeId)) continue;
@@ -37,7 +38,10 @@ export function probeMesh(run: RunContext): void {
   if (silent.size > 0) throw new Violation('N5 the mesh answers everywhere', `no answer of ${[...silent].join(', ')}`);
 }
 
-/** Tasks of another service that a paused update has left have the port, too: who answers goes by whom a node has heard of last. */
+/**
+ * Returns true if a paused update left another service's tasks on the same port. Which one answers then depends on
+ * gossip order.
+ */
 function isShared(run: RunContext, serviceId: string, port: number): boolean {
   for (const task of run.history.tables.task.values())
     if (task.serviceId !== serviceId && task.status.state === RUNNING && targetOf(task, port) !== undefined)
@@ -45,7 +49,7 @@ function isShared(run: RunContext, serviceId: string, port: number): boolean {
   return false;
 }
 
-/** Where a published TCP port leads in a task. */
+/** Returns the target port of a task's published TCP port. */
 function targetOf({ endpoint }: Task, port: number): number | undefined {
   return endpoint?.ports.find(({ publishedPort, protocol }) => publishedPort === port && protocol === 'tcp')
     ?.targetPort;
@@ -56,7 +60,7 @@ function isTaskOf(run: RunContext, serviceId: string, served: { machine: string;
   return run.history.tables.task.get(container?.taskId ?? '')?.serviceId === serviceId;
 }
 
-/** From one container of each network: what do the names of the services there stand for. */
+/** Resolves the service names of each network from one of its containers. */
 export function probeNames(run: RunContext): void {
   for (const network of run.history.tables.network.values()) {
     if (network.spec.ingress) continue;
@@ -66,7 +70,7 @@ export function probeNames(run: RunContext): void {
   }
 }
 
-/** Tasks that fail by themselves come and go: a wrong answer counts when it is given again and again. */
+/** Failing tasks come and go, so only a repeatedly wrong answer is a violation. */
 function probeService(run: RunContext, service: Service, network: string): void {
   let wrong: string | null = null;
   for (let tries = 0; tries < 5; tries++) {
@@ -84,8 +88,8 @@ function probeService(run: RunContext, service: Service, network: string): void 
 }
 
 /**
- * Asks for the tasks of a service while one of them is being stopped: what is answered goes by what the asking node has heard, which the
- * checker of packets looks at.
+ * Resolves a service's tasks while one of them is stopping. The packet checker compares the answer with the node's
+ * gossip tables.
  */
 export function probeLeaving(run: RunContext): void {
   for (const service of run.history.tables.service.values()) {
@@ -108,7 +112,7 @@ interface AskedFrom {
   container: string;
 }
 
-/** A container that is only on this network, so that names of others do not answer in its place. */
+/** Finds a container that is only on this network, so that names on other networks cannot shadow the answer. */
 function askerOn(run: RunContext, network: string): AskedFrom | null {
   for (const machine of run.cluster.machines)
     for (const { container, interfaces, task } of machine.network.state.sandboxes.values()) {
@@ -132,7 +136,9 @@ function addressesOn(tasks: readonly Task[], network: string): string[] {
   );
 }
 
-/** The virtual IP stands for all tasks that have it; those of a time without one stand for themselves. */
+/**
+ * A name resolves to the virtual IP for tasks that have one, and to the task's own address for older tasks that do not.
+ */
 function addressesOfName(tasks: readonly Task[], network: string): string[] {
   const addresses = new Set<string>();
   for (const task of tasks) {
@@ -142,7 +148,7 @@ function addressesOfName(tasks: readonly Task[], network: string): string[] {
   return [...addresses];
 }
 
-/** What is wrong with the answer to a name, or null. */
+/** Describes what is wrong with a DNS answer, or returns null. */
 function wrongName(run: RunContext, asker: AskedFrom, name: string, expected: readonly string[]): string | null {
   let answer: readonly string[] | undefined;
   let flow = 0;
@@ -158,7 +164,7 @@ function wrongName(run: RunContext, asker: AskedFrom, name: string, expected: re
   return given === wanted ? null : `${name} is [${given}] for a container on ${asker.machine}, not [${wanted}]`;
 }
 
-/** S8: a new service of a few replicas more than there are nodes, with and without a preference. */
+/** S8: creates a service with a few more replicas than nodes, with or without a placement preference. */
 export function probeSpread(run: RunContext, preference: string | null): void {
   const nodes = eligible(run.history);
   if (nodes.length < 2 || (preference !== null && !everyBranchTakes(run, preference))) return;
@@ -189,9 +195,9 @@ export function probeSpread(run: RunContext, preference: string | null): void {
 }
 
 /**
- * S13: what waits is neither forgotten by the next leader nor when at last a node fits: one task waits for a label, one of a service that
- * runs once per node for a port of the host which another one has, one for an address. Then the leader is demoted, which the next one has to finish (one without
- * others restarts), the label is set, and the port is free.
+ * S13: pending tasks survive a leader change and are scheduled once a node fits. One task waits for a label, a global
+ * task for a host port, and a third for an address. Then the leader is demoted, which its successor has to finish (a
+ * sole manager restarts instead), the label is set and the port is freed.
  */
 export function probeSuccession(run: RunContext): void {
   const leader = run.leader();
@@ -234,7 +240,9 @@ export function probeSuccession(run: RunContext): void {
   expectToRun(run, 'waits-for-address', 2);
 }
 
-/** A network with five places: one is its node's, three are taken, and the last task of two has to wait. */
+/**
+ * Fills a network of five addresses: the node has one and three are taken, so the second of two new tasks has to wait.
+ */
 function fillNetwork(run: RunContext, node: string): void {
   const IPAM = { Config: [{ Subnet: '10.78.0.0/29' }] };
   run.onManager({ op: 'network create', name: 'narrow', options: { IPAM } });
@@ -261,19 +269,22 @@ function expectToRun(run: RunContext, name: string, replicas = 1): void {
     throw new Violation('S13 nothing is stuck', `${name} has a node to go to since a new leader is there, and waits`);
 }
 
-/** Looks every second until it is so, or so many have passed. */
+/** Polls once a second until the condition holds or the time is up. */
 function waitFor(run: RunContext, isSo: () => boolean, seconds: number): boolean {
   for (let waited = 0; !isSo() && waited < seconds; waited++) run.advance(run.cluster.now + SECOND);
   return isSo();
 }
 
-/** SwarmKit counts branches without a usable node when it shares tasks out, and gives what is left to the first branch. */
+/**
+ * SwarmKit also counts branches without a usable node when it distributes tasks, and gives the remainder to the first
+ * branch.
+ */
 function everyBranchTakes(run: RunContext, preference: string): boolean {
   const usable = new Set(eligible(run.history).map((node) => attributeOf(preference, node)));
   return [...run.history.tables.node.values()].every((node) => usable.has(attributeOf(preference, node)));
 }
 
-/** On each level of the tree the branches' numbers differ by one at most. */
+/** On each level of the preference tree, the branches' task counts differ by at most one. */
 function checkEven(
   name: string,
   tasks: readonly Task[],
@@ -301,7 +312,7 @@ function runningOf({ history }: RunContext, service: Service): Task[] {
   );
 }
 
-/** Shell images listen on nothing. */
+/** Shell images do not listen on any port. */
 function answersHttp(service: Service, task: Task): boolean {
   return task.spec.container.command.length === 0 && service.spec.task.container.command.length === 0;
 }

@@ -1,16 +1,16 @@
 /**
- * The end of a run: everything that users have made is removed, and nothing of it may be left - no task, no container, no address or
- * port in the allocator's books, no row in the nodes' tables, no secret on a disk, no request under way.
+ * Ends a run by removing everything that users created. Nothing may remain: no task, container, allocated address or
+ * port, gossip row, secret on a disk, or pending request.
  */
 import { visibleRows } from '../../invariants/network-checker.ts';
 import { Violation } from '../../invariants/violation.ts';
 import type { RunContext } from '../run-context.ts';
 
 const SECOND = 1_000_000;
-/** Stops take up to their grace period; rows are told within moments. */
+/** Stopping takes up to the grace period, and gossip spreads the removals soon afterwards. */
 const LONGEST = 75 * SECOND;
 
-/** Removes services first: what they use cannot go before them. */
+/** Removes services first, because objects that they use cannot be removed before them. */
 export function clear(run: RunContext): void {
   const { tables } = run.history;
   for (const { id } of tables.service.values()) run.onManager({ op: 'service rm', service: id });
@@ -49,7 +49,7 @@ function whatIsLeft(run: RunContext): Violation | null {
   return booksLeft(run) ?? machinesLeft(run) ?? run.packets.overdue();
 }
 
-/** N3: only gateways and the nodes' load balancers on the ingress network hold addresses; nobody holds a port. */
+/** N3: only gateways and the nodes' ingress load balancers still hold addresses, and no port is allocated. */
 function booksLeft(run: RunContext): Violation | null {
   const wanted = run.addresses.books();
   const stray = wanted.find((line) => !/ (gateway|node:\w+)$/.test(line));
@@ -58,7 +58,7 @@ function booksLeft(run: RunContext): Violation | null {
   return wrongBooks(run);
 }
 
-/** N3: the allocator's own books say what the store says: nothing is free that is in use, nothing in use that is free. */
+/** N3: the allocator's state matches the store, with no leaked and no doubly available address or port. */
 export function wrongBooks(run: RunContext): Violation | null {
   const books = run.allocatorBooks();
   if (!books) return null;
@@ -74,7 +74,8 @@ export function wrongBooks(run: RunContext): Violation | null {
 }
 
 /**
- * Machines that were removed by force are not told: what they run goes on, and while they gossip the others know of it, and balance to it.
+ * Force-removed machines are not notified. Their tasks keep running, and other nodes balance to them as long as they
+ * gossip.
  */
 function strangersOf({ cluster, history }: RunContext): Set<string> {
   const strangers = new Set<string>();

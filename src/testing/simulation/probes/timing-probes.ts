@@ -1,6 +1,7 @@
 /**
- * What comes right in the end, but has to at its time: an update that starts first lets go of each old task before it takes the next, failures
- * stop an update as they happen, what fails again and again does so at the pace of its delay, and a global job forgets its last run.
+ * Probes timing that convergence alone would not reveal. A start-first update stops each old task before it takes the
+ * next slot, failures stop an update at once, a crash loop follows its restart delay, and a global job drops its
+ * previous run.
  * Source: `docker service create --help` (update-order, update-monitor, restart-delay), `design/orchestrators.md`.
  */
 import type { Node } from '../../../engine/store/objects.ts';
@@ -13,7 +14,7 @@ const NANOS = 1_000_000_000;
 const WEB = { Image: 'nginx:1.26' };
 const EVERY_FIVE = { RestartPolicy: { Condition: 'any', Delay: 5 * NANOS } };
 
-/** For a swarm that has been cleared. Throws `Violation`. Leaves its services to be cleared. */
+/** Needs an empty swarm. Throws `Violation`. The caller removes the services that it leaves. */
 export function probePace(run: RunContext): void {
   const [node] = eligible(run.history);
   if (!node) return;
@@ -23,7 +24,7 @@ export function probePace(run: RunContext): void {
   rerunGlobalJob(run, node);
 }
 
-/** Between two slots of three, no slot has two tasks. */
+/** Between the updates of two slots out of three, no slot has two tasks. */
 function startFirst(run: RunContext, node: Node): void {
   const UpdateConfig = { Parallelism: 1, Delay: 60 * NANOS, Order: 'start-first' };
   create(run, 'one-by-one', WEB, on(node), { UpdateConfig, Mode: { Replicated: { Replicas: 3 } } });
@@ -36,7 +37,7 @@ function startFirst(run: RunContext, node: Node): void {
     throw new Violation('S11 start-first', `one slot of three is updated, and ${running} of ${tasks.length} tasks run`);
 }
 
-/** The one new task of an update is rejected, or runs and is killed, long before the watch is over. */
+/** An update's only new task is rejected, or runs and is killed, long before the monitor period ends. */
 function failWhileWatched(run: RunContext, node: Node): void {
   const UpdateConfig = { Parallelism: 1, Monitor: 300 * NANOS, FailureAction: 'pause' };
   const names = ['fails-at-once', 'fails-later'] as const;
@@ -55,13 +56,15 @@ function failWhileWatched(run: RunContext, node: Node): void {
   }
 }
 
-/** A task that is rejected while it waits for its start is replaced when that wait is over; a job's task has a delay as any other. */
+/**
+ * A task that is rejected during its restart delay is replaced when that delay ends. A job's tasks have a delay too.
+ */
 function failAgainAndAgain(run: RunContext): void {
   const job = { Mode: { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 1 } } };
   create(run, 'never-pulled', { Image: 'nosuch/image:4' }, EVERY_FIVE);
   create(run, 'never-done', { Image: 'nginx:1.26', Command: ['false'] }, EVERY_FIVE, job);
   const made = new Map(['never-pulled', 'never-done'].map((name) => [name, new Set<string>()]));
-  // The history is not to be counted on.
+  // Poll, because the reaper may trim the task history.
   for (let look = 0; look < 56; look++) {
     pass(run, 0.25);
     for (const [name, ids] of made) for (const { id } of tasksOf(run, name)) ids.add(id);
@@ -71,7 +74,7 @@ function failAgainAndAgain(run: RunContext): void {
       throw new Violation('S12 restart delay', `${name} has had ${size} tasks in 14 s, with a delay of 5 s`);
 }
 
-/** What a global job has done before goes when it is run again. */
+/** A global job's previous tasks are removed when it runs again. */
 function rerunGlobalJob(run: RunContext, node: Node): void {
   create(run, 'each-once', { ...WEB, Command: ['true'] }, on(node), { Mode: { GlobalJob: {} } });
   pass(run, 3);

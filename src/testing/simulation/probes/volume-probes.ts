@@ -1,6 +1,7 @@
 /**
- * V2: a named volume stays on its machine, with what is in it, whatever becomes of tasks; anonymous volumes, tmpfs and a container's own
- * layer begin empty with each task, and go with it. Played on a swarm that has been cleared. `moby: daemon/cluster/executor/container`
+ * V2: a named volume and its data stay on their machine regardless of tasks. Anonymous volumes, tmpfs and the
+ * container's writable layer start empty with each task and are removed with it. Needs an empty swarm. `moby:
+ * daemon/cluster/executor/container`
  */
 import type { Node } from '../../../engine/store/objects.ts';
 import { eligible } from '../../invariants/convergence-checker.ts';
@@ -19,7 +20,7 @@ const MOUNTS = [
   { Type: 'volume', Target: '/anonymous' },
   { Type: 'tmpfs', Target: '/memory' },
 ];
-/** Each task leaves a mark in each place, and says how many there are. */
+/** Each task writes a marker in each location and prints how many it finds. */
 const COUNTS =
   'for d in /named /frozen /slot /anonymous /memory /tmp; do echo x >> $d/n; cat $d/n | wc -l; done; sleep 1000';
 
@@ -56,7 +57,10 @@ function moveTo(run: RunContext, { id }: Node): void {
   run.onManager({ op: 'service update', service: 'counts', change });
 }
 
-/** The task that runs in a moment finds so many marks on the named volumes, its own counted, and only its own elsewhere. */
+/**
+ * Asserts that the next running task finds `marks` markers on the named volumes, including its own, and only its own
+ * elsewhere.
+ */
 function expectMarks(run: RunContext, marks: number): void {
   pass(run, 10);
   const task = tasksOf(run, 'counts').find(isRunning);

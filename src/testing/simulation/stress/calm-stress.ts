@@ -1,8 +1,8 @@
 /**
- * The fault profile `calm`: one thing goes wrong at a time, and nothing that would take the leader from a majority. What is looked
- * for is stability and progress rather than safety: a leader that a majority hears stays (with pre-vote also when somebody comes back
- * from a long absence, or hears only some of the others), newcomers cost nobody its office, and after a leader's end the next one is
- * there within some election times, and its writes succeed. Two of three seeds have pre-vote on; swarm has it off.
+ * The `calm` profile: one fault at a time, and none that separates the leader from a majority. It tests stability and
+ * progress more than safety. A leader that a majority hears stays in office; with pre-vote, also when a member returns
+ * after a long absence or hears only some peers. Joins cause no election. After a leader fails, a successor commits
+ * writes within a few election timeouts. Two of three seeds use pre-vote, which Swarm does not.
  */
 import type { Machine } from '../../../engine/machine.ts';
 import type { Micros } from '../../../protocol/events.ts';
@@ -20,8 +20,8 @@ import {
 } from './stress-context.ts';
 
 /**
- * Election times within which somebody leads. Without loss split votes are rare (`B33`: three); who comes back with an old log, and
- * asks for votes in vain, puts the others off a while.
+ * The number of election timeouts within which a leader is elected. Three are normal without packet loss, but a member
+ * that returns with an old log and campaigns in vain delays the others.
  */
 const TIMES = 5;
 
@@ -41,7 +41,9 @@ export function stormCalmly(ground: StormGround, end: Micros): void {
   }
 }
 
-/** One who does not lead is away, deaf, mute or slow for longer than an election time, and comes back. */
+/**
+ * Makes a follower absent, unable to send or receive, or slow for longer than an election timeout, then restores it.
+ */
 function disturbFollower(ground: StormGround): void {
   const { cluster, dice } = ground;
   const leader = newestLeader(cluster);
@@ -49,7 +51,7 @@ function disturbFollower(ground: StormGround): void {
     cluster.machines.filter((machine) => machine !== leader && machine.swarm.manager),
     dice,
   );
-  // With two managers nobody can be spared.
+  // With two managers, losing either loses quorum.
   if (!leader || !follower || (leader.swarm.manager?.raftNode.members().length ?? 0) < 3) return;
   const machine = follower.name;
   const others = cluster.machines.filter((other) => other !== follower).map(({ name }) => name);
@@ -63,7 +65,7 @@ function disturbFollower(ground: StormGround): void {
     () => ({ begin: [{ kind: 'daemon-pause', machine }], end: [{ kind: 'daemon-resume', machine }] }),
     () => ({ begin: [{ kind: 'disk-slow', machine, syncMs: 3000 }], end: [{ kind: 'disk-mend', machine }] }),
     () => ({ begin: [{ kind: 'clock-rate', machine, rate: 0.7 }], end: [{ kind: 'clock-mend', machine }] }),
-    // Hears the others, not the leader; or nobody; or is not heard.
+    // The follower stops hearing the leader, stops hearing anybody, or cannot be heard.
     () => deaf(leader.name),
     () => deaf(leader.name),
     () => together(others.map(deaf)),
@@ -92,7 +94,7 @@ function together(troubles: readonly Trouble[]): Trouble {
   return { begin: troubles.flatMap(({ begin }) => begin), end: troubles.flatMap(({ end }) => end) };
 }
 
-/** The leader is gone; when the next one is there, it comes back. */
+/** Takes the leader out, and brings it back once it has a successor. */
 function endLeader(ground: StormGround): void {
   const { cluster, dice } = ground;
   const leader = newestLeader(cluster);
@@ -126,7 +128,7 @@ function endLeader(ground: StormGround): void {
   ground.advance(cluster.now + electionTime(cluster));
 }
 
-/** One manager more or less, never the leader. The wire to a newcomer is slow at times. */
+/** Adds or removes one manager, never the leader. The link to a new manager is sometimes slow. */
 function changeMembers(ground: StormGround): void {
   const { cluster, dice } = ground;
   const leader = workingLeader(cluster);
@@ -149,7 +151,7 @@ function changeMembers(ground: StormGround): void {
   ground.advance(cluster.now + 10 * SECOND);
 }
 
-/** All at once, or one after the other; a minority stays away for good while. */
+/** Restarts the managers at once or in turn. A minority stays down for a long time. */
 function restartAll(ground: StormGround): void {
   const { cluster, dice } = ground;
   const managers = cluster.machines.filter(({ swarm }) => swarm.manager);

@@ -1,10 +1,10 @@
 /**
- * The fault profile `elections`: leaders are struck within moments of their election, before their entries are everywhere, while
- * others come back. This is the ground on which figure 8 of the Raft paper, votes after restarts and lagging candidates grow,
- * which faults spread evenly over time hardly ever reach.
+ * The `elections` profile: leaders fail right after their election, before their entries are replicated, while other
+ * members return. This produces figure 8 of the Raft paper, votes after restarts, and lagging candidates, which evenly
+ * spread faults rarely do.
  *
- * Entries go out one by one, as they do in swarm when each of them fills a message (64 KiB there), so that an old entry can
- * reach a majority before the empty entry of the new term does.
+ * Entries are sent one by one, as Swarm does when each fills a 64 KiB message, so an old entry can reach a majority
+ * before the new term's empty entry does.
  */
 import type { Cluster } from '../../../engine/cluster.ts';
 import type { Machine } from '../../../engine/machine.ts';
@@ -24,7 +24,10 @@ import {
 
 const MILLISECOND = 1000;
 
-/** Strikes until `end`. `patience`: the longest wait for somebody to be elected; with too few members up there will be nobody. */
+/**
+ * Attacks leaders until `end`. `patience` limits the wait for an election, which cannot succeed with too few members
+ * up.
+ */
 export function stormElections(ground: StormGround, end: Micros, patience: Micros): void {
   const { cluster, dice } = ground;
   snapshotOften(ground);
@@ -39,7 +42,7 @@ export function stormElections(ground: StormGround, end: Micros, patience: Micro
   leaveOnlyMajority(ground);
 }
 
-/** Machines of a majority of the members: any of them. */
+/** Returns the machines of a random majority of the members. */
 function majorityOf({ cluster, dice }: StormGround): string[] {
   const members = membersOf(cluster);
   const machines = cluster.machines.filter(({ swarm }) => members.has(swarm.state.identity?.raftId ?? ''));
@@ -48,11 +51,11 @@ function majorityOf({ cluster, dice }: StormGround): string[] {
     .map(({ name }) => name);
 }
 
-/** Whatever has happened: a majority whose members reach each other elects a leader while the others stay away. */
+/** Checks that a connected majority elects a leader while the others stay down, whatever happened before. */
 function leaveOnlyMajority(ground: StormGround): void {
   const { cluster, fault } = ground;
   const someRuns = (): boolean => cluster.machines.some(({ swarm }) => swarm.manager !== null);
-  // Nobody is up who could say who the members are.
+  // No running member could report the membership.
   if (!someRuns()) {
     for (const { name: machine } of cluster.machines) fault({ kind: 'power-on', machine });
     ground.advance(cluster.now + 10 * electionTime(cluster), someRuns);
@@ -72,13 +75,13 @@ function leaveOnlyMajority(ground: StormGround): void {
   awaitLateMessages(ground, core);
   const stranded = strandedManager(cluster);
   if (stranded) ground.ask(stranded.name, { op: 'swarm force', address: stranded.hardwareState.address });
-  // Perhaps only one of them has all that is committed: it has to ask before all others do, which takes longer the more there are.
+  // Perhaps only one member has all committed entries. It must campaign first, which takes longer with more members.
   expectLeader(ground, 15 * Math.max(1, core.length - 2), 'a majority was put in order');
 }
 
 type Wait = (stop: (() => boolean) | undefined, longest?: Micros) => void;
 
-/** Waits for the next leader, lets it do a little, takes it out, and brings others back. */
+/** Waits for the next leader, lets it work briefly, takes it out and restores others. */
 function strikeLeader(ground: StormGround, wait: Wait): void {
   const { cluster, dice } = ground;
   const known = termOfNewestLeader(cluster);
@@ -92,8 +95,8 @@ function strikeLeader(ground: StormGround, wait: Wait): void {
 }
 
 /**
- * When to strike: when its first entry is on its own disk and at most one other; on its first commit, which it cannot have told
- * anybody yet; or at any time from before the first message has left to long after.
+ * Waits for the time to take the leader out: when its first entry is on its own disk and at most one other, at its
+ * first commit before it can announce it, or at a random time.
  */
 function awaitMoment(ground: StormGround, leader: Machine, wait: Wait): void {
   const { dice } = ground;
@@ -112,14 +115,16 @@ function awaitMoment(ground: StormGround, leader: Machine, wait: Wait): void {
   }
 }
 
-/** The leader loses its links to all but one or none: what it writes is not committed. */
+/** Cuts the leader's links to all members but at most one, so that its writes cannot commit. */
 function letFewHear({ cluster, dice, fault }: StormGround, leader: Machine): void {
   const friend = dice.chance(0.5) ? dice.int(cluster.machines.length) : -1;
   for (const [index, { name }] of cluster.machines.entries())
     if (index !== friend && name !== leader.name) fault({ kind: 'link-cut', from: leader.name, to: name });
 }
 
-/** Waits for a vote in a new term, and restarts who has given it; perhaps the candidate loses its cable before it can lead. */
+/**
+ * Waits for a vote in a new term and restarts the voter. Sometimes also disconnects the candidate before it can lead.
+ */
 function strikeVoter(ground: StormGround, wait: Wait): void {
   const { cluster, dice } = ground;
   const known = highestTerm(cluster);
@@ -140,7 +145,7 @@ function strikeVoter(ground: StormGround, wait: Wait): void {
   restoreSome(ground, candidate ?? null);
 }
 
-/** All members send their entries one by one; to be called after every event, since a restart makes a new member. */
+/** Makes all members send one entry per message. Call after every event, because a restart creates a new member. */
 export function sendEntriesOneByOne(cluster: Cluster): void {
   for (const { swarm } of cluster.machines) {
     const config = swarm.manager?.raftNode.raft.config;
@@ -152,7 +157,7 @@ function highestTerm(cluster: Cluster): number {
   return Math.max(...cluster.machines.map(({ swarm }) => swarm.manager?.raftNode.raft.state.term ?? 0));
 }
 
-/** Brings machines back: always enough for a majority, sometimes all, and rarely the one just struck. */
+/** Restores machines: always enough for a majority, sometimes all, and rarely the one that was just taken out. */
 function restoreSome({ cluster, dice, fault }: StormGround, struck: Machine | null): void {
   const out = cluster.machines.filter((machine) => machine !== struck && isOut(cluster, machine));
   const mostOut = Math.floor((cluster.machines.length - 1) / 2) - 1;
@@ -174,7 +179,10 @@ function isOut(cluster: Cluster, { name, hardwareState: { power, cable } }: Mach
   return others.some((other) => cluster.hardware.link(name, other.name).cut);
 }
 
-/** Slow disks, and slow, lossy and dead links here and there: messages that arrive in a later term than they left in, members that miss a term. */
+/**
+ * Makes some disks slow and some links slow, lossy or dead, so that messages arrive in a later term and members miss
+ * terms.
+ */
 function degradeLinks({ cluster, dice, fault }: StormGround): void {
   for (const { name: from } of cluster.machines) {
     fault(

@@ -1,8 +1,8 @@
 /**
- * The fault profile `members`: managers are promoted, demoted and removed, several at once, the leader too; machines leave and join
- * again, lose their logs or their disks, and all of this while leaders are struck and snapshots are taken every few entries. The ground
- * for changes of the members under way when the leader changes, for members that come back without what they promised, and for
- * snapshots without somebody.
+ * The `members` profile: managers, including the leader, are promoted, demoted and removed, several at once. Machines
+ * leave, rejoin and lose their logs or disks, while leaders fail and snapshots are taken every few entries. This
+ * produces leader changes during membership changes, members that return without their promised state, and snapshots
+ * that omit a member.
  */
 import type { Machine } from '../../../engine/machine.ts';
 import type { Micros } from '../../../protocol/events.ts';
@@ -41,8 +41,9 @@ export function stormMembers(ground: StormGround, end: Micros): void {
 }
 
 /**
- * All is mended. If the member that has most can be elected, somebody leads; if not (who was added never began, who had begun is gone for
- * good, or has not heard of the one to vote for), there is only one way, which a manager's user takes.
+ * Clears all faults and expects a leader if the most advanced member can be elected. It cannot if an added member never
+ * started, a member is lost for good, or a voter does not know the candidate. Then the only way out is
+ * `--force-new-cluster`.
  */
 function recover(ground: StormGround): void {
   const { cluster, fault, advance } = ground;
@@ -54,14 +55,14 @@ function recover(ground: StormGround): void {
   const groups = cluster.machines.flatMap((machine) => groupOf(machine) ?? []);
   const [best] = groups.sort((a, b) => b.commit - a.commit);
   if (!best) return;
-  // `swarmkit: raft.go ProcessRaftMessage`: who asks for a vote must be known.
+  // A voter must know the candidate. `swarmkit: raft.go ProcessRaftMessage`
   const voters = groups.filter(({ id, knows }) => best.members.has(id) && (id === best.id || knows(best.id)));
   if (2 * voters.length > best.members.size) return expectLeader(ground, 6, 'all was mended');
   const { name, hardwareState } = best.machine;
   ground.ask(name, { op: 'swarm force', address: hardwareState.address });
   expectLeader(ground, 3, `a new cluster by force on ${name}`);
   advance(cluster.now + 2 * electionTime(cluster));
-  // Members of the old group that reach nobody of the new one are not told that theirs is no more: their users know.
+  // Old members that reach no member of the new group are never notified, so their operators step in.
   const now = workingLeader(cluster)?.swarm.manager?.raftNode.raft.state.configuration.members;
   for (const { name: machine, swarm } of cluster.machines) {
     const id = swarm.manager?.raftNode.state.raftId;
@@ -86,7 +87,7 @@ function groupOf(machine: Machine): Group | null {
   return { machine, id: raft.config.id, members, knows, commit: raft.state.log.commit };
 }
 
-/** A while, or until the leader has a change of the members under way, and a moment more. */
+/** Waits a random time, or until just after the leader has begun a membership change. */
 function pause({ cluster, dice, advance }: StormGround, end: Micros): void {
   const isChanging = (): boolean => {
     const log = newestLeader(cluster)?.swarm.manager?.raftNode.raft.state.log;
@@ -98,7 +99,7 @@ function pause({ cluster, dice, advance }: StormGround, end: Micros): void {
   advance(cluster.now + (1 << dice.between(6, 14)));
 }
 
-/** Some nodes change their role at once, as scripts do. */
+/** Changes the roles of several nodes at once, as scripts do. */
 function changeRoles(ground: StormGround): void {
   const { cluster, dice } = ground;
   const leader = workingLeader(cluster);
@@ -111,7 +112,7 @@ function changeRoles(ground: StormGround): void {
   }
 }
 
-/** It has to hand leadership on, perhaps to one who is on the way out. */
+/** Demotes the leader, which must then transfer leadership, perhaps to a member that is leaving too. */
 function demoteLeader(ground: StormGround): void {
   const { cluster, dice } = ground;
   const leader = workingLeader(cluster);
@@ -124,7 +125,10 @@ function demoteLeader(ground: StormGround): void {
   for (const node of leaving) ground.ask(leader.name, { op: 'node update', node, change: { role: 'worker' } });
 }
 
-/** Several followers are to go, and the leader goes first: the next one, perhaps one of them, finds all of it undone. */
+/**
+ * Demotes several followers and takes the leader out first. Its successor, perhaps one of them, inherits all the
+ * removals.
+ */
 function demoteAndStrike(ground: StormGround, end: Micros): void {
   const { cluster, dice, advance } = ground;
   const leader = workingLeader(cluster);
@@ -134,7 +138,7 @@ function demoteAndStrike(ground: StormGround, end: Micros): void {
   if (others.length < 2) return;
   for (const node of dice.chance(0.7) ? others : shuffled(others, dice).slice(0, 2))
     ground.ask(leader.name, { op: 'node update', node, change: { role: 'worker' } });
-  // Committed, but not acted upon everywhere: the removals wait for answers that are slow.
+  // The demotions are now committed, but the removals still wait for slow responses.
   advance(cluster.now + dice.between(1500, 12_000));
   ground.fault({ kind: dice.chance(0.5) ? 'power-off' : 'daemon-pause', machine: leader.name });
   advance(Math.min(end, cluster.now + 25 * SECOND), () => workingLeader(cluster) !== null);
@@ -187,7 +191,7 @@ function disturb({ cluster, dice, fault }: StormGround): void {
   pickOne(faults, dice)!();
 }
 
-/** What a member has promised is gone: it must not go on as that member. As long as a majority has not lost its memory. */
+/** Wipes a member's state, after which it must not continue under its old ID. A majority always keeps its state. */
 function loseDisk(ground: StormGround): void {
   const { cluster, dice, fault } = ground;
   const machine = pickOne(cluster.machines, dice)!.name;
@@ -196,7 +200,7 @@ function loseDisk(ground: StormGround): void {
   if (dice.chance(0.8)) fault({ kind: 'power-on', machine });
 }
 
-/** Without this machine's member a majority of the group is still there, and has all. */
+/** Returns true if a majority with all entries remains without this machine. */
 function canSpare(cluster: StormGround['cluster'], machine: string): boolean {
   const leader = workingLeader(cluster)?.swarm.manager?.raftNode.raft;
   if (!leader) return false;
@@ -230,7 +234,7 @@ function leaveAndJoin(ground: StormGround): void {
   removeStale(ground, leader);
 }
 
-/** Nodes that no machine is any more are demoted, then removed. */
+/** Demotes and then removes the nodes that no longer belong to any machine. */
 function removeStale({ cluster, ask }: StormGround, leader: Machine): void {
   const living = new Set(cluster.machines.map(({ swarm }) => swarm.state.identity?.nodeId));
   for (const { id, spec, role } of leader.swarm.manager!.store.all('node')) {
@@ -244,7 +248,7 @@ function mendSome({ cluster, dice, fault }: StormGround): void {
   for (const { name: machine } of cluster.machines) if (dice.chance(0.5)) mend(cluster, machine, fault);
 }
 
-/** Of the managers most are in order, so that something goes on. */
+/** Keeps most managers healthy, so that the swarm makes progress. */
 function keepMajority(ground: StormGround): void {
   const { cluster, dice, fault } = ground;
   const managers = cluster.machines.filter(({ swarm, hardwareState }) => swarm.manager || !hardwareState.power);

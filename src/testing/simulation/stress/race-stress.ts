@@ -1,7 +1,7 @@
 /**
- * The fault profile `races`: what is over within milliseconds as a rule is stretched until something else gets in between. Entries are
- * replaced by the next leader while a slow disk is still writing them; leadership is handed over while members are being taken out; a
- * snapshot is overtaken by the next one before it is written; votes wait for disks while the term moves on.
+ * The `races` profile stretches windows of a few milliseconds until another operation falls into them. A new leader
+ * replaces entries that a slow disk is still writing. Leadership is transferred during a removal. A snapshot is
+ * superseded before it is written. Votes wait for disks while the term advances.
  */
 import type { Machine } from '../../../engine/machine.ts';
 import type { Micros } from '../../../protocol/events.ts';
@@ -18,7 +18,7 @@ import {
 
 type Race = (ground: StormGround, leader: Machine, followers: readonly Machine[]) => void;
 
-/** How often each is run, by how often it stands here. */
+/** The races. Those that are listed more often run more often. */
 const RACES: readonly Race[] = [
   replaceWhileWritten,
   replaceWhileWritten,
@@ -28,7 +28,7 @@ const RACES: readonly Race[] = [
   voteWithSlowDisks,
 ];
 
-/** After so long a leader tries again to take out a member that is to go. `swarmkit: manager/role_manager.go` */
+/** The interval at which a leader retries removing a demoted member. `swarmkit: manager/role_manager.go` */
 const REMOVED_AGAIN: Micros = 5 * SECOND;
 
 export function stormRaces(ground: StormGround, end: Micros): void {
@@ -41,7 +41,7 @@ export function stormRaces(ground: StormGround, end: Micros): void {
   putInOrder(ground, end);
 }
 
-/** All is mended, and everybody is a manager again. The leader, if there is one in time. */
+/** Clears all faults and makes every node a manager again. Returns the leader if one is elected in time. */
 function putInOrder(ground: StormGround, end: Micros): Machine | null {
   const { cluster, fault, advance } = ground;
   for (const one of healing(cluster)) fault(one);
@@ -73,12 +73,15 @@ function write(ground: StormGround, leader: Machine): void {
   ask(ground, leader, node, { labels: { written: String(ground.cluster.executed) } });
 }
 
-/** Longer than it takes the others to elect somebody. */
+/** Returns a disk latency that is longer than an election. */
 function slowly(ground: StormGround): number {
   return Math.ceil((1.5 * electionTime(ground.cluster)) / 1000);
 }
 
-/** The leader writes what only one follower hears, whose disk is slow, and is gone; the next leader has something else in that place. */
+/**
+ * The leader sends an entry to just one follower with a slow disk, then fails. The next leader has another entry at
+ * that index.
+ */
 function replaceWhileWritten(ground: StormGround, leader: Machine, followers: readonly Machine[]): void {
   const { cluster, fault, advance } = ground;
   const [friend, ...others] = followers;
@@ -100,8 +103,8 @@ function replaceWhileWritten(ground: StormGround, leader: Machine, followers: re
 }
 
 /**
- * A follower is demoted, and cannot be taken out at once, since others cannot be reached when that is decided. When it is tried again the
- * leader is to go itself, and has to hand over while the removal is under way.
+ * A follower is demoted while others are unreachable, so its removal is postponed. At the retry the leader is demoted
+ * too, and has to transfer leadership during that removal.
  */
 function handOverToLeaver(ground: StormGround, leader: Machine, [leaving, , ...away]: readonly Machine[]): void {
   const { cluster, dice, fault, advance } = ground;
@@ -121,7 +124,7 @@ function handOverToLeaver(ground: StormGround, leader: Machine, [leaving, , ...a
   advance(cluster.now + 2 * electionTime(cluster), () => workingLeader(cluster) !== null);
 }
 
-/** One who was away needs a snapshot, and writes it so slowly that more have been taken meanwhile. */
+/** A returning member needs a snapshot, and writes it so slowly that newer ones are taken meanwhile. */
 function overtakeSnapshot(ground: StormGround, leader: Machine, [late]: readonly Machine[]): void {
   const { cluster, dice, fault, advance } = ground;
   snapshotOften(ground);
@@ -142,7 +145,7 @@ function overtakeSnapshot(ground: StormGround, leader: Machine, [late]: readonly
   advance(cluster.now + 2 * electionTime(cluster));
 }
 
-/** Promises wait for the disk, and the term may be over when it has them. */
+/** Votes wait for slow disks, so their term may be over by the time they are persisted. */
 function voteWithSlowDisks(ground: StormGround, leader: Machine, followers: readonly Machine[]): void {
   const { cluster, dice, fault, advance } = ground;
   for (const { name: machine } of followers)

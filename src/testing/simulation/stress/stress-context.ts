@@ -1,6 +1,6 @@
 /**
- * What a storm needs of the run it is part of, and what all storms ask of a raft group: who leads, that somebody is elected in time,
- * that writes succeed.
+ * The context that a Raft stress test gets from its run, and shared helpers: finding the leader, and asserting that
+ * elections and writes succeed in time.
  */
 import type { Cluster } from '../../../engine/cluster.ts';
 import type { Random } from '../../../engine/kernel/random.ts';
@@ -14,18 +14,18 @@ import type { Command } from '../commands.ts';
 export interface StormGround {
   readonly cluster: Cluster;
   readonly dice: Random;
-  /** Runs the world with the checkers on; stops early right after the event that makes `stop` true. */
+  /** Runs to `until` with the checkers on, or stops right after the event that makes `stop` true. */
   advance(until: Micros, stop?: () => boolean): void;
   fault(fault: Fault): void;
-  /** Asks for some change, so that there is something to replicate. */
+  /** Issues a random command, so that there is something to replicate. */
   command(): void;
-  /** Does this, asked of this host's daemon. */
+  /** Sends a command to a host's daemon. */
   ask(host: string, command: Command): void;
 }
 
 export const SECOND = 1_000_000;
 
-/** The leader of the highest term there is. */
+/** Returns the leader with the highest term. */
 export function newestLeader(cluster: Cluster): Machine | null {
   let newest: Machine | null = null;
   let best = 0;
@@ -36,7 +36,7 @@ export function newestLeader(cluster: Cluster): Machine | null {
   return newest;
 }
 
-/** A leader with its subsystems at work, in the highest term there is. */
+/** Returns the leader with the highest term if its subsystems are running. */
 export function workingLeader(cluster: Cluster): Machine | null {
   const leader = newestLeader(cluster);
   return leader?.swarm.manager?.isLeading ? leader : null;
@@ -46,15 +46,15 @@ export function termOfNewestLeader(cluster: Cluster): number {
   return newestLeader(cluster)?.swarm.manager?.raftNode.raft.state.term ?? 0;
 }
 
-/** An election time, at its longest. */
+/** Returns the longest possible election timeout. */
 export function electionTime({ start }: Cluster): Micros {
   const { tick, electionTicks } = RAFT_TIMING[start.profile];
   return 2 * electionTicks * tick;
 }
 
 /**
- * All between these machines is mended, but what was sent over bad links is on its way still, and holds up what follows it; over dead ones,
- * it waits for TCP's next attempt. Lets an election time pass, and more if that takes longer.
+ * Waits at least one election timeout after the links between these machines are restored. Messages sent over slow
+ * links are still in flight and block later ones, and those sent over dead links wait for TCP to retransmit.
  */
 export function awaitLateMessages({ cluster, advance }: StormGround, machines: readonly string[]): void {
   const { lastArrival, stalls } = cluster.hardware.state;
@@ -65,8 +65,8 @@ export function awaitLateMessages({ cluster, advance }: StormGround, machines: r
 }
 
 /**
- * Nothing is in the way of a majority: it elects a leader within some election times, and that leader's writes are committed.
- * `B33`'s rule is three; loss and split votes take more.
+ * Asserts that an unhindered majority elects a leader within `times` election timeouts, and that its writes commit.
+ * Three timeouts are normal; packet loss and split votes take more.
  */
 export function expectLeader(ground: StormGround, times: number, where: string): void {
   const { cluster } = ground;
@@ -75,7 +75,7 @@ export function expectLeader(ground: StormGround, times: number, where: string):
   if (!isThere()) throw new Violation('L1 a leader is elected', `nobody leads ${times} election times after ${where}`);
 }
 
-/** The newest leader is one whom a majority of its members follows. */
+/** Returns true if a majority of the newest leader's members follow it. */
 function canCommit(cluster: Cluster): boolean {
   const leader = newestLeader(cluster)?.swarm.manager?.raftNode.raft;
   if (!leader) return false;
@@ -88,7 +88,7 @@ function canCommit(cluster: Cluster): boolean {
   return 2 * followers > members.size;
 }
 
-/** A write asked of the leader's machine is committed and acted upon. */
+/** Asserts that a write sent to the leader's machine is committed and acted on. */
 export function expectWrites(ground: StormGround, where: string): void {
   const { cluster } = ground;
   const leader = workingLeader(cluster);
@@ -100,12 +100,12 @@ export function expectWrites(ground: StormGround, where: string): void {
       ({ swarm }) => swarm.manager?.store.get('node', node)?.spec.annotations.labels.probe === label,
     );
   const until = cluster.now + electionTime(cluster);
-  // Asked again: what was read may be overtaken by another write, and is refused then.
+  // Retry, because a concurrent write makes the version stale and the update is refused.
   while (cluster.now < until && !isDone()) {
     ground.ask(leader.name, { op: 'node update', node, change: { labels: { probe: label } } });
     ground.advance(cluster.now + electionTime(cluster) / 8, isDone);
   }
-  // A leader that has lost its office meanwhile owes no answer.
+  // A leader that was deposed meanwhile need not respond.
   if (isDone() || workingLeader(cluster) !== leader) return;
   throw new Violation('L2 writes succeed', `${leader.name} leads and has not committed a write after ${where}`);
 }
@@ -121,7 +121,7 @@ export function pickOne<T>(items: readonly T[], dice: Random): T | undefined {
   return items[dice.int(Math.max(1, items.length))];
 }
 
-/** Snapshots every few entries, so that they happen all the time, and members that were away need one. */
+/** Sets a tiny snapshot interval, so that snapshots are frequent and returning members need one. */
 export function snapshotOften(ground: StormGround): void {
   const { cluster, dice } = ground;
   const leader = workingLeader(cluster);
@@ -130,7 +130,7 @@ export function snapshotOften(ground: StormGround): void {
   ground.ask(leader.name, { op: 'swarm update', raft });
 }
 
-/** The members, by raft id, as the one that has committed most knows them. */
+/** Returns the members by Raft ID, as known to the member with the highest commit index. */
 export function membersOf(cluster: Cluster): ReadonlyMap<string, unknown> {
   let best: { commit: number; members: ReadonlyMap<string, unknown> } | null = null;
   for (const { swarm } of cluster.machines) {
@@ -142,8 +142,8 @@ export function membersOf(cluster: Cluster): ReadonlyMap<string, unknown> {
 }
 
 /**
- * The manager to go on with where no majority can ever be had: a member that lost its power before it had heard that it is one cannot vote, nor
- * ask again without a leader. Its operator begins a new cluster by force.
+ * Returns the manager on which to force a new cluster if quorum can never return. A member that lost power before it
+ * learned of its membership can neither vote nor rejoin without a leader.
  */
 export function strandedManager(cluster: Cluster): Machine | null {
   const members = membersOf(cluster);
