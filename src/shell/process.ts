@@ -66,11 +66,11 @@ export interface HostContext {
   /** All machines of the world, this one among them: what `docker-machine` manages. Absent where a host stands alone. */
   machines?: readonly Machine[];
   /** Makes another machine; says why not, or null. Absent where a host stands alone. */
-  createMachine?: ((order: MachineOrder) => string | null) | undefined;
+  createMachine?: ((order: MachineRequest) => string | null) | undefined;
 }
 
 /** What a new machine is to be. */
-export interface MachineOrder {
+export interface MachineRequest {
   name: string;
   cpus: number;
   memoryBytes: number;
@@ -144,10 +144,10 @@ export interface Process {
 export type Program = (process: Process) => Promise<number>;
 
 /** What completion knows of the shell it is asked in. */
-export interface ShellPlace {
+export interface CompletionScope {
   cwd: string;
   env: ReadonlyMap<string, string>;
 }
 
 /** Completes a command line: the words before the cursor (the last one is being typed). Returns whole candidates for that last word. */
-export type Completer = (words: string[], host: HostContext, place?: ShellPlace) => Promise<string[]>;
+export type Completer = (words: string[], host: HostContext, place?: CompletionScope) => Promise<string[]>;

@@ -208,7 +208,7 @@ describe('watch', () => {
     running.interrupt();
     expect(await running.ended).toBe(130);
     const shown = running.stdout.text.split('\x1b[H').slice(1);
-    expect(shown.map((picture) => /^\d\d(?=\x1b)/m.exec(picture)?.[0])).toEqual(['05', '06', '07']);
+    expect(shown.map((frame) => /^\d\d(?=\x1b)/m.exec(frame)?.[0])).toEqual(['05', '06', '07']);
     expect(shown[0]).toMatch(/^Every 1\.0s: date \+%S {9}node1: Fri Jan {2}2 03:04:05 2026/);
   });
 });

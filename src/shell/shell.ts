@@ -35,7 +35,7 @@ export class Shell {
   readonly #interpreter: Interpreter;
   readonly #programs: ReadonlyMap<string, Program>;
   /** What `exec` has made of the first three streams. */
-  readonly #lasting = new Map<number, Descriptor>();
+  readonly #execRedirections = new Map<number, Descriptor>();
 
   /** `programs` come on top of the shell's own tools: `docker`. `like`: a shell of which this one begins as a copy. */
   constructor(host: HostContext, programs: ReadonlyMap<string, Program>, like?: Shell) {
@@ -81,9 +81,9 @@ export class Shell {
     shell.unwinding = null;
     shell.isMain = this.jobs.isInteractive;
     const own: Io = { ...io, others: this.state.descriptors, changed: new Map() };
-    this.#applyLasting(own);
+    this.#applyExecRedirections(own);
     const status = await shell.runSource(commandLine, own);
-    this.#keepLasting(own);
+    this.#saveExecRedirections(own);
     if (shell.isExiting) await runExitTrap(shell, own);
     // A host's own terminal does not close: its session simply goes on. One over ssh ends.
     this.hasExited = shell.isExiting;
@@ -117,17 +117,17 @@ export class Shell {
   }
 
   /** What `exec >file` on an earlier line has changed. */
-  #applyLasting(io: Io): void {
-    for (const [number, descriptor] of this.#lasting)
+  #applyExecRedirections(io: Io): void {
+    for (const [number, descriptor] of this.#execRedirections)
       Object.assign(io, withDescriptor(io, number, descriptor, { input: new TextInput(''), output: nowhere }));
   }
 
-  #keepLasting(io: Io): void {
+  #saveExecRedirections(io: Io): void {
     this.state.descriptors = new Map(io.others);
     // A terminal's own streams are taken anew for every line.
-    for (const [number, descriptor] of io.changed ?? []) if (number < 3) this.#lasting.set(number, descriptor);
-    for (const [number, { input, output }] of this.#lasting)
-      if (input?.isTerminal || output?.terminal) this.#lasting.delete(number);
+    for (const [number, descriptor] of io.changed ?? []) if (number < 3) this.#execRedirections.set(number, descriptor);
+    for (const [number, { input, output }] of this.#execRedirections)
+      if (input?.isTerminal || output?.terminal) this.#execRedirections.delete(number);
   }
 
   /** The environment that programs get. */

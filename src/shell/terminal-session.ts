@@ -43,7 +43,7 @@ export function promptOf(host: string, directory: string): string {
 const REDRAWS = /\x1b\[[\d;]*[A-K]/;
 
 /** As bash with `HISTCONTROL=ignoreboth`. */
-function isWorthKeeping(line: string, history: readonly string[]): boolean {
+function belongsInHistory(line: string, history: readonly string[]): boolean {
   return !line.startsWith(' ') && history.at(-1) !== line;
 }
 
@@ -139,7 +139,7 @@ export class TerminalSession {
 
   /** A line that was run elsewhere becomes the newest one of the history here. */
   remember(line: string): void {
-    if (isWorthKeeping(line, this.shell.history)) this.#editor.remember(line);
+    if (belongsInHistory(line, this.shell.history)) this.#editor.remember(line);
   }
 
   /** Prints a grey line above the prompt; what is being typed stays. See `report` for a running command. */
@@ -284,7 +284,7 @@ export class TerminalSession {
 
   #remember(source: string): void {
     const { history } = this.shell;
-    if (isWorthKeeping(source, history)) history.push(source);
+    if (belongsInHistory(source, history)) history.push(source);
   }
 
   // --- running ----------------------------------------------------------------------------------------------------------

@@ -3,18 +3,18 @@
  * conversion are run, and what they refuse is looked for in the text.
  */
 import type { EditorProblem } from '../../protocol/editor.ts';
-import { complaintAboutImage } from '../opts/image-reference.ts';
+import { validateImage } from '../opts/image-reference.ts';
 import { convertService } from './convert-service.ts';
 import { loadStackFiles } from './load.ts';
 import type { LoadContext } from './load-context.ts';
 import { deprecatedProperties, forbiddenProperties, unsupportedProperties } from './property-notes.ts';
 import { readYaml } from './read-yaml.ts';
-import { TextPlaces } from './source-positions.ts';
+import { SourcePositions } from './source-positions.ts';
 import type { FileReferenceConfig, ServiceConfig, StackFile } from './stack-file.ts';
 import { isMapping, type Mapping } from './value.ts';
 
 /** Longer texts are not checked while they are typed. */
-const MOST_CHARACTERS = 300_000;
+const MAX_CHARACTERS = 300_000;
 
 /** Is this a file that could be given to `docker stack deploy`? */
 export function isStackFile(name: string, text: string): boolean {
@@ -28,8 +28,8 @@ export function isYaml(name: string): boolean {
 
 /** Everything that would be said, errors first. */
 export function checkText(name: string, text: string, context: LoadContext): EditorProblem[] {
-  if (!isYaml(name) || text.trim() === '' || text.length > MOST_CHARACTERS) return [];
-  const places = new TextPlaces(text);
+  if (!isYaml(name) || text.trim() === '' || text.length > MAX_CHARACTERS) return [];
+  const places = new SourcePositions(text);
   const yaml = readYaml(text);
   if (!yaml.ok) return yamlProblems(yaml.message, places);
   if (!isStackFile(name, text)) return [];
@@ -42,13 +42,13 @@ function error(line: number, message: string): EditorProblem {
 }
 
 /** Go's reader may name several lines at once. */
-function yamlProblems(message: string, places: TextPlaces): EditorProblem[] {
+function yamlProblems(message: string, places: SourcePositions): EditorProblem[] {
   const lines = message.split('\n');
   const named = lines.length > 1 ? lines.slice(1).map((line) => `yaml: ${line.trim()}`) : lines;
   return named.map((text) => error(places.inText(Number(/\bline (\d+)/.exec(text)?.[1] ?? 1)), text));
 }
 
-function stackProblems(name: string, config: Mapping, context: LoadContext, places: TextPlaces): EditorProblem[] {
+function stackProblems(name: string, config: Mapping, context: LoadContext, places: SourcePositions): EditorProblem[] {
   const forbidden = [...forbiddenProperties([config])];
   if (forbidden.length > 0)
     return forbidden.flatMap(([key, note]) =>
@@ -65,7 +65,7 @@ function stackProblems(name: string, config: Mapping, context: LoadContext, plac
 }
 
 /** Properties that stacks ignore. */
-function notes(config: Mapping, places: TextPlaces): EditorProblem[] {
+function notes(config: Mapping, places: SourcePositions): EditorProblem[] {
   const warn = (key: string, message: string): EditorProblem[] =>
     places.ofServiceKey(key).map((line) => ({ line, severity: 'warning', message }));
   return [
@@ -77,16 +77,16 @@ function notes(config: Mapping, places: TextPlaces): EditorProblem[] {
 }
 
 /** The client stops at the first service that it cannot convert; an editor shows all of them. */
-function serviceProblems(file: StackFile, places: TextPlaces): EditorProblem[] {
+function serviceProblems(file: StackFile, places: SourcePositions): EditorProblem[] {
   const problems: EditorProblem[] = [];
   for (const [name, service] of file.services) {
     const at = ['services', name];
-    const image = service.image === '' ? 'no image specified' : complaintAboutImage(service.image);
+    const image = service.image === '' ? 'no image specified' : validateImage(service.image);
     if (image !== null) {
       problems.push(error(places.ofPath([...at, 'image']), `invalid image reference for service ${name}: ${image}`));
       continue;
     }
-    const message = undefinedObject(service, file) ?? conversionComplaint(name, service, file);
+    const message = undefinedObject(service, file) ?? conversionError(name, service, file);
     if (message !== null) problems.push(error(places.ofWords(message, at), `service ${name}: ${message}`));
   }
   return problems;
@@ -101,7 +101,7 @@ function undefinedObject(service: ServiceConfig, file: StackFile): string | null
   return unknown('secret', service.secrets) ?? unknown('config', service.configs);
 }
 
-function conversionComplaint(name: string, service: ServiceConfig, file: StackFile): string | null {
+function conversionError(name: string, service: ServiceConfig, file: StackFile): string | null {
   // What a credential spec refers to is looked for in the cluster, which is not asked here.
   const plain = { ...service, credential_spec: { ...service.credential_spec, config: '' } };
   const spec = convertService('stack', name, plain, file, { secrets: [], configs: [] });

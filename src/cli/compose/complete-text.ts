@@ -222,11 +222,11 @@ const values: readonly (readonly [end: RegExp, ...values: string[]])[] = [
 ];
 
 function valueOptions(path: readonly string[], file: Outline): EditorOption[] {
-  const place = path.join(' ');
-  const reference = /^services \S+ (secrets|configs|volumes) - source$/.exec(place)?.[1];
+  const keyPath = path.join(' ');
+  const reference = /^services \S+ (secrets|configs|volumes) - source$/.exec(keyPath)?.[1];
   if (reference)
     return file[reference as keyof Outline].map((label) => ({ label, detail: reference.replace(/s$/, '') }));
-  const known = values.find(([end]) => end.test(place));
+  const known = values.find(([end]) => end.test(keyPath));
   if (known) return known.slice(1).map((label) => ({ label: String(label), detail: path.at(-1)! }));
   const rules = rulesFor(newestVersion);
   const rule = rules && descend(rules, path);

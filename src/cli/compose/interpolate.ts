@@ -19,7 +19,7 @@ export interface Interpolation {
   castsAll: boolean;
   substitute(text: string, lookup: Lookup): ParseResult<string>;
   /** The whole complaint about a text at a path. */
-  complaint(path: string, message: string): string;
+  diagnostic(path: string, message: string): string;
 }
 
 const casts: Interpolation['casts'] = [
@@ -59,7 +59,7 @@ const ofStacks: Interpolation = {
   casts,
   castsAll: false,
   substitute,
-  complaint: (path, message) =>
+  diagnostic: (path, message) =>
     `invalid interpolation format for ${path}: ${quote(message)}; you may need to escape any $ with another $`,
 };
 
@@ -97,7 +97,7 @@ function interpolateValue(value: Value, path: string, lookup: Lookup, way: Inter
 
 function interpolateText(text: string, path: string, lookup: Lookup, way: Interpolation): ParseResult<Value> {
   const filled = way.substitute(text, lookup);
-  if (!filled.ok) return unparsable(way.complaint(path, filled.message));
+  if (!filled.ok) return unparsable(way.diagnostic(path, filled.message));
   const cast = way.castsAll || filled.value !== text ? castFor(path, way) : undefined;
   if (!cast) return filled;
   const value = cast(filled.value);

@@ -19,7 +19,7 @@ import {
   volumesShape,
 } from './stack-file.ts';
 import { validate } from './validate.ts';
-import { goText, isMapping, isOddMapping, type Mapping, type Value } from './value.ts';
+import { goText, isMapping, isNonStringKeyMapping, type Mapping, type Value } from './value.ts';
 
 export interface LoadOptions {
   skipInterpolation?: boolean;
@@ -77,7 +77,7 @@ function emptyListsAsNull(value: Value): Value {
 /** The rules are checked on JSON, which cannot hold every YAML. */
 function jsonProblem(value: Value): string | null {
   if (typeof value === 'number' && !Number.isFinite(value)) return `json: unsupported value: ${goText(value)}`;
-  if (isOddMapping(value)) return 'json: unsupported type: map[interface {}]interface {}';
+  if (isNonStringKeyMapping(value)) return 'json: unsupported type: map[interface {}]interface {}';
   const parts = Array.isArray(value) ? value : isMapping(value) ? inOrder(value).map(([, item]) => item) : [];
   for (const part of parts) {
     const problem = jsonProblem(part);

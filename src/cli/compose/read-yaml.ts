@@ -29,7 +29,7 @@ export function readYaml(text: string): ParseResult<Value> {
   const lines = new LineCounter();
   const control = firstControlCharacter(text);
   if (control !== null) return unparsable(`yaml: ${control}`);
-  if (deepestNesting(text) > mostLevels) return unparsable(`yaml: ${tooDeep}`);
+  if (deepestNesting(text) > maxDepth) return unparsable(`yaml: ${tooDeep}`);
   const document = firstDocument(text, lines);
   if (!document) return parsed(null);
   const end = endOfWhole(document.contents as ParsedNode | null);
@@ -61,7 +61,7 @@ function endOfWhole(node: ParsedNode | null): number {
 }
 
 /** Simplified: the original allows 10000 levels; no stack needs them, and they would exhaust this engine's call stack. */
-const mostLevels = 500;
+const maxDepth = 500;
 const tooDeep = 'exceeded max depth of 10000';
 
 /** Raised where Go's decoder gives up at once. */
@@ -73,7 +73,7 @@ class Decoder {
   readonly #lines: LineCounter;
   readonly #anchors = new Map<string, ParsedNode>();
   readonly #targets = new Map<Alias.Parsed, ParsedNode>();
-  readonly #complaints: string[] = [];
+  readonly #diagnostics: string[] = [];
   /** Aliases being followed, to find one that leads to itself. */
   readonly #open = new Set<Alias.Parsed>();
   #level = 0;
@@ -89,8 +89,8 @@ class Decoder {
     try {
       this.#findAnchors(this.#contents);
       const value = this.#value(this.#contents);
-      if (this.#complaints.length === 0) return parsed(value);
-      return unparsable(`yaml: unmarshal errors:\n${this.#complaints.map((line) => `  ${line}`).join('\n')}`);
+      if (this.#diagnostics.length === 0) return parsed(value);
+      return unparsable(`yaml: unmarshal errors:\n${this.#diagnostics.map((line) => `  ${line}`).join('\n')}`);
     } catch (error) {
       if (error instanceof Failure) return unparsable(`yaml: ${error.message}`);
       throw error;
@@ -100,7 +100,7 @@ class Decoder {
   /** An alias means the last node before it with that anchor. */
   #findAnchors(node: ParsedNode | null, level = 0): void {
     if (!node) return;
-    if (level > mostLevels) throw new Failure(tooDeep);
+    if (level > maxDepth) throw new Failure(tooDeep);
     if (isAlias(node)) {
       const target = this.#anchors.get(node.source);
       if (!target) throw new Failure(`unknown anchor '${node.source}' referenced`);
@@ -119,7 +119,7 @@ class Decoder {
   #value(node: ParsedNode | null): Value {
     this.#count();
     this.#level++;
-    if (this.#level > mostLevels) throw new Failure(tooDeep);
+    if (this.#level > maxDepth) throw new Failure(tooDeep);
     const value = this.#valueHere(node);
     this.#level--;
     return value;
@@ -138,7 +138,7 @@ class Decoder {
     this.#nodes++;
     if (this.#open.size > 0) this.#nodesOfAliases++;
     const share = this.#nodesOfAliases / this.#nodes;
-    if (this.#nodesOfAliases > 100 && this.#nodes > 1000 && share > mostAliases(this.#nodes)) {
+    if (this.#nodesOfAliases > 100 && this.#nodes > 1000 && share > maxAliasRatio(this.#nodes)) {
       throw new Failure('document contains excessive aliasing');
     }
   }
@@ -153,13 +153,13 @@ class Decoder {
 
   #mapping(node: YAMLMap.Parsed): Value {
     const mapping: Mapping = new Map();
-    if (this.#hasTwins(node)) return null;
-    if (!node.items.every((pair) => isTextKey(pair.key as ParsedNode | null))) return this.#oddMapping(node);
+    if (this.#hasDuplicateKeys(node)) return null;
+    if (!node.items.every((pair) => isTextKey(pair.key as ParsedNode | null))) return this.#nonStringKeyMapping(node);
     this.#fill(mapping, node, new Set());
     return mapping;
   }
 
-  #oddMapping(node: YAMLMap.Parsed): Value {
+  #nonStringKeyMapping(node: YAMLMap.Parsed): Value {
     for (const pair of node.items) {
       const key = this.#value(pair.key as ParsedNode | null);
       if (Array.isArray(key) || isMapping(key)) throw new Failure(`invalid map key: ${goSyntax(key)}`);
@@ -205,11 +205,11 @@ class Decoder {
     }
     if (!source || !isMap(source)) throw new Failure(noMapToMerge);
     const map = source as YAMLMap.Parsed;
-    if (!this.#hasTwins(map)) this.#fill(mapping, map, taken);
+    if (!this.#hasDuplicateKeys(map)) this.#fill(mapping, map, taken);
   }
 
   /** Keys that come twice, each named with both lines. */
-  #hasTwins(node: YAMLMap.Parsed): boolean {
+  #hasDuplicateKeys(node: YAMLMap.Parsed): boolean {
     const first = new Map<string, ParsedNode[]>();
     const twins: string[] = [];
     for (const pair of node.items) {
@@ -223,7 +223,7 @@ class Decoder {
       }
       first.set(text, [...(first.get(text) ?? []), key]);
     }
-    this.#complaints.push(...twins);
+    this.#diagnostics.push(...twins);
     return twins.length > 0;
   }
 
@@ -235,7 +235,7 @@ class Decoder {
 const noMapToMerge = 'map merge requires map or sequence of maps as the value';
 
 /** The share of repeated nodes that is allowed falls as the document grows. */
-function mostAliases(nodes: number): number {
+function maxAliasRatio(nodes: number): number {
   const [low, high] = [400_000, 4_000_000];
   if (nodes <= low) return 0.99;
   return nodes >= high ? 0.1 : 0.99 - 0.89 * ((nodes - low) / (high - low));

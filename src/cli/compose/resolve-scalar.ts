@@ -38,8 +38,8 @@ export function resolveScalar(text: string): Scalar {
   const time = timestamp(text);
   if (time) return { tag: '!!timestamp', value: time };
   const plain = text.replaceAll('_', '');
-  const whole = wholeNumber(plain);
-  if (whole !== null) return { tag: '!!int', value: whole };
+  const integer = parseInteger(plain);
+  if (integer !== null) return { tag: '!!int', value: integer };
   return fraction(plain) ?? plainText(text);
 }
 
@@ -57,7 +57,7 @@ const lowest = -(1n << 63n);
 const highest = (1n << 64n) - 1n;
 
 /** `strconv.ParseInt(text, 0, 64)` and its unsigned sister: `017`, `0o17`, `0x0f` and `0b1111` are 15. */
-function wholeNumber(text: string): bigint | null {
+function parseInteger(text: string): bigint | null {
   const match = /^([-+]?)(0[xX][0-9a-fA-F]+|0[oO]?[0-7]+|0[bB][01]+|0|[1-9][0-9]*)$/.exec(text);
   if (!match) return null;
   const [, sign, digits = ''] = match;

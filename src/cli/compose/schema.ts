@@ -20,9 +20,9 @@ function since(minor: number, first: number, properties: Properties): Properties
 }
 
 const text = type('string');
-const whole = type('integer');
+const integer = type('integer');
 const number = type('number');
-const truth = type('boolean');
+const bool = type('boolean');
 const duration: Rule = { types: ['string'], format: 'duration' };
 const uniqueTexts = listOf(text, { uniqueItems: true });
 const textOrTexts: Rule = { oneOf: [text, uniqueTexts] };
@@ -78,7 +78,7 @@ function service(minor: number): Rule {
       healthcheck: healthcheck(minor),
       hostname: text,
       image: text,
-      ...since(minor, 7, { init: truth }),
+      ...since(minor, 7, { init: bool }),
       ipc: text,
       ...since(minor, 5, { isolation: text }),
       labels: pairs,
@@ -89,22 +89,22 @@ function service(minor: number): Rule {
       networks: serviceNetworks(minor),
       pid: type('string', 'null'),
       ports: ports(minor),
-      privileged: truth,
-      read_only: truth,
+      privileged: bool,
+      read_only: bool,
       restart: text,
       security_opt: uniqueTexts,
       shm_size: type('number', 'string'),
       ...since(minor, 1, { secrets: fileReferences }),
       sysctls: pairs,
-      stdin_open: truth,
+      stdin_open: bool,
       stop_grace_period: duration,
       stop_signal: text,
       tmpfs: textOrTexts,
-      tty: truth,
+      tty: bool,
       ulimits: keyed(/^[a-z]+$/, {
-        oneOf: [whole, closed({ hard: whole, soft: whole }, { required: ['soft', 'hard'] })],
+        oneOf: [integer, closed({ hard: integer, soft: integer }, { required: ['soft', 'hard'] })],
       }),
-      ...since(minor, 13, { oom_score_adj: whole }),
+      ...since(minor, 13, { oom_score_adj: integer }),
       user: text,
       userns_mode: text,
       volumes: mounts(minor),
@@ -148,7 +148,7 @@ function serviceNetworks(minor: number): Rule {
 
 function ports(minor: number): Rule {
   if (minor < 2) return listOf({ types: ['string', 'number'], format: 'ports' }, { uniqueItems: true });
-  const long = closed({ mode: text, target: whole, published: whole, protocol: text });
+  const long = closed({ mode: text, target: integer, published: integer, protocol: text });
   const short: Rule[] = [
     { types: ['number'], format: 'ports' },
     { types: ['string'], format: 'ports' },
@@ -162,10 +162,10 @@ function mounts(minor: number): Rule {
     type: text,
     source: text,
     target: text,
-    read_only: truth,
+    read_only: bool,
     consistency: text,
     bind: open({ propagation: text }),
-    volume: open({ nocopy: truth }),
+    volume: open({ nocopy: bool }),
     ...since(minor, 6, { tmpfs: open({ size: { types: ['integer'], minimum: 0 } }) }),
   };
   return listOf({ oneOf: [text, closed(properties, { required: ['type'] })] });
@@ -174,7 +174,7 @@ function mounts(minor: number): Rule {
 function healthcheck(minor: number): Rule {
   const time = minor >= 4 ? duration : text;
   return closed({
-    disable: truth,
+    disable: bool,
     interval: time,
     retries: number,
     test: command,
@@ -189,16 +189,16 @@ function deployment(minor: number): Rule {
     {
       mode: text,
       ...since(minor, 2, { endpoint_mode: text }),
-      replicas: whole,
+      replicas: integer,
       labels: pairs,
       ...since(minor, 7, { rollback_config: updateConfig(minor) }),
       update_config: updateConfig(minor),
       resources: resources(minor),
-      restart_policy: closed({ condition: text, delay: duration, max_attempts: whole, window: duration }),
+      restart_policy: closed({ condition: text, delay: duration, max_attempts: integer, window: duration }),
       placement: closed({
         constraints: listOf(text),
         ...since(minor, 3, { preferences: listOf(closed({ spread: text })) }),
-        ...since(minor, 8, { max_replicas_per_node: whole }),
+        ...since(minor, 8, { max_replicas_per_node: integer }),
       }),
     },
     { types: ['object', 'null'] },
@@ -207,7 +207,7 @@ function deployment(minor: number): Rule {
 
 function updateConfig(minor: number): Rule {
   return closed({
-    parallelism: whole,
+    parallelism: integer,
     delay: duration,
     failure_action: text,
     monitor: duration,
@@ -220,7 +220,7 @@ function resources(minor: number): Rule {
   const amounts = { cpus: text, memory: text };
   const generic = listOf(closed({ discrete_resource_spec: closed({ kind: text, value: number }) }));
   return closed({
-    limits: closed({ ...amounts, ...since(minor, 9, { pids: whole }) }),
+    limits: closed({ ...amounts, ...since(minor, 9, { pids: integer }) }),
     reservations: closed({ ...amounts, ...since(minor, 5, { generic_resources: generic }) }),
   });
 }
@@ -235,8 +235,8 @@ function network(minor: number): Rule {
       driver_opts: driverOptions,
       ipam: closed({ driver: text, config: listOf(closed({ subnet: text })) }),
       external: { ...external, closed: true },
-      internal: truth,
-      ...since(minor, 2, { attachable: truth }),
+      internal: bool,
+      ...since(minor, 2, { attachable: bool }),
       labels: pairs,
     },
     { types: ['object', 'null'], ...extensions(minor, 7) },

@@ -37,7 +37,7 @@ export const text: Shape<string> = {
 };
 
 /** `bool`. */
-export const truth: Shape<boolean> = {
+export const bool: Shape<boolean> = {
   read: (value, path, errors) => (typeof value === 'boolean' ? value : mistyped('bool', false, value, path, errors)),
   zero: () => false,
   isZero: (value) => !value,
@@ -46,13 +46,14 @@ export const truth: Shape<boolean> = {
 };
 
 /** `int64`. */
-export const whole: Shape<number> = numberShape((value) => Math.trunc(Number(value)));
+export const integer: Shape<number> = numberShape((value) => Math.trunc(Number(value)));
 
 /** `uint64` and `uint32`: nothing below zero. */
-export const natural: Shape<number> = {
-  ...whole,
+export const unsigned: Shape<number> = {
+  ...integer,
   read(value, path, errors) {
-    if ((typeof value !== 'bigint' && typeof value !== 'number') || value >= 0) return whole.read(value, path, errors);
+    if ((typeof value !== 'bigint' && typeof value !== 'number') || value >= 0)
+      return integer.read(value, path, errors);
     errors.push(`cannot parse '${path}', ${typeof value === 'number' ? value.toFixed(6) : value} overflows uint`);
     return 0;
   },
@@ -97,10 +98,10 @@ export const anything: Shape<Value> = {
 };
 
 /** Printed as Go prints durations; nanoseconds. */
-export const duration: Shape<number> = { ...whole, print: (value) => formatDuration(value) };
+export const duration: Shape<number> = { ...integer, print: (value) => formatDuration(value) };
 
 /** Bytes, printed as a text of digits. */
-export const bytes: Shape<number> = { ...whole, print: (value) => String(value) };
+export const bytes: Shape<number> = { ...integer, print: (value) => String(value) };
 
 /** A pointer: that it is there says something, even of an empty value. */
 export function optional<T>(shape: Shape<T>): Shape<T | null> {

@@ -5,14 +5,14 @@
 import { isMap, isScalar, isSeq, LineCounter, type Node, type ParsedNode } from 'yaml';
 import { firstDocument } from './read-yaml.ts';
 
-interface Place {
+interface NodePosition {
   /** The node itself; null where a key has no value. */
   node: ParsedNode | null;
   /** Where its key (or it itself, in a list) begins. */
   offset: number;
 }
 
-export class TextPlaces {
+export class SourcePositions {
   readonly #text: string;
   readonly #lines = new LineCounter();
   readonly #root: ParsedNode | null;
@@ -30,13 +30,13 @@ export class TextPlaces {
 
   /** The line of a key, or of the nearest one above it that there is. */
   ofPath(path: readonly string[]): number {
-    let place: Place = { node: this.#root, offset: 0 };
+    let position: NodePosition = { node: this.#root, offset: 0 };
     for (const part of path) {
-      const next = child(place.node, part);
+      const next = child(position.node, part);
       if (!next) break;
-      place = next;
+      position = next;
     }
-    return this.#line(place.offset);
+    return this.#line(position.offset);
   }
 
   /** Lines on which services have this key. */
@@ -80,17 +80,17 @@ export class TextPlaces {
   /** Names may have dots in them: the longest that fits is taken at each step. */
   #ofDotted(dotted: string, last?: string): number {
     const parts = dotted === '(root)' ? [] : dotted.split('.');
-    let place: Place = { node: this.#root, offset: 0 };
+    let position: NodePosition = { node: this.#root, offset: 0 };
     while (parts.length > 0) {
       let taken = parts.length;
-      let next: Place | null = null;
-      for (; taken > 0 && !next; taken--) next = child(place.node, parts.slice(0, taken).join('.'));
+      let next: NodePosition | null = null;
+      for (; taken > 0 && !next; taken--) next = child(position.node, parts.slice(0, taken).join('.'));
       if (!next) break;
-      place = next;
+      position = next;
       parts.splice(0, taken + 1);
     }
-    const extra = last === undefined ? null : child(place.node, last);
-    return this.#line((extra ?? place).offset);
+    const extra = last === undefined ? null : child(position.node, last);
+    return this.#line((extra ?? position).offset);
   }
 
   #line(offset: number): number {
@@ -98,7 +98,7 @@ export class TextPlaces {
   }
 }
 
-function child(node: ParsedNode | null, name: string): Place | null {
+function child(node: ParsedNode | null, name: string): NodePosition | null {
   if (node && isSeq(node) && /^\d+$/.test(name)) {
     const item = node.items[Number(name)] as ParsedNode | undefined;
     return item ? { node: item, offset: start(item) } : null;

@@ -5,21 +5,21 @@
  */
 import { mergeByKey, mergeLogging, mergeNetworkAttachment, replaceByLatest } from './merge.ts';
 import {
+  bool,
   bytes,
   duration,
   type Infer,
+  integer,
   listOf,
   mapOf,
   merging,
-  natural,
   optional,
   ratio,
   type Shape,
   struct,
   text,
   transformed,
-  truth,
-  whole,
+  unsigned,
 } from './shape.ts';
 import {
   commandWords,
@@ -42,7 +42,7 @@ import {
 } from './transforms.ts';
 
 /** Also a zero of the second file counts. */
-export const count = replaceByLatest(optional(natural));
+export const count = replaceByLatest(optional(unsigned));
 export const time = transformed(duration, durationNanos);
 export const size = transformed(bytes, memoryAmount);
 export const textList = transformed(listOf(text), oneText);
@@ -71,7 +71,7 @@ const build = transformed(
 );
 
 const fileReference = transformed(
-  struct({ source: text, target: text, uid: text, gid: text, mode: optional(natural) }, { uid: 'UID', gid: 'GID' }),
+  struct({ source: text, target: text, uid: text, gid: text, mode: optional(unsigned) }, { uid: 'UID', gid: 'GID' }),
   sourceOnly,
 );
 export const fileReferences = merging(listOf(fileReference), (first, second) =>
@@ -85,7 +85,7 @@ export const healthcheck = struct({
   retries: count,
   start_period: optional(time),
   start_interval: optional(time),
-  disable: truth,
+  disable: bool,
 });
 
 export const updateConfig = struct({
@@ -98,13 +98,15 @@ export const updateConfig = struct({
 });
 
 const resources = struct({
-  limits: optional(struct({ cpus: text, memory: size, pids: whole }, { cpus: 'cpus', memory: 'memory', pids: 'pids' })),
+  limits: optional(
+    struct({ cpus: text, memory: size, pids: integer }, { cpus: 'cpus', memory: 'memory', pids: 'pids' }),
+  ),
   reservations: optional(
     struct(
       {
         cpus: text,
         memory: size,
-        generic_resources: listOf(struct({ discrete_resource_spec: optional(struct({ kind: text, value: whole })) })),
+        generic_resources: listOf(struct({ discrete_resource_spec: optional(struct({ kind: text, value: integer })) })),
       },
       { cpus: 'cpus', memory: 'memory' },
     ),
@@ -123,7 +125,7 @@ export const restartPolicy = optional(
 export const placement = struct({
   constraints: listOf(text),
   preferences: listOf(struct({ spread: text })),
-  max_replicas_per_node: natural,
+  max_replicas_per_node: unsigned,
 });
 
 const deploy = struct({
@@ -142,7 +144,7 @@ const networkAttachment = optional(
   struct({ aliases: listOf(text), driver_opts: options, ipv4_address: text, ipv6_address: text }),
 );
 
-const port = struct({ mode: text, target: natural, published: natural, protocol: text });
+const port = struct({ mode: text, target: unsigned, published: unsigned, protocol: text });
 
 const mount = transformed(
   struct(
@@ -150,12 +152,12 @@ const mount = transformed(
       type: text,
       source: text,
       target: text,
-      read_only: truth,
+      read_only: bool,
       consistency: text,
       bind: optional(struct({ propagation: text })),
-      volume: optional(struct({ nocopy: truth, subpath: text }, { nocopy: 'nocopy', subpath: 'subpath' })),
+      volume: optional(struct({ nocopy: bool, subpath: text }, { nocopy: 'nocopy', subpath: 'subpath' })),
       image: optional(struct({ subpath: text }, { subpath: 'subpath' })),
-      tmpfs: optional(struct({ size: whole })),
+      tmpfs: optional(struct({ size: integer })),
       cluster: optional(struct({})),
     },
     {},
@@ -163,12 +165,12 @@ const mount = transformed(
   longMount,
 );
 
-const pair = struct({ single: whole, soft: whole, hard: whole });
+const pair = struct({ single: integer, soft: integer, hard: integer });
 
 /** One number stands for both limits, and is printed as one. */
 export const ulimit: Shape<Infer<typeof pair> | null> = {
   ...optional(transformed(pair, ulimitPair)),
-  print: (value) => (value && value.single !== 0 ? whole.print(value.single) : optional(pair).print(value)),
+  print: (value) => (value && value.single !== 0 ? integer.print(value.single) : optional(pair).print(value)),
   merge: (first, second) => second ?? first,
 };
 
@@ -198,7 +200,7 @@ export const serviceShape = struct(
     hostname: text,
     healthcheck: optional(healthcheck),
     image: text,
-    init: optional(truth),
+    init: optional(bool),
     ipc: text,
     isolation: text,
     labels,
@@ -211,18 +213,18 @@ export const serviceShape = struct(
     ports: merging(transformed(listOf(port), longPorts), (first, second) =>
       mergeByKey(first, second, ({ published }) => published),
     ),
-    privileged: truth,
-    read_only: truth,
+    privileged: bool,
+    read_only: bool,
     restart: text,
     secrets: fileReferences,
     security_opt: listOf(text),
     shm_size: text,
-    stdin_open: truth,
+    stdin_open: bool,
     stop_grace_period: optional(time),
     stop_signal: text,
     sysctls: labels,
     tmpfs: textList,
-    tty: truth,
+    tty: bool,
     ulimits: mapOf(ulimit, ulimit.merge),
     user: text,
     userns_mode: text,
@@ -237,13 +239,13 @@ export const serviceShape = struct(
   },
 );
 
-const externalStruct = transformed(struct({ name: text, external: truth }), externalName);
+const externalStruct = transformed(struct({ name: text, external: bool }), externalName);
 
 /** Printed as a truth value, unless it still has a name of its own. */
 const external: Shape<Infer<typeof externalStruct>> = {
   ...externalStruct,
   print: (value) =>
-    value.name === '' ? truth.print(value.external) : externalStruct.print({ ...value, external: false }),
+    value.name === '' ? bool.print(value.external) : externalStruct.print({ ...value, external: false }),
 };
 
 const network = struct({
@@ -252,8 +254,8 @@ const network = struct({
   driver_opts: options,
   ipam: struct({ driver: text, config: listOf(optional(struct({ subnet: text }))) }),
   external,
-  internal: truth,
-  attachable: truth,
+  internal: bool,
+  attachable: bool,
   labels,
 });
 

@@ -23,7 +23,7 @@ export function substitute(text: string, lookup: Lookup): ParseResult<string> {
       problem = text;
       return '';
     }
-    const value = filledIn(substitution, lookup);
+    const value = substituted(substitution, lookup);
     // As in the original, a later good variable forgets the complaint about an earlier one.
     problem = value.ok ? null : value.message;
     return value.ok ? value.value : '';
@@ -40,7 +40,7 @@ export function substitute(text: string, lookup: Lookup): ParseResult<string> {
 /** The separators in the order in which the original tries them. */
 const separators = [':-', '-', ':?', '?'] as const;
 
-function filledIn(substitution: string, lookup: Lookup): ParseResult<string> {
+function substituted(substitution: string, lookup: Lookup): ParseResult<string> {
   const separator = separators.find((sign) => substitution.includes(sign));
   if (separator === undefined) return parsed(lookup(substitution) ?? '');
   const at = substitution.indexOf(separator);

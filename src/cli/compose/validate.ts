@@ -29,39 +29,39 @@ export interface Rule {
 }
 
 /** One complaint. */
-interface Complaint {
+interface Diagnostic {
   kind: 'type' | 'oneOf' | 'other';
   field: string;
   text: string;
 }
 
 interface Result {
-  complaints: Complaint[];
+  diagnostics: Diagnostic[];
   /** How much of the value fitted: of several alternatives the best is what the user meant. */
   score: number;
 }
 
 /** The complaint, such as `services.web Additional property foo is not allowed`; null if there is none. */
 export function validate(rule: Rule, value: Value): string | null {
-  const { complaints } = check(rule, value, '(root)');
-  if (complaints.length === 0) return null;
+  const { diagnostics } = check(rule, value, '(root)');
+  if (diagnostics.length === 0) return null;
   let chosen = 0;
-  for (const [at, complaint] of complaints.entries()) {
-    const difference = depth(complaint) - depth(complaints[chosen]!);
-    const wins = complaint.kind === 'type' && complaints[chosen]!.kind !== 'type';
+  for (const [at, diagnostic] of diagnostics.entries()) {
+    const difference = depth(diagnostic) - depth(diagnostics[chosen]!);
+    const wins = diagnostic.kind === 'type' && diagnostics[chosen]!.kind !== 'type';
     if (difference > 0 || (difference === 0 && wins)) chosen = at;
   }
-  const { kind, field, text } = complaints[chosen]!;
-  const description = kind === 'oneOf' ? (complaints[chosen + 1]?.text ?? text) : text;
+  const { kind, field, text } = diagnostics[chosen]!;
+  const description = kind === 'oneOf' ? (diagnostics[chosen + 1]?.text ?? text) : text;
   // Only the chosen complaint itself is put into better words; that of an alternative keeps the library's.
-  return `${field} ${kind === 'oneOf' ? description : friendly(complaints[chosen]!)}`;
+  return `${field} ${kind === 'oneOf' ? description : friendly(diagnostics[chosen]!)}`;
 }
 
-function depth({ field }: Complaint): number {
+function depth({ field }: Diagnostic): number {
   return field.split('.').length;
 }
 
-function friendly({ kind, text }: Complaint): string {
+function friendly({ kind, text }: Diagnostic): string {
   const expected = /^Invalid type\. Expected: (.*), given: /.exec(text)?.[1];
   return kind === 'type' && expected !== undefined ? `must be a ${humanTypes(expected)}` : text;
 }
@@ -76,10 +76,10 @@ function humanTypes(types: string): string {
 }
 
 function check(rule: Rule, value: Value, field: string): Result {
-  const result: Result = { complaints: [], score: 0 };
+  const result: Result = { diagnostics: [], score: 0 };
   const given = typeOf(value);
   if (rule.types && !fits(rule.types, given)) {
-    complain(result, 'type', field, `Invalid type. Expected: ${typesText(rule.types)}, given: ${given}`);
+    reportError(result, 'type', field, `Invalid type. Expected: ${typesText(rule.types)}, given: ${given}`);
     return result;
   }
   checkAlternatives(rule, value, field, result);
@@ -109,21 +109,21 @@ function typesText(types: readonly TypeName[]): string {
   return types.length === 1 ? types[0]! : `[${types.join(',')}]`;
 }
 
-function complain(result: Result, kind: Complaint['kind'], field: string, text: string): void {
-  result.complaints.push({ kind, field: field.replace(/^\(root\)\./, ''), text });
+function reportError(result: Result, kind: Diagnostic['kind'], field: string, text: string): void {
+  result.diagnostics.push({ kind, field: field.replace(/^\(root\)\./, ''), text });
   result.score -= 2;
 }
 
 function merge(result: Result, other: Result): void {
-  result.complaints.push(...other.complaints);
+  result.diagnostics.push(...other.diagnostics);
   result.score += other.score;
 }
 
 function checkAlternatives(rule: Rule, value: Value, field: string, result: Result): void {
   if (rule.oneOf) {
     const results = rule.oneOf.map((alternative) => check(alternative, value, field));
-    const good = results.filter(({ complaints }) => complaints.length === 0).length;
-    if (good !== 1) complain(result, 'oneOf', field, 'Must validate one and only one schema (oneOf)');
+    const good = results.filter(({ diagnostics }) => diagnostics.length === 0).length;
+    if (good !== 1) reportError(result, 'oneOf', field, 'Must validate one and only one schema (oneOf)');
     if (good === 0)
       merge(
         result,
@@ -145,7 +145,7 @@ function checkUnique(value: Value[], field: string, result: Result): void {
   for (const [at, item] of value.entries()) {
     const key = jsonKey(item);
     const twin = places.get(key);
-    if (twin !== undefined) complain(result, 'other', field, `array items[${twin},${at}] must be unique`);
+    if (twin !== undefined) reportError(result, 'other', field, `array items[${twin},${at}] must be unique`);
     places.set(key, at);
   }
 }
@@ -163,14 +163,14 @@ function jsonKey(value: Value): string {
 function checkObject(rule: Rule, value: Mapping, field: string, result: Result): void {
   for (const name of rule.required ?? []) {
     if (value.has(name)) result.score++;
-    else complain(result, 'other', field, `${name} is required`);
+    else reportError(result, 'other', field, `${name} is required`);
   }
   for (const [key, item] of value) {
     const matches = (rule.patterns ?? []).filter(({ pattern }) => pattern.test(key));
     for (const match of matches) merge(result, check(match.rule, item, `${field}.${key}`));
     if (matches.length > 0) result.score++;
     const isKnown = matches.length > 0 || Object.hasOwn(rule.properties ?? {}, key);
-    if (rule.closed && !isKnown) complain(result, 'other', field, `Additional property ${key} is not allowed`);
+    if (rule.closed && !isKnown) reportError(result, 'other', field, `Additional property ${key} is not allowed`);
   }
   result.score++;
 }
@@ -185,7 +185,7 @@ function checkEnum(rule: Rule, value: Value, field: string, result: Result): voi
   if (rule.enum && (typeof value !== 'string' || !rule.enum.includes(value))) {
     const name = field.replace(/^\(root\)\./, '');
     const allowed = rule.enum.map((text) => JSON.stringify(text)).join(', ');
-    complain(result, 'other', field, `${name} must be one of the following: ${allowed}`);
+    reportError(result, 'other', field, `${name} must be one of the following: ${allowed}`);
   }
   result.score++;
 }
@@ -193,11 +193,11 @@ function checkEnum(rule: Rule, value: Value, field: string, result: Result): voi
 function checkScalar(rule: Rule, value: Value, field: string, result: Result): void {
   const isNumber = typeof value === 'bigint' || typeof value === 'number';
   if (isNumber && rule.minimum !== undefined && value < rule.minimum) {
-    complain(result, 'other', field, `Must be greater than or equal to ${rule.minimum}`);
+    reportError(result, 'other', field, `Must be greater than or equal to ${rule.minimum}`);
   }
   const hasFormat = rule.format && (isNumber || typeof value === 'string' || isTimestamp(value));
   if (hasFormat && !isFormat(rule.format!, value)) {
-    complain(result, 'other', field, `Does not match format '${rule.format}'`);
+    reportError(result, 'other', field, `Does not match format '${rule.format}'`);
   }
   if (isNumber || typeof value === 'string' || isTimestamp(value)) result.score++;
 }
@@ -211,8 +211,8 @@ function isFormat(format: 'duration' | 'ports', value: Value): boolean {
 
 /** Of the fraction in lowest terms. */
 function numerator(value: number): string {
-  const [whole = '', places = ''] = String(value).split('.');
-  let [top, bottom] = [BigInt(whole + places), 10n ** BigInt(places.length)];
+  const [integer = '', places = ''] = String(value).split('.');
+  let [top, bottom] = [BigInt(integer + places), 10n ** BigInt(places.length)];
   for (const prime of [2n, 5n]) {
     while (bottom % prime === 0n && top % prime === 0n) {
       top /= prime;

@@ -7,7 +7,7 @@
 import { quote } from '../../lib/go-template/go-strconv.ts';
 
 /** Whole numbers are `bigint`, fractions `number`. */
-export type Value = string | boolean | null | bigint | number | Timestamp | OddMapping | Value[] | Mapping;
+export type Value = string | boolean | null | bigint | number | Timestamp | NonStringKeyMapping | Value[] | Mapping;
 
 /** A mapping of texts; a `Map`, so that no key can mean anything to JavaScript. */
 export type Mapping = Map<string, Value>;
@@ -20,7 +20,7 @@ export interface Timestamp {
 }
 
 /** A mapping with keys that are not texts (`80: x`): Go's client can do nothing with it. */
-export interface OddMapping {
+export interface NonStringKeyMapping {
   kind: 'odd-mapping';
 }
 
@@ -32,7 +32,7 @@ export function isTimestamp(value: Value | undefined): value is Timestamp {
   return typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'timestamp';
 }
 
-export function isOddMapping(value: Value | undefined): value is OddMapping {
+export function isNonStringKeyMapping(value: Value | undefined): value is NonStringKeyMapping {
   return typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'odd-mapping';
 }
 
@@ -47,7 +47,7 @@ export function goText(value: Value): string {
     return `map[${keys.map((key) => `${key}:${goText(value.get(key)!)}`).join(' ')}]`;
   }
   if (isTimestamp(value)) return value.text.replace('T', ' ').replace(/Z$/, ' +0000 UTC');
-  return isOddMapping(value) ? 'map[]' : String(value);
+  return isNonStringKeyMapping(value) ? 'map[]' : String(value);
 }
 
 /** `%#v`: as it would stand in a program. */

@@ -8,66 +8,66 @@ import type { YAMLError } from 'yaml';
 
 /** `line 4: could not find expected ':'`. */
 export function yamlErrorText(text: string, errors: readonly YAMLError[]): string {
-  const place = new Place(text);
+  const locator = new ErrorLocator(text);
   const error = errors[0]!;
   const [from, to] = error.pos;
-  const tab = place.tabIndent(to);
+  const tab = locator.tabIndent(to);
   if (tab !== null) return tab;
   switch (error.code) {
     case 'TAB_AS_INDENT':
     case 'BAD_SCALAR_START':
-      return scanner(place.line(from), 'found character that cannot start any token');
+      return scanner(locator.line(from), 'found character that cannot start any token');
     case 'BAD_DQ_ESCAPE':
-      return scanner(place.line(from), badEscape(error.message));
+      return scanner(locator.line(from), badEscape(error.message));
     case 'BLOCK_AS_IMPLICIT_KEY':
-      if (error.message.startsWith('A block sequence')) return place.parser(to, 'did not find expected key');
-      return scanner(place.line(lastEnd(errors)), 'mapping values are not allowed in this context');
+      if (error.message.startsWith('A block sequence')) return locator.parser(to, 'did not find expected key');
+      return scanner(locator.line(lastEnd(errors)), 'mapping values are not allowed in this context');
     case 'MULTILINE_IMPLICIT_KEY':
       // Only where a mapping has begun, a key is known to be missing its colon.
-      if (place.isFirstInBlock(from)) {
-        return scanner(place.line(lastEnd(errors)), 'mapping values are not allowed in this context');
+      if (locator.isFirstInBlock(from)) {
+        return scanner(locator.line(lastEnd(errors)), 'mapping values are not allowed in this context');
       }
-      return scanner(place.line(from), "could not find expected ':'");
+      return scanner(locator.line(from), "could not find expected ':'");
     case 'MULTIPLE_ANCHORS':
     case 'MULTIPLE_TAGS':
-      return place.parser(from, 'did not find expected key');
+      return locator.parser(from, 'did not find expected key');
     case 'BAD_ALIAS':
-      return scanner(place.line(from), 'did not find expected alphabetic or numeric character');
+      return scanner(locator.line(from), 'did not find expected alphabetic or numeric character');
     case 'BAD_DIRECTIVE':
-      return scanner(place.line(from), 'found unknown directive name');
+      return scanner(locator.line(from), 'found unknown directive name');
     case 'TAG_RESOLVE_FAILED':
-      return scanner(place.line(from), 'found undefined tag handle');
+      return scanner(locator.line(from), 'found undefined tag handle');
     case 'MISSING_CHAR':
-      return missing(place, error);
+      return missing(locator, error);
     default:
-      return unexpected(place, error);
+      return unexpected(locator, error);
   }
 }
 
-function missing(place: Place, error: YAMLError): string {
+function missing(locator: ErrorLocator, error: YAMLError): string {
   const [from] = error.pos;
   if (/^Missing closing ["']/.test(error.message)) {
-    const start = place.openQuote(from);
-    return scanner(start > 1 ? start : place.lastLine(), 'found unexpected end of stream');
+    const start = locator.openQuote(from);
+    return scanner(start > 1 ? start : locator.lastLine(), 'found unexpected end of stream');
   }
-  const bracket = place.openBracket(from);
-  if (bracket) return place.flow(bracket, from);
-  return scanner(place.line(from), "could not find expected ':'");
+  const bracket = locator.openBracket(from);
+  if (bracket) return locator.flow(bracket, from);
+  return scanner(locator.line(from), "could not find expected ':'");
 }
 
-function unexpected(place: Place, error: YAMLError): string {
+function unexpected(locator: ErrorLocator, error: YAMLError): string {
   const [from] = error.pos;
   if (/^Unexpected , in flow/.test(error.message)) {
-    const line = place.line(from) - 1;
+    const line = locator.line(from) - 1;
     return line > 0 ? `line ${line}: did not find expected node content` : 'did not find expected node content';
   }
-  const bracket = place.openBracket(from);
-  if (bracket) return place.flow(bracket, from);
-  if (!place.isInSequence(from)) return place.parser(from, 'did not find expected key');
+  const bracket = locator.openBracket(from);
+  if (bracket) return locator.flow(bracket, from);
+  if (!locator.isInSequence(from)) return locator.parser(from, 'did not find expected key');
   // A word that stands where a key could begin has to be one.
-  return place.isWord(from)
-    ? scanner(place.line(from), "could not find expected ':'")
-    : place.parser(from, "did not find expected '-' indicator");
+  return locator.isWord(from)
+    ? scanner(locator.line(from), "could not find expected ':'")
+    : locator.parser(from, "did not find expected '-' indicator");
 }
 
 function badEscape(message: string): string {
@@ -85,7 +85,7 @@ function scanner(line: number, problem: string): string {
 }
 
 /** Looks around in the text of the file. */
-class Place {
+class ErrorLocator {
   readonly #text: string;
   readonly #lines: string[];
 

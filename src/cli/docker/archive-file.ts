@@ -8,7 +8,7 @@ import { readTextFile, readToEnd } from '../read-input.ts';
 import type { CommandContext } from './command.ts';
 
 /** What is wrong with a place to write to, before anything is asked for; null: nothing. */
-export function complaintAboutOutput({ process }: CommandContext, output: string): string | null {
+export function validateOutputPath({ process }: CommandContext, output: string): string | null {
   if (output === '')
     return process.stdout.terminal ? 'cowardly refusing to save to a terminal. Use the -o flag or redirect' : null;
   const path = resolvePath(process.cwd, output);

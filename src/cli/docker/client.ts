@@ -75,7 +75,7 @@ export class DockerClient {
   /** The whole answer. Throws `ApiError`, `ConnectionError` or, after Ctrl-C, `Interrupted`. */
   async request(method: ApiMethod, path: string, parts: RequestParts = {}): Promise<ApiResponse> {
     checkReference(path);
-    return refuse(await this.#orInterrupt(this.#api.request({ method, path, ...compact(parts) })));
+    return throwApiError(await this.#orInterrupt(this.#api.request({ method, path, ...compact(parts) })));
   }
 
   /** Opens a stream. Ctrl-C is the caller's to handle once it is open: `cancel`. */
@@ -89,7 +89,7 @@ export class DockerClient {
     const stream = this.#api.stream({ method, path, ...compact(parts) }, onChunk);
     // Who reads `done` learns of its failure; if the head already failed, nobody reads it.
     stream.done.catch(() => undefined);
-    const response = refuse(await this.#orInterrupt(stream.response, () => stream.cancel()));
+    const response = throwApiError(await this.#orInterrupt(stream.response, () => stream.cancel()));
     return { headers: response.headers, done: stream.done, cancel: stream.cancel, send: stream.send };
   }
 
@@ -150,7 +150,7 @@ function checkReference(path: string): void {
   throw new EmptyReference(`invalid ${kind} name or ID: value is empty`);
 }
 
-function refuse(response: ApiResponse): ApiResponse {
+function throwApiError(response: ApiResponse): ApiResponse {
   if (response.status < 400) return response;
   const body = response.body as { message?: string } | null;
   throw new ApiError(response.status, body?.message ?? `request returned status ${response.status}`);

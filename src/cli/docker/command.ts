@@ -77,7 +77,7 @@ export interface Command {
   /** False: flags end at the first argument (`service create IMAGE ...`, `exec CONTAINER ...`). */
   interspersed?: boolean;
   /** True: nothing that follows is read as a flag, but `--help`. */
-  wordsAsTheyAre?: boolean;
+  disableFlagParsing?: boolean;
   run(context: CommandContext): Promise<number>;
   /** Completes arguments. */
   complete?: CompleteWord;
@@ -108,34 +108,34 @@ export interface CommandGroup {
 export type ArgsHint = 'See' | 'Run' | 'SRun';
 
 /** Says what is wrong with the number of arguments: what follows `'docker x'`, and how the last line begins; null if nothing. */
-export type ArgsRule = (args: readonly string[]) => { complaint: string; hint: ArgsHint } | null;
+export type ArgsRule = (args: readonly string[]) => { diagnostic: string; hint: ArgsHint } | null;
 
 /** `accepts no arguments`. */
 export const noArgs: ArgsRule = (args) =>
-  args.length === 0 ? null : { complaint: 'accepts no arguments', hint: 'Run' };
+  args.length === 0 ? null : { diagnostic: 'accepts no arguments', hint: 'Run' };
 
 /** Any number. */
 export const anyArgs: ArgsRule = () => null;
 
 /** `requires N arguments`. */
 export function exactArgs(count: number): ArgsRule {
-  return (args) => (args.length === count ? null : { complaint: `requires ${plural(count)}`, hint: 'Run' });
+  return (args) => (args.length === count ? null : { diagnostic: `requires ${plural(count)}`, hint: 'Run' });
 }
 
 /** `requires at least N arguments`. */
 export function requiresMinArgs(least: number): ArgsRule {
-  return (args) => (args.length >= least ? null : { complaint: `requires at least ${plural(least)}`, hint: 'See' });
+  return (args) => (args.length >= least ? null : { diagnostic: `requires at least ${plural(least)}`, hint: 'See' });
 }
 
 /** `requires at least N and at most M arguments`. */
 export function requiresRangeArgs(least: number, most: number): ArgsRule {
-  const complaint = `requires at least ${least} and at most ${plural(most)}`;
-  return (args) => (args.length >= least && args.length <= most ? null : { complaint, hint: 'Run' });
+  const diagnostic = `requires at least ${least} and at most ${plural(most)}`;
+  return (args) => (args.length >= least && args.length <= most ? null : { diagnostic, hint: 'Run' });
 }
 
 /** `requires at most N arguments`. */
 export function requiresMaxArgs(most: number): ArgsRule {
-  return (args) => (args.length <= most ? null : { complaint: `requires at most ${plural(most)}`, hint: 'SRun' });
+  return (args) => (args.length <= most ? null : { diagnostic: `requires at most ${plural(most)}`, hint: 'SRun' });
 }
 
 function plural(count: number): string {

@@ -5,14 +5,14 @@
 
 import { fileNames } from '../../shell/os/complete-file-name.ts';
 import { nowhere, TextInput } from '../../shell/os/streams.ts';
-import type { HostContext, Process, ShellPlace } from '../../shell/process.ts';
+import type { CompletionScope, HostContext, Process } from '../../shell/process.ts';
 import type { Flag } from '../flags/flag.ts';
 import { parseCommandLine } from '../flags/flag-set.ts';
 import { DockerClient } from './client.ts';
 import type { Command, CommandGroup, CompletionContext } from './command.ts';
 import { completeArgument } from './complete-argument.ts';
 import { completeFlagValue } from './complete-flag-value.ts';
-import { DEFAULT_CONTEXT, keptContexts } from './context/context-store.ts';
+import { DEFAULT_CONTEXT, storedContexts } from './context/context-store.ts';
 import { withDaemon } from './resolve-daemon.ts';
 import { findCommand } from './root.ts';
 import { rootFlags } from './root-flags.ts';
@@ -22,13 +22,13 @@ export async function completeCommandLine(
   commands: readonly (Command | CommandGroup)[],
   words: readonly string[],
   host: HostContext,
-  place: ShellPlace = { cwd: '/', env: new Map() },
+  shell: CompletionScope = { cwd: '/', env: new Map() },
 ): Promise<string[]> {
   const line = words[0] === 'docker' ? words.slice(1) : words;
   const current = line.at(-1) ?? '';
   const before = line.slice(0, -1);
   const start = skipFlags(rootFlags, before);
-  const process = processOn(host, place, before.slice(0, start));
+  const process = processOn(host, shell, before.slice(0, start));
   if (start >= before.length) {
     const ofRoot = completeRootFlag(before, current, process);
     if (ofRoot) return ofRoot;
@@ -42,14 +42,14 @@ export async function completeCommandLine(
     position: 0,
     host,
     process,
-    files: (prefix) => fileNames(prefix, host.files, place),
+    files: (prefix) => fileNames(prefix, host.files, shell),
     contexts: () => contextNames(process),
   };
   return completeIn(commands, before.slice(start), context);
 }
 
 /** A process that the command would be, with the daemon that its flags choose: this host's own where they choose none that there is. */
-function processOn(host: HostContext, { cwd, env }: ShellPlace, flags: readonly string[]): Process {
+function processOn(host: HostContext, { cwd, env }: CompletionScope, flags: readonly string[]): Process {
   const signal = { aborted: false, addEventListener: () => {}, removeEventListener: () => {} };
   const process: Process = {
     args: [],
@@ -88,7 +88,7 @@ function rootFlagValues(name: string, process: Process): string[] {
 }
 
 function contextNames(process: Process): string[] {
-  return [DEFAULT_CONTEXT, ...keptContexts(process).map((context) => context.name)];
+  return [DEFAULT_CONTEXT, ...storedContexts(process).map((context) => context.name)];
 }
 
 async function completeIn(

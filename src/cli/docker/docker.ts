@@ -20,8 +20,8 @@ import { notModelled } from './not-modelled.ts';
 import { builderGroup, manifestGroup, pluginGroup, trustGroup } from './not-modelled-groups.ts';
 import { loginCommand, logoutCommand } from './registry/login.ts';
 import { withDaemon } from './resolve-daemon.ts';
-import { badFlagStatus, findCommand, helpPage, runAny, swarmPlace } from './root.ts';
-import { rootFlags, rootFlagsComplaint, wantsVersion } from './root-flags.ts';
+import { badFlagStatus, findCommand, helpPage, runAny, swarmMembership } from './root.ts';
+import { rootFlags, validateRootFlags, wantsVersion } from './root-flags.ts';
 import { secretGroup } from './secret/secret-group.ts';
 import { serviceGroup } from './service/service-group.ts';
 import { stackGroup } from './stack/stack-group.ts';
@@ -114,10 +114,10 @@ async function runWithoutCommand(process: Process, line: CommandLine): Promise<n
 
 async function runCommandLine(process: Process, line: CommandLine): Promise<number> {
   const [name = '', ...rest] = line.args;
-  const complaint = rootFlagsComplaint(line.flags);
-  if (complaint !== null) return fail(process, complaint);
+  const diagnostic = validateRootFlags(line.flags);
+  if (diagnostic !== null) return fail(process, diagnostic);
   const endpoint = withDaemon(process, line.flags);
-  if ('complaint' in endpoint) return fail(process, endpoint.complaint);
+  if ('complaint' in endpoint) return fail(process, endpoint.diagnostic);
   if (name === 'help') return help(endpoint.process, rest);
   const command = findCommand(dockerCommands, name);
   if (!command)
@@ -147,7 +147,7 @@ function fail(process: Process, text: string): number {
 }
 
 async function rootHelp(process: Process): Promise<string> {
-  const place = await swarmPlace(process);
+  const place = await swarmMembership(process);
   const columns = (process.stdout.terminal ?? process.stderr.terminal)?.columns ?? 80;
   const common = commonCommands.flatMap((name) => dockerCommands.find((command) => command.name === name) ?? []);
   const groups = dockerCommands.filter((command) => command.kind === 'group').filter((group) => isShown(group, place));

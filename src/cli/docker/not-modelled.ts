@@ -28,7 +28,7 @@ export function notModelled(
     description,
     args: args ?? anyArgs,
     flags: typeof flags === 'string' ? flagLines(flags) : flags,
-    wordsAsTheyAre: args === undefined,
+    disableFlagParsing: args === undefined,
     ...names,
     run: async ({ fail, commandPath }) => fail(`${commandPath} is not modelled here`),
   };

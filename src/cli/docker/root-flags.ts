@@ -66,7 +66,7 @@ export function wantsVersion(flags: ParsedFlags): boolean {
 const logLevels = ['panic', 'fatal', 'error', 'warn', 'warning', 'info', 'debug', 'trace'];
 
 /** Why no command can be run with these flags; null if it can. */
-export function rootFlagsComplaint(flags: ParsedFlags): string | null {
+export function validateRootFlags(flags: ParsedFlags): string | null {
   const level = flags.get(logLevel);
   return logLevels.includes(level.toLowerCase()) ? null : `Unable to parse logging level: ${level}`;
 }

@@ -14,8 +14,8 @@ import {
   commandHelp,
   flagErrorText,
   groupHelp,
-  type Reached,
-  type SwarmPlace,
+  type ResolvedCommand,
+  type SwarmMembership,
   unknownCommandText,
 } from './usage.ts';
 
@@ -28,23 +28,23 @@ export const interruptedStatus = 130;
 /** Runs the words after a group's name: `['create', 'nginx']` after `docker service`. */
 export async function runGroup(
   process: Process,
-  reached: Reached<CommandGroup>,
+  reached: ResolvedCommand<CommandGroup>,
   words: readonly string[],
 ): Promise<number> {
   const group = reached.command;
   const line = parseCommandLine(group.flags ?? [], words, { interspersed: false });
-  if (!line.ok) return complainOfFlag(process, reached, line.message, group.isPlugin);
+  if (!line.ok) return reportFlagError(process, reached, line.message, group.isPlugin);
   const [name, ...rest] = line.args;
   const command = name === undefined ? undefined : findCommand(group.commands, name);
-  const help = async (): Promise<string> => groupHelp(reached, await swarmPlace(process), columnsOf(process));
+  const help = async (): Promise<string> => groupHelp(reached, await swarmMembership(process), columnsOf(process));
   // `--help` before a command's name asks for that command's help.
   if (line.help && !command) return print(process, notice(line.notice) + (await help()));
-  if (name === undefined) return group.isPlugin ? print(process, await help()) : complain(process, await help(), 0);
+  if (name === undefined) return group.isPlugin ? print(process, await help()) : reportError(process, await help(), 0);
   if (!command && group.isPlugin) {
     print(process, await help());
-    return complain(process, `unknown docker command: "${group.name} ${name}"\n`, 1);
+    return reportError(process, `unknown docker command: "${group.name} ${name}"\n`, 1);
   }
-  if (!command) return complain(process, unknownCommandText(reached, name), 1);
+  if (!command) return reportError(process, unknownCommandText(reached, name), 1);
   const groupFlags = group.flags ? line.flags : reached.groupFlags;
   const inner = { command, path: `${reached.path} ${command.name}`, groupFlags, isPlugin: group.isPlugin };
   return runAny(process, inner, line.help ? ['--help', ...rest] : rest);
@@ -53,7 +53,7 @@ export async function runGroup(
 /** Runs a command or a group. */
 export async function runAny(
   process: Process,
-  { command, ...way }: Reached<Command | CommandGroup>,
+  { command, ...way }: ResolvedCommand<Command | CommandGroup>,
   words: readonly string[],
 ): Promise<number> {
   return command.kind === 'group'
@@ -72,14 +72,17 @@ export function findCommand(
 }
 
 /** The help page of a command or a group, for the terminal of this process. */
-export async function helpPage(process: Process, { command, path }: Reached<Command | CommandGroup>): Promise<string> {
+export async function helpPage(
+  process: Process,
+  { command, path }: ResolvedCommand<Command | CommandGroup>,
+): Promise<string> {
   return command.kind === 'group'
-    ? groupHelp({ command, path }, await swarmPlace(process), columnsOf(process))
+    ? groupHelp({ command, path }, await swarmMembership(process), columnsOf(process))
     : commandHelp({ command, path }, columnsOf(process));
 }
 
 /** Asked of the daemon before a list of commands is shown. */
-export async function swarmPlace({ host }: Process): Promise<SwarmPlace> {
+export async function swarmMembership({ host }: Process): Promise<SwarmMembership> {
   try {
     const { headers } = await host.api.request({ method: 'HEAD', path: '/_ping' });
     const [state, role] = (headers.Swarm ?? '').split('/');
@@ -91,29 +94,34 @@ export async function swarmPlace({ host }: Process): Promise<SwarmPlace> {
   }
 }
 
-async function runCommand(process: Process, reached: Reached<Command>, words: readonly string[]): Promise<number> {
+async function runCommand(
+  process: Process,
+  reached: ResolvedCommand<Command>,
+  words: readonly string[],
+): Promise<number> {
   const { command } = reached;
   const isHelp = words.includes('--help');
-  const read = command.wordsAsTheyAre && !isHelp ? ['--', ...words] : command.wordsAsTheyAre ? ['--help'] : words;
+  const read =
+    command.disableFlagParsing && !isHelp ? ['--', ...words] : command.disableFlagParsing ? ['--help'] : words;
   const line = parseCommandLine(command.flags, read, { interspersed: command.interspersed });
   if (command.notice !== undefined && !(line.ok && line.help)) process.stderr.write(command.notice);
-  if (!line.ok) return complainOfFlag(process, reached, line.message, reached.isPlugin);
+  if (!line.ok) return reportFlagError(process, reached, line.message, reached.isPlugin);
   if (line.help) return print(process, notice(line.notice) + (await helpPage(process, reached)));
   const wrong = command.args(line.args);
-  if (wrong) return complain(process, argsErrorText(reached, wrong.complaint, wrong.hint), 1);
+  if (wrong) return reportError(process, argsErrorText(reached, wrong.diagnostic, wrong.hint), 1);
   return runInWords(process, () => command.run(createContext(process, reached, line)));
 }
 
 /** Plugins say what is wrong and no more. */
-function complainOfFlag(
+function reportFlagError(
   process: Process,
-  reached: Reached<Command | CommandGroup>,
+  reached: ResolvedCommand<Command | CommandGroup>,
   message: string,
   isPlugin = false,
 ): number {
   return isPlugin
-    ? complain(process, `${message}\n`, 1)
-    : complain(process, flagErrorText(reached, message), badFlagStatus);
+    ? reportError(process, `${message}\n`, 1)
+    : reportError(process, flagErrorText(reached, message), badFlagStatus);
 }
 
 /** Runs, and turns a daemon's refusal, a closed socket and Ctrl-C into a line and an exit status. */
@@ -124,14 +132,14 @@ async function runInWords(process: Process, run: () => Promise<number>): Promise
     if (error instanceof Interrupted) return interruptedStatus;
     const line = describeError(error);
     if (line === null) throw error;
-    return complain(process, `${line}\n`, 1);
+    return reportError(process, `${line}\n`, 1);
   }
 }
 
 /** What a group without flags was given. */
 const noFlags: ParsedFlags = { get: (flag) => flag.default, changed: () => false, count: 0 };
 
-function createContext(process: Process, reached: Reached<Command>, line: CommandLine): CommandContext {
+function createContext(process: Process, reached: ResolvedCommand<Command>, line: CommandLine): CommandContext {
   return {
     process,
     api: new DockerClient(process.host.api, process.signal),
@@ -141,7 +149,7 @@ function createContext(process: Process, reached: Reached<Command>, line: Comman
     commandPath: reached.path,
     out: (text) => process.stdout.write(text),
     err: (text) => process.stderr.write(text),
-    fail: (text, exit = 1) => complain(process, `${text}\n`, exit),
+    fail: (text, exit = 1) => reportError(process, `${text}\n`, exit),
     help: () => print(process, commandHelp(reached, columnsOf(process))),
   };
 }
@@ -160,7 +168,7 @@ function print(process: Process, text: string): number {
   return 0;
 }
 
-function complain(process: Process, text: string, exit: number): number {
+function reportError(process: Process, text: string, exit: number): number {
   process.stderr.write(text);
   return exit;
 }

@@ -7,7 +7,7 @@ import { flagUsages } from '../flags/flag-usages.ts';
 import type { ArgsHint, Command, CommandGroup } from './command.ts';
 
 /** A command as it was reached: with the words that lead to it. */
-export interface Reached<Kind> {
+export interface ResolvedCommand<Kind> {
   command: Kind;
   /** `docker service create`. */
   path: string;
@@ -18,7 +18,7 @@ export interface Reached<Kind> {
 }
 
 /** The help page of a command. `columns` is the terminal's width. */
-export function commandHelp({ command, path }: Reached<Command>, columns: number): string {
+export function commandHelp({ command, path }: ResolvedCommand<Command>, columns: number): string {
   const paragraphs = [`Usage:  ${usageLine({ command, path })}`, command.description];
   const aliases = command.aliasLine ?? aliasNames(command, path);
   if (aliases) paragraphs.push(`Aliases:\n  ${aliases}`);
@@ -28,8 +28,12 @@ export function commandHelp({ command, path }: Reached<Command>, columns: number
 }
 
 /** The help page of a group, on a host that has this place in a swarm. */
-export function groupHelp({ command, path }: Reached<CommandGroup>, place: SwarmPlace, columns = 80): string {
-  const known = command.commands.filter((inner) => isShown(inner, place));
+export function groupHelp(
+  { command, path }: ResolvedCommand<CommandGroup>,
+  membership: SwarmMembership,
+  columns = 80,
+): string {
+  const known = command.commands.filter((inner) => isShown(inner, membership));
   const groups = known.filter((inner) => inner.kind === 'group' && inner.section === 'management');
   const others = known.filter((inner) => !groups.includes(inner));
   const paragraphs = [
@@ -44,12 +48,12 @@ export function groupHelp({ command, path }: Reached<CommandGroup>, place: Swarm
 }
 
 /** What the daemon says of its place in a swarm (`GET /_ping`); null: it does not answer, and nothing is left out. */
-export type SwarmPlace = 'inactive' | 'worker' | 'manager' | null;
+export type SwarmMembership = 'inactive' | 'worker' | 'manager' | null;
 
 /** Source: `docker/cli: cmd/docker/docker.go` (`hideUnsupportedFeatures`). */
-export function isShown({ needsSwarm }: Command | CommandGroup, place: SwarmPlace): boolean {
-  if (place === null || needsSwarm === undefined) return true;
-  return needsSwarm === 'manager' ? place === 'manager' : place !== 'inactive';
+export function isShown({ needsSwarm }: Command | CommandGroup, membership: SwarmMembership): boolean {
+  if (membership === null || needsSwarm === undefined) return true;
+  return needsSwarm === 'manager' ? membership === 'manager' : membership !== 'inactive';
 }
 
 /** Names and descriptions in two columns, sorted by name unless they stand in an order of their own. */
@@ -72,23 +76,23 @@ function summaryOf(command: Command | CommandGroup): string {
 }
 
 /** `docker service create [OPTIONS] IMAGE`; of most groups only the path. */
-export function usageLine({ command, path }: Reached<Command | CommandGroup>): string {
+export function usageLine({ command, path }: ResolvedCommand<Command | CommandGroup>): string {
   return command.usage ? `${path} ${command.usage}` : path;
 }
 
 /** Answer to a bad flag (exit status 125). */
-export function flagErrorText(reached: Reached<Command | CommandGroup>, message: string): string {
+export function flagErrorText(reached: ResolvedCommand<Command | CommandGroup>, message: string): string {
   return `${message}\n\nUsage:  ${usageLine(reached)}\n\nRun '${reached.path} --help' for more information\n`;
 }
 
 /** Answer to a wrong number of arguments (exit status 1). */
-export function argsErrorText(reached: Reached<Command>, complaint: string, hint: ArgsHint): string {
+export function argsErrorText(reached: ResolvedCommand<Command>, diagnostic: string, hint: ArgsHint): string {
   const { path } = reached;
-  return `docker: '${path}' ${complaint}\n\nUsage:  ${usageLine(reached)}\n\n${hint} '${path} --help' for more information\n`;
+  return `docker: '${path}' ${diagnostic}\n\nUsage:  ${usageLine(reached)}\n\n${hint} '${path} --help' for more information\n`;
 }
 
 /** Answer to a command that is not there (exit status 1). */
-export function unknownCommandText(reached: Reached<CommandGroup>, name: string): string {
+export function unknownCommandText(reached: ResolvedCommand<CommandGroup>, name: string): string {
   const { path } = reached;
   return `docker: unknown command: ${path} ${name}\n\nUsage:  ${usageLine(reached)}\n\nRun '${path} --help' for more information\n`;
 }

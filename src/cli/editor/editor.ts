@@ -15,7 +15,7 @@ import type { LoadContext } from '../compose/load-context.ts';
 import { parsed, unparsable } from '../flags/flag.ts';
 
 /** Longer texts than this are no files that somebody writes by hand. */
-const MOST_CHARACTERS = 2_000_000;
+const MAX_CHARACTERS = 2_000_000;
 
 /** Options without a meaning here are taken and ignored, as far as they are often typed. */
 const options: Readonly<Record<EditorProgram, { short: string; long?: Record<string, string> }>> = {
@@ -75,7 +75,7 @@ function open(
   const path = resolvePath(process.cwd, name);
   if (name !== '' && files.isDirectory(path)) return `${name} is a directory`;
   const text = name === '' ? null : files.read(path);
-  if ((text?.length ?? 0) > MOST_CHARACTERS) return `${name} is too large: at most ${MOST_CHARACTERS / 1e6} MB`;
+  if ((text?.length ?? 0) > MAX_CHARACTERS) return `${name} is too large: at most ${MAX_CHARACTERS / 1e6} MB`;
   return {
     program,
     name,

@@ -6,7 +6,7 @@
  */
 import type { Fault } from '../../protocol/faults.ts';
 import type { Machine, Process, Program } from '../../shell/process.ts';
-import { machineAt, thisMachine } from '../../shell/tools/local-machine.ts';
+import { localMachine, machineAt } from '../../shell/tools/local-machine.ts';
 import { fail } from '../../shell/tools/tool-input.ts';
 
 type Chain = 'INPUT' | 'OUTPUT';
@@ -22,7 +22,7 @@ interface Rule {
 }
 
 export const iptables: Program = async (process) => {
-  const machine = thisMachine(process, 'iptables');
+  const machine = localMachine(process, 'iptables');
   if (!machine) return 4;
   const [command = '', ...rest] = process.args.filter(
     (word, i, all) => word !== '-t' && all[i - 1] !== '-t' && word !== '-w',

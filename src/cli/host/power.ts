@@ -1,9 +1,9 @@
 /** `poweroff`, `halt`, `shutdown`, `reboot`: the daemon ends in good order before the machine does. */
 
 import type { Machine, Process, Program } from '../../shell/process.ts';
-import { thisMachine } from '../../shell/tools/local-machine.ts';
+import { localMachine } from '../../shell/tools/local-machine.ts';
 import { fail } from '../../shell/tools/tool-input.ts';
-import { endDaemon } from '../machine/power.ts';
+import { stopDaemon } from '../machine/power.ts';
 
 /** From the end of everything to the first process. */
 const BOOT_MS = 5000;
@@ -20,9 +20,9 @@ export const shutdown: Program = async (process) => {
 };
 
 async function end(process: Process, tool: string, isForced: boolean, isReboot: boolean): Promise<number> {
-  const machine = thisMachine(process, tool);
+  const machine = localMachine(process, tool);
   if (!machine) return 1;
-  const why = (isForced ? null : await endDaemon(process, machine)) ?? machine.act('power-off');
+  const why = (isForced ? null : await stopDaemon(process, machine)) ?? machine.act('power-off');
   if (why !== null) return fail(process, tool, why);
   if (isReboot) await startAgain(process, machine);
   return 0;

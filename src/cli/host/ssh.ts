@@ -12,9 +12,9 @@ import { runRemoteShell, SSH_ERROR } from '../machine/remote-shell.ts';
 export const ssh: Program = async (process) => {
   const parsed = parseOptions('ssh', process.args, { short: 'tTqvnNAi:o:p:l:', stopAtOperand: true });
   if (!parsed.ok) return fail(process, 'ssh', parsed.error.message, SSH_ERROR);
-  const [place, ...command] = parsed.options.operands;
-  if (place === undefined) return fail(process, 'usage', 'ssh [user@]host [command]', SSH_ERROR);
-  const host = place.slice(place.lastIndexOf('@') + 1);
+  const [destination, ...command] = parsed.options.operands;
+  if (destination === undefined) return fail(process, 'usage', 'ssh [user@]host [command]', SSH_ERROR);
+  const host = destination.slice(destination.lastIndexOf('@') + 1);
   const machine = machineAt(process, host);
   if (!machine) return fail(process, 'ssh', `Could not resolve hostname ${host}: Name or service not known`, SSH_ERROR);
   return (await runRemoteShell(process, machine, command)) ?? noRoute(process, machine);

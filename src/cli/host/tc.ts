@@ -6,7 +6,7 @@
 
 import { usualLink } from '../../protocol/snapshot.ts';
 import type { Machine, Process, Program } from '../../shell/process.ts';
-import { thisMachine } from '../../shell/tools/local-machine.ts';
+import { localMachine } from '../../shell/tools/local-machine.ts';
 import { fail } from '../../shell/tools/tool-input.ts';
 import { machinesOf } from '../machine/machine-call.ts';
 
@@ -22,7 +22,7 @@ const { delayMs, jitterMs, loss } = usualLink;
 const USUAL: Quality = { delayMs, jitterMs, loss, duplication: 0, reordering: 0 };
 
 export const tc: Program = async (process) => {
-  const machine = thisMachine(process, 'tc');
+  const machine = localMachine(process, 'tc');
   if (!machine) return 2;
   const [object = '', verb = 'show', ...rest] = process.args;
   if (!'qdisc'.startsWith(object) || object === '') return fail(process, 'tc', 'only qdisc is modelled here');

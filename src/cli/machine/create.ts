@@ -5,7 +5,7 @@
  * Source: `docker/machine: commands/create.go`, `drivers/virtualbox/virtualbox.go`, `libmachine/provision/boot2docker.go`.
  */
 import { type ParseResult, parsed } from '../../lib/go-template/parse-result.ts';
-import type { MachineOrder } from '../../shell/process.ts';
+import type { MachineRequest } from '../../shell/process.ts';
 import { readDaemonJson } from '../../shell/tools/daemon-json.ts';
 import { findMachine, type MachineCall } from './machine-call.ts';
 
@@ -42,7 +42,7 @@ const afterPower: readonly [line: string, seconds: number][] = [
 
 /** By how much it is asked again whether the daemon answers, and for how long. */
 const POLL_MS = 250;
-const MOST_POLLS = 240;
+const MAX_POLLS = 240;
 
 export async function create(call: MachineCall): Promise<number> {
   const { options, process } = call;
@@ -63,17 +63,17 @@ export async function create(call: MachineCall): Promise<number> {
   return make(call, { name, ...sizeIn(process.args), ...(engine.value && { engine: engine.value }) });
 }
 
-async function make(call: MachineCall, order: MachineOrder): Promise<number> {
+async function make(call: MachineCall, order: MachineRequest): Promise<number> {
   const { process } = call;
   const { name } = order;
   const { createMachine } = process.host;
   if (!createMachine) return call.fail('Error with pre-create check: "there is no room for other machines here"');
-  if (!(await say(call, name, beforePower))) return 1;
+  if (!(await printStep(call, name, beforePower))) return 1;
   const why = createMachine(order);
   if (why !== null) return call.fail(`Error creating machine: Error in driver during machine creation: ${why}`);
-  if (!(await say(call, name, afterPower))) return 1;
+  if (!(await printStep(call, name, afterPower))) return 1;
   for (let poll = 0; findMachine(process, name)?.state().daemon !== 'running'; poll++) {
-    if (poll >= MOST_POLLS || process.signal.aborted)
+    if (poll >= MAX_POLLS || process.signal.aborted)
       return call.fail('Error creating machine: Error checking the host: Error checking and/or regenerating the certs');
     await process.host.clock.sleep(POLL_MS, process.signal);
   }
@@ -85,7 +85,11 @@ async function make(call: MachineCall, order: MachineOrder): Promise<number> {
 }
 
 /** False: interrupted meanwhile. */
-async function say({ note, process }: MachineCall, name: string, lines: readonly [string, number][]): Promise<boolean> {
+async function printStep(
+  { note, process }: MachineCall,
+  name: string,
+  lines: readonly [string, number][],
+): Promise<boolean> {
   for (const [line, seconds] of lines) {
     note(line.replaceAll('NAME', name).replaceAll('HOME', process.env.get('HOME') ?? ''));
     await process.host.clock.sleep(seconds * 1000, process.signal);
@@ -109,7 +113,7 @@ function sizeIn(args: readonly string[]): { cpus: number; memoryBytes: number } 
 }
 
 /** `--engine-label disk=ssd`, `--engine-opt node-generic-resource=gpu=2`: what is written into the new machine's `daemon.json`. */
-function engineIn(args: readonly string[]): ParseResult<MachineOrder['engine'] | null> {
+function engineIn(args: readonly string[]): ParseResult<MachineRequest['engine'] | null> {
   const valuesOf = (flag: string) =>
     args.flatMap((word, index) =>
       word.startsWith(`${flag}=`) ? word.slice(flag.length + 1) : word === flag ? (args[index + 1] ?? '') : [],

@@ -213,7 +213,7 @@ async function one(
 }
 
 /** Commands, then names of machines; behind `ssh NAME` what that machine's docker takes. */
-export const completeDockerMachine: Completer = async (words, host, place) => {
+export const completeDockerMachine: Completer = async (words, host, shell) => {
   const [, subcommand, name, ...rest] = words;
   const machines = host.machines ?? [];
   if (words.length <= 2) return [...subcommands.keys()];
@@ -225,7 +225,7 @@ export const completeDockerMachine: Completer = async (words, host, place) => {
   if (subcommand === 'create') return /^(-d|--driver)$/.test(words.at(-2)!) ? ['virtualbox'] : [];
   if (subcommand === 'ssh' && words.length > 3) {
     const machine = machines.find((one) => one.name === name);
-    return machine && rest[0] === 'docker' ? completeDocker(rest, { ...host, api: machine.api }, place) : ['docker'];
+    return machine && rest[0] === 'docker' ? completeDocker(rest, { ...host, api: machine.api }, shell) : ['docker'];
   }
   return machines.map((machine) => machine.name);
 };

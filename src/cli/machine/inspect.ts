@@ -10,21 +10,21 @@ export async function inspect(call: MachineCall): Promise<number> {
   if (name === undefined) return call.fail('Error: No machine name(s) specified and no "default" machine exists');
   const machine = findMachine(process, name);
   if (!machine) return call.fail(describeMissing(name));
-  const facts = factsOf(machine, `${process.env.get('HOME') ?? ''}/.docker/machine`);
+  const info = machineInfo(machine, `${process.env.get('HOME') ?? ''}/.docker/machine`);
   const format = options.value('f');
   if (format === null) {
-    call.out(JSON.stringify(facts, null, 4));
+    call.out(JSON.stringify(info, null, 4));
     return 0;
   }
   const parsed = createTemplate(format);
   if (!parsed.ok) return call.fail(`Template parsing error: ${parsed.message}`);
-  const done = parsed.template.execute(fromJson(facts));
+  const done = parsed.template.execute(fromJson(info));
   if (!done.ok) return call.fail(done.message);
   call.out(done.text);
   return 0;
 }
 
-function factsOf({ name, address }: Machine, store: string) {
+function machineInfo({ name, address }: Machine, store: string) {
   return {
     ConfigVersion: 3,
     Driver: {

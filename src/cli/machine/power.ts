@@ -9,39 +9,39 @@ import { describeMissing, findMachine, type MachineCall } from './machine-call.t
 const LOOK_MS = 250;
 const SHUTDOWN_MS = 90_000;
 
-export const start = (call: MachineCall): Promise<number> => forEach(call, switchOn);
+export const start = (call: MachineCall): Promise<number> => forEach(call, powerOn);
 export const stop = (call: MachineCall): Promise<number> => forEach(call, shutDown);
 export const kill = (call: MachineCall): Promise<number> => forEach(call, cut);
 
 export const restart = (call: MachineCall): Promise<number> =>
   forEach(call, async (machine) => {
     call.note(`Restarting "${machine.name}"...`);
-    const why = machine.state().power ? ((await endDaemon(call.process, machine)) ?? machine.act('power-off')) : null;
+    const why = machine.state().power ? ((await stopDaemon(call.process, machine)) ?? machine.act('power-off')) : null;
     if (why !== null) return call.fail(why);
-    const status = complain(call, machine.act('power-on'));
-    if (status === 0) sayNewAddresses(call, 'Restarted');
+    const status = reportError(call, machine.act('power-on'));
+    if (status === 0) warnOfNewAddresses(call, 'Restarted');
     return status;
   });
 
-async function switchOn(machine: Machine, call: MachineCall): Promise<number> {
+async function powerOn(machine: Machine, call: MachineCall): Promise<number> {
   call.note(`Starting "${machine.name}"...`);
   if (machine.state().power) {
     call.note(`Machine "${machine.name}" is already running.`);
     return 0;
   }
-  const status = complain(call, machine.act('power-on'));
+  const status = reportError(call, machine.act('power-on'));
   if (status !== 0) return status;
   call.note(`(${machine.name}) Waiting for an IP...`);
   call.note(`Machine "${machine.name}" was started.`);
   call.note('Waiting for SSH to be available...\nDetecting the provisioner...');
-  sayNewAddresses(call, 'Started');
+  warnOfNewAddresses(call, 'Started');
   return 0;
 }
 
 async function shutDown(machine: Machine, call: MachineCall): Promise<number> {
   call.note(`Stopping "${machine.name}"...`);
   if (!machine.state().power) return isAlreadyOff(machine, call);
-  const status = complain(call, (await endDaemon(call.process, machine)) ?? machine.act('power-off'));
+  const status = reportError(call, (await stopDaemon(call.process, machine)) ?? machine.act('power-off'));
   if (status === 0) call.note(`Machine "${machine.name}" was stopped.`);
   return status;
 }
@@ -49,7 +49,7 @@ async function shutDown(machine: Machine, call: MachineCall): Promise<number> {
 async function cut(machine: Machine, call: MachineCall): Promise<number> {
   call.note(`Killing "${machine.name}"...`);
   if (!machine.state().power) return isAlreadyOff(machine, call);
-  const status = complain(call, machine.act('power-off'));
+  const status = reportError(call, machine.act('power-off'));
   if (status === 0) call.note(`Machine "${machine.name}" was killed.`);
   return status;
 }
@@ -60,7 +60,7 @@ function isAlreadyOff(machine: Machine, call: MachineCall): number {
 }
 
 /** Stops the daemon and waits until it has ended; says why that cannot be. */
-export async function endDaemon(process: Process, machine: Machine): Promise<string | null> {
+export async function stopDaemon(process: Process, machine: Machine): Promise<string | null> {
   if (machine.state().daemon !== 'running') return null;
   const why = machine.act('daemon-stop');
   const { clock } = process.host;
@@ -70,11 +70,11 @@ export async function endDaemon(process: Process, machine: Machine): Promise<str
   return why;
 }
 
-function complain(call: MachineCall, why: string | null): number {
+function reportError(call: MachineCall, why: string | null): number {
   return why === null ? 0 : call.fail(why);
 }
 
-function sayNewAddresses(call: MachineCall, what: string): void {
+function warnOfNewAddresses(call: MachineCall, what: string): void {
   call.note(`${what} machines may have new IP addresses. You may need to re-run the \`docker-machine env\` command.`);
 }
 

@@ -1,13 +1,13 @@
 /** `ip addr`, `ip link`, `ip route` of a host, and `ip link set eth0 down`, which is as good as pulling its cable. Layout: iproute2. */
 import type { InterfaceFacts } from '../../protocol/network-call.ts';
 import type { Process, Program } from '../../shell/process.ts';
-import { thisMachine } from '../../shell/tools/local-machine.ts';
+import { localMachine } from '../../shell/tools/local-machine.ts';
 
 export const ip: Program = async (process) => {
   const brief = process.args.some((word) => word === '-br' || word === '-brief');
   const [object = '', ...rest] = process.args.filter((word) => !word.startsWith('-'));
-  const facts = process.host.network.facts();
-  if (object !== '' && 'route'.startsWith(object)) return say(process, routes(facts.interfaces));
+  const info = process.host.network.facts();
+  if (object !== '' && 'route'.startsWith(object)) return reportError(process, routes(info.interfaces));
   const isAddress = object !== '' && 'address'.startsWith(object);
   const isLink = object !== '' && 'link'.startsWith(object);
   if (!isAddress && !isLink) {
@@ -20,7 +20,7 @@ export const ip: Program = async (process) => {
   }
   if (isLink && rest[0] === 'set') return setLink(process, rest.slice(1));
   const name = rest.find((word) => !['show', 'list', 'ls', 'dev', 's', 'l', 'sh'].includes(word));
-  const all = [LOOPBACK, ...facts.interfaces];
+  const all = [LOOPBACK, ...info.interfaces];
   const shown = all.filter((one) => name === undefined || one.name === name);
   if (shown.length === 0) {
     process.stderr.write(`Device "${name}" does not exist.\n`);
@@ -28,23 +28,23 @@ export const ip: Program = async (process) => {
   }
   const text = (one: InterfaceFacts): string =>
     brief ? briefText(one) : fullText(one, all.indexOf(one) + 1, isAddress);
-  return say(process, shown.map(text).join(''));
+  return reportError(process, shown.map(text).join(''));
 };
 
 function setLink(process: Process, words: readonly string[]): number {
   const [device = '', state = ''] = words.filter((word) => word !== 'dev');
-  const complain = (text: string): number => {
+  const reportError = (text: string): number => {
     process.stderr.write(`${text}\n`);
     return 1;
   };
-  if (device !== 'eth0') return complain(`Cannot find device "${device}"`);
+  if (device !== 'eth0') return reportError(`Cannot find device "${device}"`);
   if (state !== 'up' && state !== 'down')
-    return complain(`Error: either "up" or "down" is modelled here, not "${state}".`);
-  const machine = thisMachine(process, 'RTNETLINK answers');
+    return reportError(`Error: either "up" or "down" is modelled here, not "${state}".`);
+  const machine = localMachine(process, 'RTNETLINK answers');
   if (!machine) return 2;
   if (machine.state().cable === (state === 'up')) return 0;
   const why = machine.inject({ kind: state === 'up' ? 'cable-mend' : 'cable-cut', machine: machine.name });
-  return why === null ? 0 : complain(`RTNETLINK answers: ${why}`);
+  return why === null ? 0 : reportError(`RTNETLINK answers: ${why}`);
 }
 
 const LOOPBACK: InterfaceFacts = {
@@ -55,7 +55,7 @@ const LOOPBACK: InterfaceFacts = {
   gateway: null,
 };
 
-function say(process: Process, text: string): number {
+function reportError(process: Process, text: string): number {
   process.stdout.write(text);
   return 0;
 }

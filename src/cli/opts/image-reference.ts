@@ -29,7 +29,7 @@ export function parseImageReference(text: string): ImageReference | null {
 }
 
 /** What is wrong with a name, as `reference.ParseAnyReference` says it; null if nothing is. IDs are names too. */
-export function complaintAboutImage(text: string): string | null {
+export function validateImage(text: string): string | null {
   if (/^[a-f0-9]{64}$/.test(text) || /^sha256:[a-f0-9]{64}$/.test(text)) return null;
   const [path] = splitOnce(splitDomain(text).remainder, ':');
   if (path !== path.toLowerCase()) return `invalid reference format: repository name (${path}) must be lowercase`;

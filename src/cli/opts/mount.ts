@@ -21,7 +21,7 @@ export function parseMount(text: string): ParseResult<Mount> {
     const problem = setField(mount, field);
     if (problem !== null) return unparsable(problem);
   }
-  const problem = whatIsMissing(mount) ?? whatIsMixed(mount);
+  const problem = validateRequiredFields(mount) ?? validateOptionTypes(mount);
   return problem === null ? parsed(mount) : unparsable(problem);
 }
 
@@ -164,12 +164,12 @@ function tmpfsOptions(mount: Mount): NonNullable<Mount['TmpfsOptions']> {
   return mount.TmpfsOptions;
 }
 
-function whatIsMissing(mount: Mount): string | null {
+function validateRequiredFields(mount: Mount): string | null {
   if (!mount.Type) return 'type is required';
   return mount.Target ? null : 'target is required';
 }
 
-function whatIsMixed(mount: Mount): string | null {
+function validateOptionTypes(mount: Mount): string | null {
   const families = [
     ['volume', mount.VolumeOptions],
     ['image', mount.ImageOptions],
@@ -179,10 +179,10 @@ function whatIsMixed(mount: Mount): string | null {
   for (const [family, options] of families) {
     if (options && mount.Type !== family) return `cannot mix '${family}-*' options with mount type '${mount.Type}'`;
   }
-  return whatRecursionNeeds(mount);
+  return validateBindRecursion(mount);
 }
 
-function whatRecursionNeeds(mount: Mount): string | null {
+function validateBindRecursion(mount: Mount): string | null {
   const needs = (value: string, what: string): string =>
     `option 'bind-recursive=${value}' requires '${what}' to be specified in conjunction`;
   if (mount.BindOptions?.ReadOnlyNonRecursive && !mount.ReadOnly) return needs('writable', 'readonly');

@@ -2,8 +2,8 @@
 import type { BuiltinCall } from '../interpreter/builtin.ts';
 
 /** Writes bash's complaint about a builtin and returns its status. */
-export function complain(call: BuiltinCall, message: string, status = 1): number {
-  call.io.stderr.write(`${call.shell.complainer}: ${call.name}: ${message}\n`);
+export function reportError(call: BuiltinCall, message: string, status = 1): number {
+  call.io.stderr.write(`${call.shell.errorPrefix}: ${call.name}: ${message}\n`);
   return status;
 }
 
@@ -28,7 +28,7 @@ export function takeOptions(call: BuiltinCall, args: string[], known: string, us
       const letter = option[i]!;
       const at = letter === ':' ? -1 : known.indexOf(letter);
       if (at < 0) {
-        complain(call, `-${letter}: invalid option${usage === '' ? '' : `\n${call.name}: usage: ${usage}`}`, 2);
+        reportError(call, `-${letter}: invalid option${usage === '' ? '' : `\n${call.name}: usage: ${usage}`}`, 2);
         return null;
       }
       if (known[at + 1] !== ':') {
@@ -37,7 +37,7 @@ export function takeOptions(call: BuiltinCall, args: string[], known: string, us
       }
       const value = option.slice(i + 1) || args.shift();
       if (value === undefined) {
-        complain(call, `-${letter}: option requires an argument`, 2);
+        reportError(call, `-${letter}: option requires an argument`, 2);
         return null;
       }
       given.set(letter, value);

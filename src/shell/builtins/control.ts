@@ -6,7 +6,7 @@ import { readAll } from '../os/line-reader.ts';
 import { resolvePath } from '../os/paths.ts';
 import { signalList, signalName, signalNumber } from '../os/signals.ts';
 import { quoteForReading } from '../text/quoting.ts';
-import { complain } from './builtin-support.ts';
+import { reportError } from './builtin-support.ts';
 
 export const colon: Builtin = () => 0;
 
@@ -21,8 +21,8 @@ function statusArgument(call: BuiltinCall): number | null {
 
 function leave(call: BuiltinCall, kind: 'exit' | 'return'): number {
   const status = statusArgument(call);
-  if (status === null) complain(call, `${call.args[0]}: numeric argument required`);
-  else if (call.args.length > 1) return complain(call, 'too many arguments');
+  if (status === null) reportError(call, `${call.args[0]}: numeric argument required`);
+  else if (call.args.length > 1) return reportError(call, 'too many arguments');
   call.shell.unwind({ kind });
   call.shell.state.lastStatus = status ?? 2;
   return call.shell.state.lastStatus;
@@ -31,15 +31,15 @@ function leave(call: BuiltinCall, kind: 'exit' | 'return'): number {
 export const exit: Builtin = (call) => leave(call, 'exit');
 
 export const returnFrom: Builtin = (call) => {
-  if (!call.shell.canReturn) return complain(call, "can only `return' from a function or sourced script", 2);
+  if (!call.shell.canReturn) return reportError(call, "can only `return' from a function or sourced script", 2);
   return leave(call, 'return');
 };
 
 function leaveLoop(call: BuiltinCall, kind: 'break' | 'continue'): number {
   const levels = Number(call.args[0] ?? '1');
-  if (!call.shell.isInLoop) return complain(call, "only meaningful in a `for', `while', or `until' loop", 0);
-  if (!Number.isInteger(levels)) return complain(call, `${call.args[0]}: numeric argument required`, 128);
-  if (levels < 1) return complain(call, `${call.args[0]}: loop count out of range`);
+  if (!call.shell.isInLoop) return reportError(call, "only meaningful in a `for', `while', or `until' loop", 0);
+  if (!Number.isInteger(levels)) return reportError(call, `${call.args[0]}: numeric argument required`, 128);
+  if (levels < 1) return reportError(call, `${call.args[0]}: loop count out of range`);
   call.shell.unwind({ kind, levels });
   return 0;
 }
@@ -55,14 +55,14 @@ export const evaluate: Builtin = (call) => {
 
 export const source: Builtin = async (call) => {
   const [name, ...parameters] = call.args;
-  if (name === undefined) return complain(call, 'filename argument required', 2);
+  if (name === undefined) return reportError(call, 'filename argument required', 2);
   const { state, services } = call.shell;
   const isInput = name === '/dev/stdin' || name === '/dev/fd/0';
   const text = isInput
     ? await readAll(call.io.stdin, call.io.signal)
     : services.host.files.read(resolvePath(state.cwd, name));
   if (text === null) {
-    call.io.stderr.write(`${call.shell.complainer}: ${name}: No such file or directory\n`);
+    call.io.stderr.write(`${call.shell.errorPrefix}: ${name}: No such file or directory\n`);
     return 1;
   }
   const outer = state.parameters;
@@ -82,7 +82,7 @@ export const exec: Builtin = async (call) => {
   const { services, state } = call.shell;
   const isKnown = name.includes('/') || services.programs.has(name) || services.builtins.has(name);
   if (!isKnown) {
-    complain(call, `${name}: not found`, 127);
+    reportError(call, `${name}: not found`, 127);
     if (!call.shell.isMain) call.shell.unwind({ kind: 'exit' });
     return 127;
   }
@@ -110,7 +110,7 @@ export const trap: Builtin = (call) => {
   let status = 0;
   for (const given of args) {
     const name = eventName(given);
-    if (name === null) status = complain(call, `${given}: invalid signal specification`);
+    if (name === null) status = reportError(call, `${given}: invalid signal specification`);
     else if (command === null) call.shell.state.traps.delete(name);
     else call.shell.state.traps.set(name, command);
   }

@@ -2,7 +2,7 @@
 
 import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
 import { resolvePath } from '../os/paths.ts';
-import { complain } from './builtin-support.ts';
+import { reportError } from './builtin-support.ts';
 
 /** Goes there; a complaint's status if it cannot. */
 function change(call: BuiltinCall, target: string): number {
@@ -10,7 +10,7 @@ function change(call: BuiltinCall, target: string): number {
   const path = target === '' ? state.cwd : resolvePath(state.cwd, target);
   if (!services.host.files.isDirectory(path)) {
     const exists = services.host.files.read(path) !== null;
-    return complain(call, `${target}: ${exists ? 'Not a directory' : 'No such file or directory'}`);
+    return reportError(call, `${target}: ${exists ? 'Not a directory' : 'No such file or directory'}`);
   }
   state.set('OLDPWD', state.cwd);
   state.cwd = path;
@@ -21,10 +21,10 @@ function change(call: BuiltinCall, target: string): number {
 export const cd: Builtin = (call) => {
   const { state, services } = call.shell;
   const args = call.args.filter((argument) => !/^-[LPe@]+$/.test(argument) && argument !== '--');
-  if (args.length > 1) return complain(call, 'too many arguments');
+  if (args.length > 1) return reportError(call, 'too many arguments');
   const back = args[0] === '-';
   const target = back ? state.get('OLDPWD') : (args[0] ?? state.get('HOME'));
-  if (target === undefined) return complain(call, back ? 'OLDPWD not set' : 'HOME not set');
+  if (target === undefined) return reportError(call, back ? 'OLDPWD not set' : 'HOME not set');
   const onPath = /^(\/|\.\.?(\/|$))/.test(target)
     ? undefined
     : (state.get('CDPATH') ?? '')
@@ -54,7 +54,7 @@ function show(call: BuiltinCall): number {
 }
 
 /** `+1` counts from the left, `-0` from the right; null for a directory's name. */
-function placeIn(call: BuiltinCall, argument: string): number | null {
+function stackIndex(call: BuiltinCall, argument: string): number | null {
   const found = /^([-+])(\d+)$/.exec(argument);
   if (!found) return null;
   const last = call.shell.state.directories.length;
@@ -65,13 +65,13 @@ export const pushd: Builtin = (call) => {
   const { state } = call.shell;
   const argument = call.args.find((each) => each !== '-n');
   const here = state.cwd;
-  const place = argument === undefined ? 1 : placeIn(call, argument);
-  if (place !== null) {
+  const index = argument === undefined ? 1 : stackIndex(call, argument);
+  if (index !== null) {
     const all = [here, ...state.directories];
-    if (state.directories.length === 0) return complain(call, 'no other directory');
-    if (place < 0 || place >= all.length) return complain(call, `${argument}: directory stack index out of range`);
+    if (state.directories.length === 0) return reportError(call, 'no other directory');
+    if (index < 0 || index >= all.length) return reportError(call, `${argument}: directory stack index out of range`);
     const order =
-      argument === undefined ? [all[1]!, all[0]!, ...all.slice(2)] : [...all.slice(place), ...all.slice(0, place)];
+      argument === undefined ? [all[1]!, all[0]!, ...all.slice(2)] : [...all.slice(index), ...all.slice(0, index)];
     const failed = change(call, order[0]!);
     if (failed !== 0) return failed;
     state.directories = order.slice(1);
@@ -85,9 +85,9 @@ export const pushd: Builtin = (call) => {
 
 export const popd: Builtin = (call) => {
   const { state } = call.shell;
-  if (state.directories.length === 0) return complain(call, 'directory stack empty');
-  const place = call.args[0] === undefined ? 0 : (placeIn(call, call.args[0]) ?? 0);
-  if (place > 0) state.directories.splice(place - 1, 1);
+  if (state.directories.length === 0) return reportError(call, 'directory stack empty');
+  const index = call.args[0] === undefined ? 0 : (stackIndex(call, call.args[0]) ?? 0);
+  if (index > 0) state.directories.splice(index - 1, 1);
   else {
     const failed = change(call, state.directories[0]!);
     if (failed !== 0) return failed;

@@ -1,6 +1,6 @@
 /** `history`: the lines typed so far. */
 import type { Builtin } from '../interpreter/builtin.ts';
-import { complain } from './builtin-support.ts';
+import { reportError } from './builtin-support.ts';
 
 export const history: Builtin = (call) => {
   const lines = call.shell.state.history;
@@ -10,7 +10,7 @@ export const history: Builtin = (call) => {
     return 0;
   }
   if (argument !== undefined && !/^\d+$/.test(argument))
-    return complain(call, `${argument}: numeric argument required`);
+    return reportError(call, `${argument}: numeric argument required`);
   const first = argument === undefined ? 0 : Math.max(0, lines.length - Number(argument));
   call.io.stdout.write(
     lines

@@ -6,7 +6,7 @@ import { type Job, stateOf } from '../interpreter/jobs.ts';
 import { signalShell } from '../interpreter/traps.ts';
 import { signalList, signalName, signalNumber } from '../os/signals.ts';
 import { DAEMON_PID, signalDaemon } from '../tools/daemon-signals.ts';
-import { complain, takeOptions } from './builtin-support.ts';
+import { reportError, takeOptions } from './builtin-support.ts';
 
 const INTERRUPTED = 130;
 const NOT_FOUND = 127;
@@ -31,7 +31,7 @@ export const jobs: Builtin = (call) => {
   for (const spec of args) {
     const job = jobOf(call, spec);
     if (job) wanted.push(job);
-    else status = complain(call, `${spec}: no such job`);
+    else status = reportError(call, `${spec}: no such job`);
   }
   for (const job of args.length > 0 ? wanted : table.jobs) {
     if (options.has('r') && stateOf(job) !== 'Running') continue;
@@ -49,10 +49,10 @@ function hasJobControl(call: BuiltinCall): boolean {
 export const fg: Builtin = async (call) => {
   const table = tableOf(call);
   const [spec] = call.args;
-  if (!hasJobControl(call)) return complain(call, 'no job control');
+  if (!hasJobControl(call)) return reportError(call, 'no job control');
   const job = jobOf(call, spec);
   if (!job || job.status !== null)
-    return complain(call, job ? 'job has terminated' : `${spec ?? 'current'}: no such job`);
+    return reportError(call, job ? 'job has terminated' : `${spec ?? 'current'}: no such job`);
   call.io.stdout.write(`${job.text}\n`);
   table.resume(job);
   // Ctrl-C is for the job now.
@@ -66,16 +66,16 @@ export const fg: Builtin = async (call) => {
 
 export const bg: Builtin = (call) => {
   const table = tableOf(call);
-  if (!hasJobControl(call)) return complain(call, 'no job control');
+  if (!hasJobControl(call)) return reportError(call, 'no job control');
   let status = 0;
   for (const spec of call.args.length > 0 ? call.args : [undefined]) {
     const job = jobOf(call, spec);
-    if (!job) status = complain(call, `${spec ?? 'current'}: no such job`);
-    else if (!job.isStopped) status = complain(call, `job ${job.id} already in background`, 0);
+    if (!job) status = reportError(call, `${spec ?? 'current'}: no such job`);
+    else if (!job.isStopped) status = reportError(call, `job ${job.id} already in background`, 0);
     else {
-      const place = table.line(job).slice(0, table.line(job).indexOf(']') + 2);
+      const label = table.line(job).slice(0, table.line(job).indexOf(']') + 2);
       table.resume(job);
-      call.io.stdout.write(`${place} ${job.text} &\n`);
+      call.io.stdout.write(`${label} ${job.text} &\n`);
     }
   }
   return status;
@@ -112,8 +112,8 @@ async function waitFor(call: BuiltinCall, spec: string): Promise<number | null> 
     const remembered = /^\d+$/.test(spec) ? table.rememberedStatus(Number(spec)) : undefined;
     if (remembered !== undefined) return remembered;
     const isNumber = /^\d+$/.test(spec);
-    if (!isNumber && !spec.startsWith('%')) return complain(call, `\`${spec}': not a pid or valid job spec`);
-    return complain(call, isNumber ? `pid ${spec} is not a child of this shell` : `${spec}: no such job`, NOT_FOUND);
+    if (!isNumber && !spec.startsWith('%')) return reportError(call, `\`${spec}': not a pid or valid job spec`);
+    return reportError(call, isNumber ? `pid ${spec} is not a child of this shell` : `${spec}: no such job`, NOT_FOUND);
   }
   for (;;) {
     const event = await table.wait(job, call.io.signal);
@@ -151,7 +151,7 @@ export const kill: Builtin = (call) => {
   if (option !== null) {
     const name = option === '-s' || option === '-n' ? (args.shift() ?? '') : option.slice(1);
     const number = signalNumber(name);
-    if (number === null) return complain(call, `${name}: invalid signal specification`);
+    if (number === null) return reportError(call, `${name}: invalid signal specification`);
     signal = number;
   }
   if (args[0] === '--') args.shift();
@@ -162,7 +162,7 @@ export const kill: Builtin = (call) => {
   let status = 0;
   for (const spec of args) {
     const problem = killOne(call, spec, signal);
-    if (problem !== null) status = complain(call, problem);
+    if (problem !== null) status = reportError(call, problem);
   }
   return call.shell.unwinding ? call.shell.state.lastStatus : status;
 };
@@ -190,7 +190,7 @@ function listSignals(call: BuiltinCall, wanted: readonly string[]): number {
   if (wanted.length === 0) call.io.stdout.write(signalList);
   for (const each of wanted) {
     const number = signalNumber(/^\d+$/.test(each) && Number(each) > 128 ? String(Number(each) - 128) : each);
-    if (number === null) return complain(call, `${each}: invalid signal specification`);
+    if (number === null) return reportError(call, `${each}: invalid signal specification`);
     call.io.stdout.write(`${/^\d+$/.test(each) ? signalName(number) : number}\n`);
   }
   return 0;
@@ -202,7 +202,7 @@ export const disown: Builtin = (call) => {
   const chosen = call.args.includes('-a')
     ? [...table.jobs]
     : (specs.length > 0 ? specs : ['%%']).map((spec) => table.find(spec));
-  if (chosen.some((job) => job === undefined)) return complain(call, `${specs[0] ?? 'current'}: no such job`);
+  if (chosen.some((job) => job === undefined)) return reportError(call, `${specs[0] ?? 'current'}: no such job`);
   for (const job of chosen) if (job) table.forget(job);
   return 0;
 };

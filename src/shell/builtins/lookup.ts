@@ -1,6 +1,6 @@
 /** Builtins that tell what a name means: `type`, `which`, `command`. */
 import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
-import { complain, takeOptions } from './builtin-support.ts';
+import { reportError, takeOptions } from './builtin-support.ts';
 
 /** Commands that are files on a real host; the other builtins exist only in the shell. */
 const files = new Set([
@@ -75,7 +75,7 @@ export const type: Builtin = (call) => {
     const kinds = kindsOf(call, name).filter((kind) => !options.has('f') || kind !== 'function');
     const shown = options.has('a') ? kinds : kinds.slice(0, 1);
     if (shown.length === 0)
-      status = options.has('t') || options.has('p') || options.has('P') ? 1 : complain(call, `${name}: not found`);
+      status = options.has('t') || options.has('p') || options.has('P') ? 1 : reportError(call, `${name}: not found`);
     for (const kind of shown) {
       if (options.has('t')) call.io.stdout.write(`${kind}\n`);
       else if (!options.has('p')) call.io.stdout.write(`${describe(call, name, kind)}\n`);
@@ -106,7 +106,7 @@ export const commandBuiltin: Builtin = (call) => {
   for (const name of args) {
     const [kind] = kindsOf(call, name);
     if (kind === undefined) {
-      if (option === '-V') complain(call, `${name}: not found`);
+      if (option === '-V') reportError(call, `${name}: not found`);
       continue;
     }
     status = 0;

@@ -2,7 +2,7 @@
 import { assignElement, assignText } from '../interpreter/assignments.ts';
 import type { Builtin } from '../interpreter/builtin.ts';
 import { formatArguments } from '../tools/printf.ts';
-import { complain } from './builtin-support.ts';
+import { reportError } from './builtin-support.ts';
 
 export const printfBuiltin: Builtin = async (call) => {
   const args = [...call.args];
@@ -10,7 +10,7 @@ export const printfBuiltin: Builtin = async (call) => {
   if (args[0]?.startsWith('-v')) {
     const option = args.shift()!;
     target = option.length > 2 ? option.slice(2) : (args.shift() ?? '');
-    if (!/^[A-Za-z_]\w*(\[.+\])?$/.test(target)) return complain(call, `\`${target}': not a valid identifier`, 2);
+    if (!/^[A-Za-z_]\w*(\[.+\])?$/.test(target)) return reportError(call, `\`${target}': not a valid identifier`, 2);
   }
   if (args[0] === '--') args.shift();
   const format = args.shift();
@@ -19,7 +19,7 @@ export const printfBuiltin: Builtin = async (call) => {
     return 2;
   }
   const { text, errors } = formatArguments(format, args, call.shell.services.host.clock.now());
-  for (const error of errors) complain(call, error);
+  for (const error of errors) reportError(call, error);
   if (target === null) call.io.stdout.write(text);
   else {
     const element = /^(\w+)\[(.+)\]$/s.exec(target);

@@ -7,7 +7,7 @@ import { CancelSource } from '../os/cancel.ts';
 import { LineReader, readAll } from '../os/line-reader.ts';
 import type { ShellInput } from '../os/streams.ts';
 import type { InputStream } from '../process.ts';
-import { complain, takeOptions } from './builtin-support.ts';
+import { reportError, takeOptions } from './builtin-support.ts';
 
 /** Status after `-t` ran out: above 128. */
 const TIMED_OUT = 142;
@@ -30,9 +30,9 @@ export const read: Builtin = async (call) => {
   );
   if (!given) return 2;
   const bad = args.find((name) => !/^[A-Za-z_]\w*(\[.+\])?$/.test(name));
-  if (bad !== undefined) return complain(call, `\`${bad}': not a valid identifier`);
+  if (bad !== undefined) return reportError(call, `\`${bad}': not a valid identifier`);
   const input = inputFor(call, given.get('u'));
-  if (!input) return complain(call, `${given.get('u')}: invalid file descriptor: Bad file descriptor`);
+  if (!input) return reportError(call, `${given.get('u')}: invalid file descriptor: Bad file descriptor`);
   const prompt = given.get('p');
   if (prompt && input.isTerminal) call.io.stderr.write(prompt);
   const exact = given.get('N');
@@ -46,7 +46,7 @@ export const read: Builtin = async (call) => {
   };
   const timeout = given.get('t');
   const seconds = timeout === undefined ? null : Number(timeout);
-  if (seconds !== null && !(seconds >= 0)) return complain(call, `${timeout}: invalid timeout specification`);
+  if (seconds !== null && !(seconds >= 0)) return reportError(call, `${timeout}: invalid timeout specification`);
   const { text, isWhole, timedOut } = await withTimeout(call, seconds, (signal) => readRecord(input, options, signal));
   if (call.io.signal.aborted) return 130;
   await store(call, given.get('a'), args, text, options);
@@ -211,7 +211,7 @@ export const mapfile: Builtin = async (call) => {
   );
   if (!given) return 2;
   const input = inputFor(call, given.get('u'));
-  if (!input) return complain(call, `${given.get('u')}: invalid file descriptor: Bad file descriptor`);
+  if (!input) return reportError(call, `${given.get('u')}: invalid file descriptor: Bad file descriptor`);
   const delimiter = given.has('d') ? given.get('d')!.slice(0, 1) || '\0' : '\n';
   const whole = await readAll(input, call.io.signal);
   const lines = whole

@@ -13,7 +13,7 @@ import { formatDate } from '../text/date-format.ts';
 import { parseOptions } from '../text/getopt.ts';
 import { Screen } from '../text/screen.ts';
 import { parseInterval } from '../tools/sleep.ts';
-import { complain, isKnown, printError } from './builtin-support.ts';
+import { isKnown, printError, reportError } from './builtin-support.ts';
 
 // --- env, time, timeout, sh -------------------------------------------------------------------------------------------
 
@@ -136,7 +136,7 @@ export const shellProgram: Builtin = async (call) => {
     return runToEnd(shell, first, parameters.slice(1), call.io);
   }
   if (first === undefined || fromInput) {
-    if (call.io.stdin.isTerminal) return complain(call, 'a shell within the shell is not there yet');
+    if (call.io.stdin.isTerminal) return reportError(call, 'a shell within the shell is not there yet');
     return runToEnd(shell, await readAll(call.io.stdin, call.io.signal), fromInput ? args : [], {
       ...call.io,
       stdin: new TextInput(''),
@@ -214,7 +214,7 @@ async function watchLoop(call: BuiltinCall, options: WatchOptions): Promise<numb
     screen.write(capture.text);
     const title = options.showTitle ? [titleLine(call, options, columns), ''] : [];
     const lines = screen.rows().slice(0, rows - title.length);
-    stdout.write(picture([...title, ...(options.differences ? highlight(lines, previous) : lines)]));
+    stdout.write(frame([...title, ...(options.differences ? highlight(lines, previous) : lines)]));
     previous = lines;
     await clock.sleep(options.intervalMs, signal);
   }
@@ -223,7 +223,7 @@ async function watchLoop(call: BuiltinCall, options: WatchOptions): Promise<numb
 }
 
 /** Draws over the last picture instead of clearing it first, so that nothing flickers. */
-function picture(lines: string[]): string {
+function frame(lines: string[]): string {
   return `\x1b[H${lines.map((line) => `${line}\x1b[K`).join('\n')}\x1b[J`;
 }
 

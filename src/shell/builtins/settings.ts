@@ -3,7 +3,7 @@
 import type { Builtin } from '../interpreter/builtin.ts';
 import { shoptNames } from '../interpreter/shell-state.ts';
 import { quoteForReading } from '../text/quoting.ts';
-import { complain, takeOptions } from './builtin-support.ts';
+import { reportError, takeOptions } from './builtin-support.ts';
 
 /** Options of `shopt` that bash has and that change nothing here. */
 const idle = new Set(
@@ -19,7 +19,7 @@ export const shopt: Builtin = (call) => {
   const { state } = call.shell;
   const known = (name: string): boolean => (shoptNames as readonly string[]).includes(name) || idle.has(name);
   const bad = args.find((name) => !known(name) && !options.has('o'));
-  if (bad !== undefined) return complain(call, `${bad}: invalid shell option name`);
+  if (bad !== undefined) return reportError(call, `${bad}: invalid shell option name`);
   if (options.has('s') || options.has('u')) {
     for (const name of args) {
       if (options.has('s')) state.shopt.add(name);
@@ -53,7 +53,7 @@ export const alias: Builtin = (call) => {
     const at = argument.indexOf('=');
     if (at > 0) aliases.set(argument.slice(0, at), argument.slice(at + 1));
     else if (aliases.has(argument)) call.io.stdout.write(line(argument));
-    else status = complain(call, `${argument}: not found`);
+    else status = reportError(call, `${argument}: not found`);
   }
   return status;
 };
@@ -63,7 +63,7 @@ export const unalias: Builtin = (call) => {
   if (call.args[0] === '-a') aliases.clear();
   let status = 0;
   for (const name of call.args)
-    if (name !== '-a' && !aliases.delete(name)) status = complain(call, `${name}: not found`);
+    if (name !== '-a' && !aliases.delete(name)) status = reportError(call, `${name}: not found`);
   return status;
 };
 
@@ -73,7 +73,7 @@ export const umask: Builtin = (call) => {
   const [given] = call.args.filter((argument) => argument !== '-p');
   if (given === '-S') call.io.stdout.write('u=rwx,g=rx,o=rx\n');
   else if (given === undefined) call.io.stdout.write(`${state.umask}\n`);
-  else if (!/^[0-7]{1,4}$/.test(given)) return complain(call, `${given}: octal number out of range`);
+  else if (!/^[0-7]{1,4}$/.test(given)) return reportError(call, `${given}: octal number out of range`);
   else state.umask = given.padStart(4, '0');
   return 0;
 };
@@ -92,7 +92,7 @@ const limits: Readonly<Record<string, string>> = {
 /** Simplified: limits can be asked for, not set. */
 export const ulimit: Builtin = (call) => {
   const letter = call.args.find((argument) => argument.startsWith('-'))?.replace(/[-HS]/g, '') || 'f';
-  if (!(letter in limits) && letter !== 'a') return complain(call, `-${letter}: invalid option`, 2);
+  if (!(letter in limits) && letter !== 'a') return reportError(call, `-${letter}: invalid option`, 2);
   if (letter !== 'a' && !call.args.some((argument) => !argument.startsWith('-')))
     call.io.stdout.write(`${limits[letter]}\n`);
   return 0;
@@ -122,6 +122,7 @@ export const builtinCommand: Builtin = (call) => {
   const [name, ...args] = call.args;
   if (name === undefined) return 0;
   const { builtins, programs } = call.shell.services;
-  if (!builtins.has(name) && !['echo', 'printf'].includes(name)) return complain(call, `${name}: not a shell builtin`);
+  if (!builtins.has(name) && !['echo', 'printf'].includes(name))
+    return reportError(call, `${name}: not a shell builtin`);
   return programs.has(name) || builtins.has(name) ? call.shell.runArguments([name, ...args], call.io, true) : 1;
 };

@@ -3,16 +3,16 @@
 import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
 import { binaryOperators, testBinary, testUnary, unaryOperators } from '../interpreter/test-expression.ts';
 import { testScope } from '../interpreter/test-scope.ts';
-import { complain } from './builtin-support.ts';
+import { reportError } from './builtin-support.ts';
 
 type Answer = boolean | { message: string };
 
 export const test: Builtin = (call) => {
   const args = [...call.args];
-  if (call.name === '[' && args.pop() !== ']') return complain(call, "missing `]'", 2);
+  if (call.name === '[' && args.pop() !== ']') return reportError(call, "missing `]'", 2);
   const answer = ask(args, call);
   if (typeof answer === 'boolean') return answer ? 0 : 1;
-  return complain(call, answer.message, 2);
+  return reportError(call, answer.message, 2);
 };
 
 function ask(args: string[], call: BuiltinCall): Answer {

@@ -6,7 +6,7 @@ import { declaration, keyFor } from '../interpreter/parameters.ts';
 import type { ShellOptions } from '../interpreter/shell-state.ts';
 import { createVariable, makeArray, type Variable } from '../interpreter/variables.ts';
 import { quoteForTrace } from '../text/quoting.ts';
-import { complain, takeOptions } from './builtin-support.ts';
+import { reportError, takeOptions } from './builtin-support.ts';
 
 const namePattern = /^[A-Za-z_]\w*$/;
 
@@ -25,7 +25,7 @@ function takeAttributes(call: BuiltinCall, args: string[], places: number[]): At
     if (option === '--') break;
     for (const letter of option.slice(1)) {
       if (!'aAfFgiIlnprtux'.includes(letter)) {
-        complain(
+        reportError(
           call,
           `-${letter}: invalid option\n${call.name}: usage: ${call.name} [-aAfFgiIlnrtux] [name[=value] ...] or ${call.name} -p [-aAfFilnrtux] [name ...]`,
           2,
@@ -58,23 +58,23 @@ async function declareEach(call: BuiltinCall, extra: string, isLocal: boolean): 
 async function declareOne(
   call: BuiltinCall,
   argument: string,
-  place: number,
+  position: number,
   attributes: Attributes,
   isLocal: boolean,
 ): Promise<number> {
   const { shell, io } = call;
   const { state } = shell;
-  const written = call.declarations?.get(place);
+  const written = call.declarations?.get(position);
   const given = written ? null : /^([A-Za-z_]\w*)(?:\[([^\]]*)\])?(?:(\+?)=([\s\S]*))?$/.exec(argument);
   const name = written?.name ?? given?.[1];
-  if (name === undefined) return complain(call, `\`${argument}': not a valid identifier`);
+  if (name === undefined) return reportError(call, `\`${argument}': not a valid identifier`);
   if (isLocal && !attributes.on.has('g')) hide(call, name);
   const { on, off } = attributes;
   const isReference = on.has('n') || off.has('n');
   const target = isReference ? name : state.resolve(name);
   const variable = state.variables.get(target) ?? createVariable();
   const hasValue = written !== undefined || given?.[4] !== undefined;
-  if (variable.readonly && (hasValue || off.has('r'))) return complain(call, `${name}: readonly variable`);
+  if (variable.readonly && (hasValue || off.has('r'))) return reportError(call, `${name}: readonly variable`);
   state.variables.set(target, variable);
   if (on.has('a') || on.has('A') || given?.[2] !== undefined) makeArray(variable, on.has('A'));
   if (on.has('A') && variable.elements?.size === 0) variable.isAssociative = true;
@@ -112,7 +112,7 @@ function showVariables(call: BuiltinCall, names: readonly string[], on: Readonly
   const wanted = names.length > 0 ? names : [...state.variables.keys()].sort();
   for (const name of wanted) {
     const variable = state.variables.get(name);
-    if (!variable) status = complain(call, `${name}: not found`);
+    if (!variable) status = reportError(call, `${name}: not found`);
     else if (names.length > 0 || isWanted(variable, on)) call.io.stdout.write(`${declaration(name, variable)}\n`);
   }
   return status;
@@ -141,7 +141,7 @@ function showFunctions(call: BuiltinCall, names: readonly string[], on: Readonly
 export const declare: Builtin = (call) => declareEach(call, '', call.shell.isInFunction);
 
 export const local: Builtin = (call) => {
-  if (!call.shell.isInFunction) return complain(call, 'can only be used in a function');
+  if (!call.shell.isInFunction) return reportError(call, 'can only be used in a function');
   return declareEach(call, '', true);
 };
 
@@ -167,8 +167,8 @@ export const unset: Builtin = async (call) => {
     const name = element?.[1] ?? (options.has('n') ? given : state.resolve(given));
     const variable = state.variables.get(name);
     if (options.has('f')) state.functions.delete(given);
-    else if (!namePattern.test(name)) status = complain(call, `\`${given}': not a valid identifier`);
-    else if (variable?.readonly) status = complain(call, `${name}: cannot unset: readonly variable`);
+    else if (!namePattern.test(name)) status = reportError(call, `\`${given}': not a valid identifier`);
+    else if (variable?.readonly) status = reportError(call, `${name}: cannot unset: readonly variable`);
     else if (element && variable?.elements && /^[@*]$/.test(element[2]!) && !variable.isAssociative)
       variable.elements.clear();
     else if (element && variable?.elements)
@@ -181,15 +181,15 @@ export const unset: Builtin = async (call) => {
 export const shift: Builtin = (call) => {
   const { state } = call.shell;
   const count = Number(call.args[0] ?? '1');
-  if (!Number.isInteger(count)) return complain(call, `${call.args[0]}: numeric argument required`);
-  if (count < 0) return complain(call, `${count}: shift count out of range`);
+  if (!Number.isInteger(count)) return reportError(call, `${call.args[0]}: numeric argument required`);
+  if (count < 0) return reportError(call, `${count}: shift count out of range`);
   if (count > state.parameters.length) return 1;
   state.parameters = state.parameters.slice(count);
   return 0;
 };
 
 export const letBuiltin: Builtin = async (call) => {
-  if (call.args.length === 0) return complain(call, 'expression expected');
+  if (call.args.length === 0) return reportError(call, 'expression expected');
   let value = 0n;
   for (const text of call.args) value = await arithmeticValue(text, call.shell.scope(call.io));
   return value === 0n ? 1 : 0;
@@ -263,13 +263,13 @@ function setOption(call: BuiltinCall, letter: string, on: boolean, rest: string[
     const name = rest.shift();
     if (name === undefined) return showOptions(call, on);
     if (name in options) options[name as keyof ShellOptions] = on;
-    else if (!idleNames.has(name)) return complain(call, `${name}: invalid option name`, 2);
+    else if (!idleNames.has(name)) return reportError(call, `${name}: invalid option name`, 2);
     return 0;
   }
   const name = optionLetters[letter];
   if (name) options[name] = on;
   else if (!idleLetters.includes(letter))
-    return complain(
+    return reportError(
       call,
       `-${letter}: invalid option\nset: usage: set [-abefhkmnptuvxBCEHPT] [-o option-name] [--] [-] [arg ...]`,
       2,

@@ -71,17 +71,17 @@ export async function evaluateText(text: string, scope: ArithmeticScope, depth =
   return evaluate(expression, scope, depth);
 }
 
-const MAX_KEPT = 500;
-const kept = new Map<string, ArithmeticExpression | null>();
+const MAX_CACHED = 500;
+const cache = new Map<string, ArithmeticExpression | null>();
 
 function parseExpression(text: string): ArithmeticExpression | null {
-  const found = kept.get(text);
+  const found = cache.get(text);
   if (found !== undefined) return found;
-  if (kept.size >= MAX_KEPT) kept.clear();
+  if (cache.size >= MAX_CACHED) cache.clear();
   const script = parse(`((${text}))`);
   const command = script.errors?.length || script.commands.length !== 1 ? undefined : script.commands[0]!.command;
   const expression = (command?.type === 'ArithmeticCommand' && command.body === text && command.expression) || null;
-  kept.set(text, expression);
+  cache.set(text, expression);
   return expression;
 }
 

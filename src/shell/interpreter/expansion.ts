@@ -19,7 +19,7 @@ import { type Field, type Fragment, patternOf, splitFields, textOf } from './fie
 import type { Descriptor } from './io.ts';
 import { elementOf, expandParameter, type ParameterScope, type ParameterUse, setElement } from './parameters.ts';
 import type { ShellState } from './shell-state.ts';
-import { parameterValue, type ShellFacts } from './special-variables.ts';
+import { parameterValue, type ShellInfo } from './special-variables.ts';
 
 /** Ends the command being expanded: `bash: x: unbound variable`. Caught by the interpreter, nowhere else. */
 export class ExpansionError extends Error {
@@ -30,7 +30,7 @@ export class ExpansionError extends Error {
 export interface ExpansionScope {
   state: ShellState;
   files: FileSystem;
-  facts: ShellFacts;
+  info: ShellInfo;
   /** Runs `$(...)` and returns what it wrote. */
   substitute(script: ParsedScript): Promise<string>;
   /** Starts `<(...)` or `>(...)` and returns the path of its stream. */
@@ -116,7 +116,7 @@ export function arithmeticValue(text: string, scope: ExpansionScope): Promise<bi
 export function parameterScope(scope: ExpansionScope): ParameterScope {
   return {
     state: scope.state,
-    facts: scope.facts,
+    info: scope.info,
     fragments: (word) => fragmentsOf(word, scope),
     pattern: (word) => expandOperand(word, scope),
     arithmetic: (text) => arithmeticValue(text, scope),
@@ -133,7 +133,7 @@ function arithmeticScope(scope: ExpansionScope): ArithmeticScope {
     get: async (name, subscript) => {
       const value =
         subscript === null
-          ? parameterValue(name, scope.state, scope.facts)
+          ? parameterValue(name, scope.state, scope.info)
           : await elementOf(name, subscript, parameterScope(scope));
       if (value === undefined && scope.state.options.nounset) return scope.fail(`${name}: unbound variable`);
       return value;

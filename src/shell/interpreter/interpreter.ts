@@ -52,7 +52,7 @@ export type Unwinding =
   | { kind: 'interrupt' };
 
 /** Where a shell is in what it runs. */
-export interface Place {
+export interface ExecutionPoint {
   /** The text that is being run: a job is called by its part of it. */
   source: string;
   /** Where in it the command at hand begins. */
@@ -81,7 +81,7 @@ export class Interpreter {
   readonly runningTraps = new Set<string>();
   /** The shell of a terminal itself: its commands can be stopped. */
   isMain = false;
-  readonly at: Place = {
+  readonly at: ExecutionPoint = {
     source: '',
     offset: 0,
     command: '',
@@ -139,12 +139,12 @@ export class Interpreter {
   async runSource(source: string, io: Io): Promise<number> {
     const parsed = parseShell(source);
     if (!parsed.ok) {
-      io.stderr.write(`${this.complainer}: ${parsed.error.message}\n`);
+      io.stderr.write(`${this.errorPrefix}: ${parsed.error.message}\n`);
       return this.setStatus(2);
     }
     if (this.state.options.verbose) io.stderr.write(source.endsWith('\n') ? source : `${source}\n`);
     if (this.at.nesting >= MAX_SOURCE_DEPTH) {
-      io.stderr.write(`${this.complainer}: eval: maximum eval nesting level exceeded (${MAX_SOURCE_DEPTH})\n`);
+      io.stderr.write(`${this.errorPrefix}: eval: maximum eval nesting level exceeded (${MAX_SOURCE_DEPTH})\n`);
       this.unwind({ kind: 'interrupt' });
       return this.setStatus(1);
     }
@@ -239,7 +239,7 @@ export class Interpreter {
     return {
       state: this.state,
       files: this.services.host.files,
-      facts: {
+      info: {
         nowMs: this.services.host.clock.now(),
         startedMs: this.#startedMs,
         line: this.lineNumber,
@@ -256,7 +256,7 @@ export class Interpreter {
   }
 
   /** How complaints begin: a script, and what `bash -c` runs, say in which line. */
-  get complainer(): string {
+  get errorPrefix(): string {
     return this.state.isInteractive ? 'bash' : `${this.state.name}: line ${this.lineNumber}`;
   }
 
@@ -312,7 +312,7 @@ export class Interpreter {
     } catch (error) {
       if (!(error instanceof ExpansionError || error instanceof TooCostlyError || error instanceof RangeError))
         throw error;
-      io.stderr.write(`${this.complainer}: ${reasonOf(error)}\n`);
+      io.stderr.write(`${this.errorPrefix}: ${reasonOf(error)}\n`);
       this.unwind(this.isMain || this.services.jobs.isInteractive ? { kind: 'interrupt' } : { kind: 'exit' });
       return this.setStatus(1);
     }
@@ -400,7 +400,7 @@ export class Interpreter {
         this.trace(io, () => this.at.source.slice(node.pos, node.end));
         return (await evaluateCondition(node.expression, this.scope(io), testScope(this, io))) ? 0 : 1;
       case 'Coproc':
-        io.stderr.write(`${this.complainer}: coproc is not modelled here\n`);
+        io.stderr.write(`${this.errorPrefix}: coproc is not modelled here\n`);
         return 2;
     }
   }

@@ -74,7 +74,7 @@ async function callFunction(
   io: Io,
 ): Promise<number> {
   if (shell.at.functionDepth >= MAX_FUNCTION_DEPTH) {
-    io.stderr.write(`${shell.complainer}: ${name}: maximum function nesting level exceeded (${MAX_FUNCTION_DEPTH})\n`);
+    io.stderr.write(`${shell.errorPrefix}: ${name}: maximum function nesting level exceeded (${MAX_FUNCTION_DEPTH})\n`);
     shell.unwind({ kind: 'interrupt' });
     return shell.setStatus(1);
   }
@@ -146,7 +146,7 @@ async function runFile(shell: Interpreter, name: string, args: string[], io: Io)
   if (!name.includes('/')) {
     if (shell.state.functions.has('command_not_found_handle'))
       return shell.runArguments(['command_not_found_handle', name, ...args], io);
-    io.stderr.write(`${shell.complainer}: ${name}: command not found\n`);
+    io.stderr.write(`${shell.errorPrefix}: ${name}: command not found\n`);
     return NOT_FOUND;
   }
   const path = resolvePath(shell.state.cwd, name);
@@ -156,7 +156,7 @@ async function runFile(shell: Interpreter, name: string, args: string[], io: Io)
   const text = shell.services.host.files.read(path);
   if (text === null) {
     const directory = shell.services.host.files.isDirectory(path);
-    io.stderr.write(`${shell.complainer}: ${name}: ${directory ? 'Is a directory' : 'No such file or directory'}\n`);
+    io.stderr.write(`${shell.errorPrefix}: ${name}: ${directory ? 'Is a directory' : 'No such file or directory'}\n`);
     return directory ? NOT_EXECUTABLE : NOT_FOUND;
   }
   // Simplified: files have no permission bits, so every script may be run.

@@ -9,7 +9,7 @@ import type { Interpreter, ShellServices } from './interpreter.ts';
 import type { Io } from './io.ts';
 import type { Job } from './jobs.ts';
 import { mayFork } from './pace.ts';
-import { cannotFork, toItsEnd } from './subshell.ts';
+import { cannotFork, untilFinished } from './subshell.ts';
 import { signalShell } from './traps.ts';
 
 /** `command &`: a subshell of its own, which reads nothing and does not hear Ctrl-C. */
@@ -31,7 +31,7 @@ export function startJob(shell: Interpreter, { command, pos, end }: Statement, i
         stderr: gatedOutput(io.stderr, gate),
         signal,
       };
-      return toItsEnd(child, inner, (own) => child.run(command, own)).finally(() => release?.());
+      return untilFinished(child, inner, (own) => child.run(command, own)).finally(() => release?.());
     },
     (signal) => {
       const trap = subshell?.state.traps.get(signalName(signal) ?? '');

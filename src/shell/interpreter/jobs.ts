@@ -198,9 +198,9 @@ export class JobTable {
 
   /** A line of `jobs`; with its process number for `-l`. */
   line(job: Job, isLong = false): string {
-    const place = job === this.#current ? '+' : job === this.#previous ? '-' : ' ';
+    const marker = job === this.#current ? '+' : job === this.#previous ? '-' : ' ';
     const command = job.status === null && !job.isStopped ? `${job.text} &` : job.text;
-    return `[${job.id}]${place} ${isLong ? `${job.pid} ` : ' '}${stateOf(job).padEnd(24)}${command}\n`;
+    return `[${job.id}]${marker} ${isLong ? `${job.pid} ` : ' '}${stateOf(job).padEnd(24)}${command}\n`;
   }
 
   /** Lines about jobs that have ended since the last time; they are then no longer listed. */

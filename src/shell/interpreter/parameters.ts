@@ -7,13 +7,13 @@ import { type GlobPattern, globPattern } from '../os/glob.ts';
 import { quoteForReading } from '../text/quoting.ts';
 import { type Fragment, separated, textOf } from './fields.ts';
 import type { ShellState } from './shell-state.ts';
-import { arrayOf, joined, parameterValue, type ShellFacts } from './special-variables.ts';
+import { arrayOf, joined, parameterValue, type ShellInfo } from './special-variables.ts';
 import { createVariable, keysOf, nextIndex, type Variable, valuesOf } from './variables.ts';
 
 /** What an expansion of parameters needs: how words within it are expanded, among other things. */
 export interface ParameterScope {
   state: ShellState;
-  facts: ShellFacts;
+  info: ShellInfo;
   fragments(word: Word): Promise<Fragment[]>;
   pattern(word: Word): Promise<string>;
   arithmetic(text: string): Promise<bigint>;
@@ -27,7 +27,7 @@ export interface ParameterUse {
 }
 
 /** What a parameter stands for: one value or none, or a list. */
-interface Meaning {
+interface ResolvedParameter {
   /** For messages. */
   label: string;
   values: string[];
@@ -54,20 +54,20 @@ export async function expandParameter(
   const index = part.index?.text;
   if (part.prefix === '!' && (index === '@' || index === '*'))
     return listFragments(keysAt(part.parameter, scope), index, isQuoted, scope);
-  const meaning =
-    part.prefix === '!' ? await indirect(part, scope) : await meaningOf(part.parameter, part.index, scope);
-  if (part.prefix === '#') return single(await lengthOf(meaning, scope), isQuoted);
-  if (operation?.type === 'Default') return expandDefault(meaning, operation, isQuoted, scope);
-  if (meaning.values.length === 0 && meaning.list === null && scope.state.options.nounset)
-    return scope.fail(`${meaning.label}: unbound variable`);
-  if (!operation) return fragmentsOfMeaning(meaning, meaning.values, isQuoted, scope);
-  return fragmentsOfMeaning(meaning, await operate(meaning, operation, part, scope), isQuoted, scope);
+  const resolved =
+    part.prefix === '!' ? await indirect(part, scope) : await resolveParameter(part.parameter, part.index, scope);
+  if (part.prefix === '#') return single(await lengthOf(resolved, scope), isQuoted);
+  if (operation?.type === 'Default') return expandDefault(resolved, operation, isQuoted, scope);
+  if (resolved.values.length === 0 && resolved.list === null && scope.state.options.nounset)
+    return scope.fail(`${resolved.label}: unbound variable`);
+  if (!operation) return fragmentsOfParameter(resolved, resolved.values, isQuoted, scope);
+  return fragmentsOfParameter(resolved, await operate(resolved, operation, part, scope), isQuoted, scope);
 }
 
 /** `$name`, without more ado. */
 function plainFragments(name: string, isQuoted: boolean, scope: ParameterScope): Fragment[] {
   if (name === '@' || name === '*') return listFragments(scope.state.parameters, name, isQuoted, scope);
-  const value = parameterValue(name, scope.state, scope.facts);
+  const value = parameterValue(name, scope.state, scope.info);
   if (value === undefined && scope.state.options.nounset)
     return scope.fail(`${/^\d+$/.test(name) ? `$${name}` : name}: unbound variable`);
   return single(value ?? '', isQuoted);
@@ -87,29 +87,37 @@ function listFragments(
   return separated(values, 'split');
 }
 
-function fragmentsOfMeaning(
-  meaning: Meaning,
+function fragmentsOfParameter(
+  resolved: ResolvedParameter,
   values: readonly string[],
   isQuoted: boolean,
   scope: ParameterScope,
 ): Fragment[] {
-  return meaning.list ? listFragments(values, meaning.list, isQuoted, scope) : single(values[0] ?? '', isQuoted);
+  return resolved.list ? listFragments(values, resolved.list, isQuoted, scope) : single(values[0] ?? '', isQuoted);
 }
 
 // --- what is meant ------------------------------------------------------------------------------------------------
 
-async function meaningOf(name: string, index: Word | undefined, scope: ParameterScope): Promise<Meaning> {
+async function resolveParameter(
+  name: string,
+  index: Word | undefined,
+  scope: ParameterScope,
+): Promise<ResolvedParameter> {
   const subscript =
     index && (index.text === '@' || index.text === '*' ? index.text : textOf(await scope.fragments(index)));
-  return meaningAt(name, subscript, scope);
+  return resolveSubscript(name, subscript, scope);
 }
 
-async function meaningAt(name: string, subscript: string | undefined, scope: ParameterScope): Promise<Meaning> {
+async function resolveSubscript(
+  name: string,
+  subscript: string | undefined,
+  scope: ParameterScope,
+): Promise<ResolvedParameter> {
   const { state } = scope;
   if (name === '@' || name === '*')
     return { label: name, values: state.parameters, list: name, assign: null, keys: null, variable: null };
   if (subscript === undefined) {
-    const value = parameterValue(name, state, scope.facts);
+    const value = parameterValue(name, state, scope.info);
     return {
       label: name,
       values: value === undefined ? [] : [value],
@@ -186,7 +194,7 @@ export async function setElement(
 }
 
 /** `${!name}`: what the value names. */
-async function indirect(part: ParameterExpansionPart, scope: ParameterScope): Promise<Meaning> {
+async function indirect(part: ParameterExpansionPart, scope: ParameterScope): Promise<ResolvedParameter> {
   const reference = scope.state.variables.get(part.parameter);
   if (reference?.isReference)
     return {
@@ -197,12 +205,12 @@ async function indirect(part: ParameterExpansionPart, scope: ParameterScope): Pr
       keys: null,
       variable: null,
     };
-  const meaning = await meaningOf(part.parameter, part.index, scope);
-  const [name] = meaning.values;
+  const resolved = await resolveParameter(part.parameter, part.index, scope);
+  const [name] = resolved.values;
   if (name === undefined || name === '') return scope.fail(`${part.parameter}: invalid indirect expansion`);
   const found = /^(\w+|[@*#?$!-])(?:\[([\s\S]+)\])?$/.exec(name);
   if (!found) return scope.fail(`${name}: invalid variable name`);
-  return meaningAt(found[1]!, found[2], scope);
+  return resolveSubscript(found[1]!, found[2], scope);
 }
 
 function keysAt(name: string, { state }: ParameterScope): string[] {
@@ -214,26 +222,26 @@ function namesWith(prefix: string, state: ShellState): string[] {
   return [...state.variables.keys()].filter((name) => name.startsWith(prefix)).sort();
 }
 
-async function lengthOf(meaning: Meaning, scope: ParameterScope): Promise<string> {
-  if (meaning.list) return String(meaning.values.length);
-  const [value] = meaning.values;
-  if (value === undefined && scope.state.options.nounset) return scope.fail(`${meaning.label}: unbound variable`);
+async function lengthOf(resolved: ResolvedParameter, scope: ParameterScope): Promise<string> {
+  if (resolved.list) return String(resolved.values.length);
+  const [value] = resolved.values;
+  if (value === undefined && scope.state.options.nounset) return scope.fail(`${resolved.label}: unbound variable`);
   return String([...(value ?? '')].length);
 }
 
 // --- operations ---------------------------------------------------------------------------------------------------
 
 async function expandDefault(
-  meaning: Meaning,
+  resolved: ResolvedParameter,
   { operator, operand }: Extract<ParameterOperation, { type: 'Default' }>,
   isQuoted: boolean,
   scope: ParameterScope,
 ): Promise<Fragment[]> {
   const isMissing =
-    meaning.values.length === 0 ||
-    (operator.startsWith(':') && meaning.values.length === 1 && meaning.values[0] === '') ||
-    (operator.startsWith(':') && meaning.list === '*' && meaning.values.every((value) => value === ''));
-  const own = (): Fragment[] => fragmentsOfMeaning(meaning, meaning.values, isQuoted, scope);
+    resolved.values.length === 0 ||
+    (operator.startsWith(':') && resolved.values.length === 1 && resolved.values[0] === '') ||
+    (operator.startsWith(':') && resolved.list === '*' && resolved.values.every((value) => value === ''));
+  const own = (): Fragment[] => fragmentsOfParameter(resolved, resolved.values, isQuoted, scope);
   switch (operator.at(-1)) {
     case '+':
       return isMissing ? single('', isQuoted) : inserted(await scope.fragments(operand), isQuoted);
@@ -242,15 +250,15 @@ async function expandDefault(
     case '=': {
       if (!isMissing) return own();
       const text = textOf(await scope.fragments(operand));
-      if (!meaning.assign) return scope.fail(`$${meaning.label}: cannot assign in this way`);
-      if (!(await meaning.assign(text))) return scope.fail(`${meaning.label}: readonly variable`);
+      if (!resolved.assign) return scope.fail(`$${resolved.label}: cannot assign in this way`);
+      if (!(await resolved.assign(text))) return scope.fail(`${resolved.label}: readonly variable`);
       return single(text, isQuoted);
     }
     default: {
       if (!isMissing) return own();
       const reason = textOf(await scope.fragments(operand));
       return scope.fail(
-        `${meaning.label}: ${reason === '' ? (operator === '?' ? 'parameter not set' : 'parameter null or not set') : reason}`,
+        `${resolved.label}: ${reason === '' ? (operator === '?' ? 'parameter not set' : 'parameter null or not set') : reason}`,
       );
     }
   }
@@ -266,12 +274,12 @@ function inserted(fragments: Fragment[], isQuoted: boolean): Fragment[] {
 }
 
 async function operate(
-  meaning: Meaning,
+  resolved: ResolvedParameter,
   operation: Exclude<ParameterOperation, { type: 'Default' }>,
   part: ParameterExpansionPart,
   scope: ParameterScope,
 ): Promise<string[]> {
-  const { values } = meaning;
+  const { values } = resolved;
   const ignoreCase = scope.state.shopt.has('nocasematch');
   switch (operation.type) {
     case 'Remove': {
@@ -287,14 +295,14 @@ async function operate(
       );
     }
     case 'Slice':
-      return sliceOf(meaning, operation, scope);
+      return sliceOf(resolved, operation, scope);
     case 'CaseModification': {
       const pattern =
         operation.operand && operation.operand.text !== '' ? globPattern(await scope.pattern(operation.operand)) : null;
       return values.map((value) => changeCase(value, operation.operator, pattern));
     }
     case 'Transform':
-      return transform(meaning, operation.operand.text, part, scope);
+      return transform(resolved, operation.operand.text, part, scope);
     default:
       if (operation.type === 'Unknown' && /^~~?$/.test(operation.operator))
         return values.map((value) => changeCase(value, operation.operator, null));
@@ -348,7 +356,7 @@ function replaceMatch(
 }
 
 async function sliceOf(
-  meaning: Meaning,
+  resolved: ResolvedParameter,
   operation: Extract<ParameterOperation, { type: 'Slice' }>,
   scope: ParameterScope,
 ): Promise<string[]> {
@@ -356,24 +364,24 @@ async function sliceOf(
   const length = operation.length
     ? Number(await scope.arithmetic(textOf(await scope.fragments(operation.length))))
     : undefined;
-  if (meaning.list === null)
-    return meaning.values.map((value) => sliceText(value, offset, length, meaning.label, scope));
+  if (resolved.list === null)
+    return resolved.values.map((value) => sliceText(value, offset, length, resolved.label, scope));
   if (length !== undefined && length < 0) return scope.fail(`${length}: substring expression < 0`);
-  if (!meaning.keys) {
+  if (!resolved.keys) {
     // Positions count from `$0` on.
-    const all = [scope.state.name, ...meaning.values];
+    const all = [scope.state.name, ...resolved.values];
     const start = offset < 0 ? all.length + offset : offset;
     return start < 0 ? [] : all.slice(start, length === undefined ? undefined : start + length);
   }
-  if (meaning.variable?.isAssociative)
-    return meaning.values.slice(
+  if (resolved.variable?.isAssociative)
+    return resolved.values.slice(
       Math.max(0, offset - 1),
       length === undefined ? undefined : Math.max(0, offset - 1) + length,
     );
-  const start = offset < 0 ? Number(meaning.keys.at(-1) ?? -1) + 1 + offset : offset;
+  const start = offset < 0 ? Number(resolved.keys.at(-1) ?? -1) + 1 + offset : offset;
   if (start < 0) return [];
-  const first = meaning.keys.findIndex((key) => Number(key) >= start);
-  return first < 0 ? [] : meaning.values.slice(first, length === undefined ? undefined : first + length);
+  const first = resolved.keys.findIndex((key) => Number(key) >= start);
+  return first < 0 ? [] : resolved.values.slice(first, length === undefined ? undefined : first + length);
 }
 
 function sliceText(
@@ -403,8 +411,13 @@ function changeCase(value: string, operator: string, pattern: GlobPattern | null
 }
 
 /** `${x@Q}` and its like. */
-function transform(meaning: Meaning, operator: string, part: ParameterExpansionPart, scope: ParameterScope): string[] {
-  const { values, keys, variable } = meaning;
+function transform(
+  resolved: ResolvedParameter,
+  operator: string,
+  part: ParameterExpansionPart,
+  scope: ParameterScope,
+): string[] {
+  const { values, keys, variable } = resolved;
   switch (operator) {
     case 'Q':
       return values.map(quoteForReading);

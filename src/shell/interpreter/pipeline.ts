@@ -7,7 +7,7 @@ import type { Interpreter } from './interpreter.ts';
 import type { Io } from './io.ts';
 import { inForeground } from './job-control.ts';
 import { mayFork } from './pace.ts';
-import { cannotFork, toItsEnd } from './subshell.ts';
+import { cannotFork, untilFinished } from './subshell.ts';
 
 export async function runPipeline(shell: Interpreter, node: Pipeline, io: Io): Promise<number> {
   const startedAt = shell.services.host.clock.now();
@@ -43,7 +43,7 @@ async function runStages(shell: Interpreter, node: Pipeline, io: Io, last: Inter
       const stage = isHere ? shell : shell.fork();
       const status = isHere
         ? await shell.run(command, stageIo)
-        : await toItsEnd(stage, stageIo, (own) => stage.run(command, own));
+        : await untilFinished(stage, stageIo, (own) => stage.run(command, own));
       pipes[index]?.end();
       pipes[index - 1]?.closeReader();
       sources[index]!.release();

@@ -15,7 +15,7 @@ export async function redirected(
   if (redirects.length === 0) return run(io);
   const opened = await openRedirections(redirects, io, shell.scope(io));
   if (!opened.ok) {
-    io.stderr.write(`${shell.complainer}: ${opened.error.message}\n`);
+    io.stderr.write(`${shell.errorPrefix}: ${opened.error.message}\n`);
     return 1;
   }
   const before = shell.processes.length;
@@ -28,10 +28,14 @@ export async function redirected(
 }
 
 /** `exec 3>file`: changes where all that follows reads and writes. */
-export async function redirectForGood(shell: Interpreter, redirects: readonly Redirection[], io: Io): Promise<number> {
+export async function redirectPermanently(
+  shell: Interpreter,
+  redirects: readonly Redirection[],
+  io: Io,
+): Promise<number> {
   const opened = await openRedirections(redirects, io, shell.scope(io));
   if (!opened.ok) {
-    io.stderr.write(`${shell.complainer}: ${opened.error.message}\n`);
+    io.stderr.write(`${shell.errorPrefix}: ${opened.error.message}\n`);
     return 1;
   }
   const { stdin, stdout, stderr, others } = opened.io;

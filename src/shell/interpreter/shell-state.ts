@@ -122,7 +122,7 @@ export class ShellState {
   /** The `OPTIND` that `getopts` left behind. */
   getoptsIndex: string | undefined = undefined;
   /** `$RANDOM` */
-  dice = 12345;
+  rng = 12345;
   umask = '0022';
 
   constructor(cwd: string, history: string[] = []) {
@@ -154,7 +154,7 @@ export class ShellState {
     copy.descriptors = new Map(this.descriptors);
     copy.getoptsOffset = this.getoptsOffset;
     copy.getoptsIndex = this.getoptsIndex;
-    copy.dice = this.dice;
+    copy.rng = this.rng;
     copy.umask = this.umask;
     return copy;
   }

@@ -5,7 +5,7 @@ import { assign } from './assignments.ts';
 import { type ExpansionScope, expandWords } from './expansion.ts';
 import type { Interpreter } from './interpreter.ts';
 import type { Io } from './io.ts';
-import { redirected, redirectForGood } from './redirected-command.ts';
+import { redirected, redirectPermanently } from './redirected-command.ts';
 import { runTrap } from './traps.ts';
 import { copyVariable, textOfVariable, type Variable } from './variables.ts';
 
@@ -23,7 +23,7 @@ export async function runSimple(shell: Interpreter, node: Command, io: Io): Prom
   const assignments = node.prefix.filter((part) => part.type === 'Assignment');
   const name = argv[0];
   shell.state.lastArgument = argv.at(-1) ?? '';
-  if (name === 'exec' && argv.length === 1) return redirectForGood(shell, node.redirects, io);
+  if (name === 'exec' && argv.length === 1) return redirectPermanently(shell, node.redirects, io);
   const status = await redirected(shell, node.redirects, io, (inner) =>
     name === undefined ? assignAll(shell, assignments, inner) : runWith(shell, assignments, argv, declarations, inner),
   );

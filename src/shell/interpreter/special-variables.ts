@@ -2,7 +2,7 @@
 import type { ShellState } from './shell-state.ts';
 
 /** What only the running shell knows. */
-export interface ShellFacts {
+export interface ShellInfo {
   /** Unix time in milliseconds. */
   nowMs: number;
   /** When the shell was started. */
@@ -20,7 +20,7 @@ const USER_ID = '1000';
 export const BASH_VERSION = '5.2.15(1)-release';
 
 /** A variable, a numbered or a special parameter; undefined if it is not set. */
-export function parameterValue(name: string, state: ShellState, facts: ShellFacts): string | undefined {
+export function parameterValue(name: string, state: ShellState, info: ShellInfo): string | undefined {
   if (/^\d+$/.test(name)) return name === '0' ? state.name : state.parameters[Number(name) - 1];
   switch (name) {
     case '?':
@@ -40,7 +40,7 @@ export function parameterValue(name: string, state: ShellState, facts: ShellFact
     case '_':
       return state.lastArgument;
     default:
-      return state.variables.has(name) ? state.get(name) : ownVariable(name, state, facts);
+      return state.variables.has(name) ? state.get(name) : ownVariable(name, state, info);
   }
 }
 
@@ -49,28 +49,28 @@ export function joined(values: readonly string[], state: ShellState): string {
   return values.join((state.get('IFS') ?? ' ').slice(0, 1));
 }
 
-function ownVariable(name: string, state: ShellState, facts: ShellFacts): string | undefined {
+function ownVariable(name: string, state: ShellState, info: ShellInfo): string | undefined {
   switch (name) {
     case 'PWD':
       return state.cwd;
     case 'RANDOM':
-      state.dice = (Math.imul(state.dice, 1_103_515_245) + 12_345) >>> 0;
-      return String((state.dice >>> 16) & 0x7fff);
+      state.rng = (Math.imul(state.rng, 1_103_515_245) + 12_345) >>> 0;
+      return String((state.rng >>> 16) & 0x7fff);
     case 'SRANDOM':
-      state.dice = (Math.imul(state.dice, 1_664_525) + 1_013_904_223) >>> 0;
-      return String(state.dice);
+      state.rng = (Math.imul(state.rng, 1_664_525) + 1_013_904_223) >>> 0;
+      return String(state.rng);
     case 'SECONDS':
-      return String(Math.floor((facts.nowMs - facts.startedMs) / 1000));
+      return String(Math.floor((info.nowMs - info.startedMs) / 1000));
     case 'EPOCHSECONDS':
-      return String(Math.floor(facts.nowMs / 1000));
+      return String(Math.floor(info.nowMs / 1000));
     case 'EPOCHREALTIME':
-      return `${Math.floor(facts.nowMs / 1000)}.${String(Math.floor((facts.nowMs % 1000) * 1000)).padStart(6, '0')}`;
+      return `${Math.floor(info.nowMs / 1000)}.${String(Math.floor((info.nowMs % 1000) * 1000)).padStart(6, '0')}`;
     case 'LINENO':
-      return String(facts.line);
+      return String(info.line);
     case 'BASHPID':
-      return String(facts.pid());
+      return String(info.pid());
     case 'BASH_COMMAND':
-      return facts.command;
+      return info.command;
     case 'BASH_SUBSHELL':
       return String(state.depth);
     case 'BASH_VERSION':

@@ -8,13 +8,13 @@ import { runExitTrap } from './traps.ts';
 
 /** Says so, and ends the line. */
 export function cannotFork(shell: Interpreter, io: Io): number {
-  io.stderr.write(`${shell.complainer}: fork: retry: Resource temporarily unavailable\n`);
+  io.stderr.write(`${shell.errorPrefix}: fork: retry: Resource temporarily unavailable\n`);
   shell.unwind({ kind: 'interrupt' });
   return shell.setStatus(NO_FORK);
 }
 
 /** Runs in a subshell what it is there for, and then what it was to do at its end. */
-export async function toItsEnd(shell: Interpreter, io: Io, run: (io: Io) => Promise<number>): Promise<number> {
+export async function untilFinished(shell: Interpreter, io: Io, run: (io: Io) => Promise<number>): Promise<number> {
   const { pace } = shell.services;
   pace.forks++;
   const own: Io = { ...io, changed: new Map() };
@@ -33,7 +33,7 @@ export async function toItsEnd(shell: Interpreter, io: Io, run: (io: Io) => Prom
 export async function runSubshell(shell: Interpreter, body: CompoundList, io: Io): Promise<number> {
   if (!mayFork(shell, 1)) return cannotFork(shell, io);
   const child = shell.fork();
-  return toItsEnd(child, io, async (own) => {
+  return untilFinished(child, io, async (own) => {
     await child.runList(body.commands, own);
     return child.state.lastStatus;
   });
@@ -44,14 +44,14 @@ export async function runFork(shell: Interpreter, source: string, parameters: st
   const child = shell.fork();
   child.state.depth = 0;
   child.state.parameters = parameters;
-  return toItsEnd(child, io, () => child.runSource(source, io));
+  return untilFinished(child, io, () => child.runSource(source, io));
 }
 
 /** This shell runs a script and is then no more: `bash -c`. */
 export async function runToEnd(shell: Interpreter, source: string, parameters: string[], io: Io): Promise<number> {
   shell.state.parameters = parameters;
   shell.state.depth = 0;
-  const status = await toItsEnd(shell, io, (own) => shell.runSource(source, own));
+  const status = await untilFinished(shell, io, (own) => shell.runSource(source, own));
   shell.services.shells.delete(shell.state.shellPid);
   return status;
 }

@@ -7,7 +7,7 @@ import type { Interpreter } from './interpreter.ts';
 import type { Descriptor, Io } from './io.ts';
 import { mayFork } from './pace.ts';
 import { redirected } from './redirected-command.ts';
-import { toItsEnd } from './subshell.ts';
+import { untilFinished } from './subshell.ts';
 
 /** `$(...)`: what the script prints. */
 export async function substitute(shell: Interpreter, script: ParsedScript, io: Io): Promise<string> {
@@ -24,7 +24,7 @@ export async function substitute(shell: Interpreter, script: ParsedScript, io: I
     only.redirects[0].operator === '<';
   // Within `$( )` `set -e` does not apply, as in bash outside of its POSIX mode.
   child.state.options.errexit = false;
-  shell.substitutionStatus = await toItsEnd(child, { ...io, stdout }, (own) =>
+  shell.substitutionStatus = await untilFinished(child, { ...io, stdout }, (own) =>
     // `$(< file)` reads a file.
     isFile
       ? redirected(child, only.redirects, own, (inner) => child.runArguments(['cat'], inner))
@@ -75,5 +75,5 @@ export function openProcess(shell: Interpreter, part: ProcessSubstitutionPart, i
 function runProcess(shell: Interpreter, script: ParsedScript, io: Io): Promise<number> {
   if (!mayFork(shell, 1)) throw new ExpansionError('fork: retry: Resource temporarily unavailable');
   const child = shell.fork();
-  return toItsEnd(child, io, (own) => child.runScript(script, own));
+  return untilFinished(child, io, (own) => child.runScript(script, own));
 }

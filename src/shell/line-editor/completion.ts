@@ -6,7 +6,7 @@
 import { fileNames } from '../os/complete-file-name.ts';
 import type { Completer } from '../process.ts';
 import type { Shell } from '../shell.ts';
-import { nearest } from '../text/spelling-suggestions.ts';
+import { suggestSpellings } from '../text/spelling-suggestions.ts';
 
 /** The word being typed. */
 export interface CompletionContext {
@@ -105,7 +105,7 @@ async function candidatesFor(
   const candidates = await completer(words, shell.host, shell);
   const fitting = startingWith(candidates, last);
   // A word that nothing begins with was mistyped: what is nearest to it takes its place.
-  return fitting.length > 0 ? fitting : nearest(last, candidates);
+  return fitting.length > 0 ? fitting : suggestSpellings(last, candidates);
 }
 
 /** Words after which another command begins, and commands that run another one, with those of their options that take a value. */

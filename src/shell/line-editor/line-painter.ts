@@ -6,7 +6,7 @@
 import { characterWidth, textWidth } from '../text/character-width.ts';
 
 /** What is to be seen. `prompt` may have colours. */
-export interface Picture {
+export interface Frame {
   prompt: string;
   chars: readonly string[];
   cursor: number;
@@ -22,11 +22,11 @@ interface Layout {
   positions: Position[];
 }
 
-const nothing: Picture = { prompt: '', chars: [], cursor: 0 };
+const nothing: Frame = { prompt: '', chars: [], cursor: 0 };
 
 export class LinePainter {
   #columns: number;
-  #picture: Picture = nothing;
+  #frame: Frame = nothing;
   #layout: Layout = { positions: [{ row: 0, column: 0 }] };
   #at: Position = { row: 0, column: 0 };
 
@@ -36,28 +36,28 @@ export class LinePainter {
 
   /** Forgets what was drawn: the cursor stands at the beginning of a fresh row. */
   start(): void {
-    this.#picture = nothing;
+    this.#frame = nothing;
     this.#layout = { positions: [{ row: 0, column: 0 }] };
     this.#at = { row: 0, column: 0 };
   }
 
   /** Bytes that turn what is on the terminal into `picture`. */
-  draw(picture: Picture): string {
-    const layout = layOut(picture, this.#columns);
-    const samePrompt = picture.prompt === this.#picture.prompt;
-    const same = samePrompt ? commonLength(picture.chars, this.#picture.chars) : 0;
+  draw(frame: Frame): string {
+    const layout = layOut(frame, this.#columns);
+    const samePrompt = frame.prompt === this.#frame.prompt;
+    const same = samePrompt ? commonLength(frame.chars, this.#frame.chars) : 0;
     let bytes = '';
-    if (!samePrompt) bytes += this.#moveTo({ row: 0, column: 0 }) + picture.prompt;
-    if (!samePrompt || same < picture.chars.length || same < this.#picture.chars.length) {
+    if (!samePrompt) bytes += this.#moveTo({ row: 0, column: 0 }) + frame.prompt;
+    if (!samePrompt || same < frame.chars.length || same < this.#frame.chars.length) {
       if (samePrompt) bytes += this.#moveTo(layout.positions[same]!);
-      bytes += write(picture.chars, layout, same);
+      bytes += write(frame.chars, layout, same);
       // Whatever stood behind the new text goes away, unless only something was added at the end.
-      if (!samePrompt || same < this.#picture.chars.length) bytes += '\x1b[J';
+      if (!samePrompt || same < this.#frame.chars.length) bytes += '\x1b[J';
       this.#at = layout.positions.at(-1)!;
     }
-    this.#picture = picture;
+    this.#frame = frame;
     this.#layout = layout;
-    return bytes + this.#moveTo(layout.positions[picture.cursor]!);
+    return bytes + this.#moveTo(layout.positions[frame.cursor]!);
   }
 
   /** Bytes that put the cursor behind the end of the line, before a command's output. */
@@ -76,14 +76,14 @@ export class LinePainter {
 
   /** Bytes for a new width. A terminal leaves the rows around the cursor as they are, so they are drawn anew. */
   resize(columns: number): string {
-    const picture = this.#picture;
-    if (columns === this.#columns || picture === nothing) {
+    const frame = this.#frame;
+    if (columns === this.#columns || frame === nothing) {
       this.#columns = columns;
       return '';
     }
     const bytes = this.erase();
     this.#columns = columns;
-    return bytes + this.draw(picture);
+    return bytes + this.draw(frame);
   }
 
   #moveTo(to: Position): string {
@@ -112,11 +112,11 @@ function promptWidth(prompt: string): number {
   return textWidth(prompt.replace(/\x1b\[[\d;]*m/g, ''));
 }
 
-function layOut(picture: Picture, columns: number): Layout {
-  const width = promptWidth(picture.prompt);
+function layOut(frame: Frame, columns: number): Layout {
+  const width = promptWidth(frame.prompt);
   let at: Position = { row: Math.floor(width / columns), column: width % columns };
   const positions: Position[] = [];
-  for (const char of picture.chars) {
+  for (const char of frame.chars) {
     const cells = characterWidth(char);
     if (at.column + cells > columns) at = { row: at.row + 1, column: 0 };
     positions.push(at);

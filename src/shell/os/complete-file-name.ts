@@ -1,9 +1,9 @@
 /** Names of files that begin with what is typed of one, as Tab offers them: directories end with a slash. */
 
-import type { FileSystem, ShellPlace } from '../process.ts';
+import type { CompletionScope, FileSystem } from '../process.ts';
 import { resolvePath } from './paths.ts';
 
-export function fileNames(prefix: string, files: FileSystem, { cwd, env }: ShellPlace): string[] {
+export function fileNames(prefix: string, files: FileSystem, { cwd, env }: CompletionScope): string[] {
   const slash = prefix.lastIndexOf('/') + 1;
   const directory = prefix.slice(0, slash);
   const name = prefix.slice(slash);

@@ -74,17 +74,17 @@ export class GlobPattern {
   }
 }
 
-const MAX_KEPT = 200;
-const kept = new Map<string, GlobPattern>();
+const MAX_CACHED = 200;
+const cache = new Map<string, GlobPattern>();
 
 /** Compiles a pattern, or takes the one compiled before. */
 export function globPattern(pattern: string, ignoreCase = false): GlobPattern {
   const key = `${ignoreCase ? 'i' : ' '}${pattern}`;
-  const found = kept.get(key);
+  const found = cache.get(key);
   if (found) return found;
-  if (kept.size >= MAX_KEPT) kept.clear();
+  if (cache.size >= MAX_CACHED) cache.clear();
   const compiled = new GlobPattern(pattern, ignoreCase);
-  kept.set(key, compiled);
+  cache.set(key, compiled);
   return compiled;
 }
 

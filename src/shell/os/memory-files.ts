@@ -57,7 +57,7 @@ export class MemoryFiles implements FileSystem {
   }
 
   /** Virtual time may stand still from one command to the next: what is written later is a microsecond younger even then. */
-  #nextMoment(): number {
+  #nextTimestamp(): number {
     this.#lastWritten = Math.max(this.#now(), this.#lastWritten + 0.001);
     return this.#lastWritten;
   }
@@ -72,7 +72,7 @@ export class MemoryFiles implements FileSystem {
     if (path === '/dev/null') return;
     if (this.isDirectory(path)) throw new Error(`a directory is no file: ${path}`);
     this.makeDirectory(parentOf(path));
-    this.#data.files[path] = { text, modifiedMs: this.#nextMoment() };
+    this.#data.files[path] = { text, modifiedMs: this.#nextTimestamp() };
   }
 
   remove(path: string): boolean {

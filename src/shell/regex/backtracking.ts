@@ -6,14 +6,17 @@ import { effort, type Found, holds, MAX_EFFORT, sameLetter, takes } from './pike
 import type { Program } from './program.ts';
 
 /** Either a way to try later, or a number to put back before it. */
-type Later = { at: number; position: number } | { slot: number; was: number } | { at: number; ends: Generator<number> };
+type BacktrackEntry =
+  | { at: number; position: number }
+  | { slot: number; was: number }
+  | { at: number; ends: Generator<number> };
 
 interface Budget {
   left: number;
 }
 
 /** The preferred match at `start` or, with `search`, at the first later place that has one. */
-export function tryEach(program: Program, text: string, start: number, search: boolean): Found {
+export function runBacktracking(program: Program, text: string, start: number, search: boolean): Found {
   const budget: Budget = { left: MAX_EFFORT };
   for (let from = start; from <= text.length; from++) {
     const slots = new Array<number>(program.slots).fill(-1);
@@ -43,7 +46,7 @@ function run(
   wanted?: number,
 ): number | null {
   const { instructions, ignoreCase } = program;
-  const later: Later[] = [{ at: 0, position: from }];
+  const later: BacktrackEntry[] = [{ at: 0, position: from }];
   const save = (slot: number, value: number): void => {
     later.push({ slot, was: slots[slot] ?? -1 });
     slots[slot] = value;

@@ -3,9 +3,9 @@
  * platform's engine; the rest, and whatever needs POSIX's longest match, to a machine of our own.
  */
 
-import { tryEach } from './backtracking.ts';
+import { runBacktracking } from './backtracking.ts';
 import { nativeSource } from './native-source.ts';
-import { followAll, MAX_EFFORT } from './pike-vm.ts';
+import { MAX_EFFORT, runPikeVm } from './pike-vm.ts';
 import { compile, type Program } from './program.ts';
 import type { RegexNode, RegexParse } from './syntax-tree.ts';
 
@@ -97,9 +97,9 @@ export class Pattern {
 
   #search(text: string, from: number, search: boolean): Match | null {
     const program = this.#program;
-    const slots = program.needsTrying
-      ? tryEach(program, text, from, search)
-      : followAll(program, text, from, this.#longest ? 'longest' : 'preferred', search);
+    const slots = program.needsBacktracking
+      ? runBacktracking(program, text, from, search)
+      : runPikeVm(program, text, from, this.#longest ? 'longest' : 'preferred', search);
     if (slots === 'too-costly') throw new TooCostlyError(`more than ${MAX_EFFORT} steps`);
     return slots && this.#match(text, slots);
   }
@@ -139,7 +139,9 @@ export class Pattern {
   /** Ends of the shortest or longest match that begins at the text's start; null if there is none. */
   prefix(text: string, length: 'shortest' | 'longest'): number | null {
     const program = this.#program;
-    const slots = program.needsTrying ? tryEach(program, text, 0, false) : followAll(program, text, 0, length, false);
+    const slots = program.needsBacktracking
+      ? runBacktracking(program, text, 0, false)
+      : runPikeVm(program, text, 0, length, false);
     if (slots === 'too-costly') throw new TooCostlyError(`more than ${MAX_EFFORT} steps`);
     return slots && slots[1]!;
   }

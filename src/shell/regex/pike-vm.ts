@@ -16,13 +16,13 @@ export type Found = number[] | null | 'too-costly';
 
 export type Preference = 'longest' | 'preferred' | 'shortest';
 
-interface Way {
+interface Thread {
   at: number;
   slots: number[];
 }
 
 /** Matches from `start` on; with `search` from the first later place where something matches. */
-export function followAll(
+export function runPikeVm(
   program: Program,
   text: string,
   start: number,
@@ -31,13 +31,13 @@ export function followAll(
 ): Found {
   const { instructions } = program;
   const visited = new Int32Array(instructions.length).fill(-1);
-  let ways: Way[] = [];
-  let next: Way[] = [];
+  let ways: Thread[] = [];
+  let next: Thread[] = [];
   let best: number[] | null = null;
   let work = 0;
-  const stack: Way[] = [];
+  const stack: Thread[] = [];
 
-  const enter = (into: Way[], at: number, slots: number[], position: number): void => {
+  const enter = (into: Thread[], at: number, slots: number[], position: number): void => {
     stack.push({ at, slots });
     while (stack.length > 0) {
       const way = stack.pop()!;

@@ -30,7 +30,7 @@ export interface Program {
   /** Where the place that `\K` marks is remembered; null without one. */
   restart: number | null;
   /** It has what only trying each way can match. */
-  needsTrying: boolean;
+  needsBacktracking: boolean;
 }
 
 /** Longer programs are refused. */
@@ -43,7 +43,7 @@ export function compile(node: RegexNode, groups: number, ignoreCase: boolean): P
     slots: (groups + 1) * 2,
     ignoreCase,
     restart: null,
-    needsTrying: false,
+    needsBacktracking: false,
   };
   const compiler = new Compiler(program);
   compiler.emit(node);
@@ -98,7 +98,7 @@ class Compiler {
         this.add({ op: 'assert', kind: node.kind });
         return;
       case 'back-reference':
-        this.program.needsTrying = true;
+        this.program.needsBacktracking = true;
         this.add({ op: 'back-reference', index: node.index });
         return;
       case 'restart':
@@ -117,13 +117,13 @@ class Compiler {
 
   /** A program within the program; it shares the remembered numbers. */
   #inner(node: RegexNode): Program {
-    this.program.needsTrying = true;
+    this.program.needsBacktracking = true;
     const inner: Program = {
       instructions: [],
       slots: this.program.slots,
       ignoreCase: this.program.ignoreCase,
       restart: this.program.restart,
-      needsTrying: true,
+      needsBacktracking: true,
     };
     const compiler = new Compiler(inner);
     compiler.emit(node);

@@ -3,7 +3,7 @@ import { calendarOf, days, months, unixMsOf } from './date-format.ts';
 
 // --- by a format ----------------------------------------------------------------------------------------------------------
 
-interface Reading {
+interface DateFields {
   year: number;
   month: number;
   day: number;
@@ -15,7 +15,7 @@ interface Reading {
   unixSeconds: number | null;
 }
 
-const numberFields: Readonly<Record<string, { digits: number; put(reading: Reading, value: number): void }>> = {
+const numberFields: Readonly<Record<string, { digits: number; put(reading: DateFields, value: number): void }>> = {
   Y: { digits: 4, put: (reading, value) => void (reading.year = value) },
   y: { digits: 2, put: (reading, value) => void (reading.year = value + (value < 69 ? 2000 : 1900)) },
   m: { digits: 2, put: (reading, value) => void (reading.month = value - 1) },
@@ -40,7 +40,7 @@ const composed: Readonly<Record<string, string>> = {
 
 /** The moment that a text tells in a format, and what is left of the text; null if it does not fit. Zones are passed over. */
 export function readDate(text: string, format: string): { unixMs: number; rest: string } | null {
-  const reading: Reading = {
+  const reading: DateFields = {
     ...{ year: 1900, month: 0, day: 1, hour: 0, minute: 0, second: 0 },
     ...{ isAfternoon: null, yearDay: null, unixSeconds: null },
   };
@@ -57,7 +57,7 @@ export function readDate(text: string, format: string): { unixMs: number; rest: 
   return { unixMs: unixMsOf({ ...date, hour }), rest };
 }
 
-function readFields(text: string, format: string, reading: Reading): string | null {
+function readFields(text: string, format: string, reading: DateFields): string | null {
   let rest = text;
   for (const part of format.match(/%[EO]?.|\s+|./gs) ?? []) {
     const letter = part.length > 1 && part.startsWith('%') ? part.at(-1)! : '';
@@ -74,7 +74,7 @@ function literal(text: string, part: string): number | null {
   return text.startsWith(part) ? part.length : null;
 }
 
-function readField(text: string, letter: string, reading: Reading): number | null {
+function readField(text: string, letter: string, reading: DateFields): number | null {
   const field = Object.hasOwn(numberFields, letter) ? numberFields[letter] : undefined;
   if (field) {
     const found = new RegExp(`^\\s*\\d{1,${field.digits}}`).exec(text);
@@ -107,7 +107,7 @@ function readField(text: string, letter: string, reading: Reading): number | nul
 // --- as people write them -------------------------------------------------------------------------------------------------
 
 /** What was read so far of a date in free form. */
-interface Moment {
+interface ParsedDate {
   date: { year: number; month: number; day: number } | null;
   time: { hour: number; minute: number; second: number } | null;
   /** East of Greenwich; null until one is named. */
@@ -151,16 +151,16 @@ const ordinals: Readonly<Record<string, number>> = {
   ...{ seventh: 7, eighth: 8, ninth: 9, tenth: 10, eleventh: 11, twelfth: 12 },
 };
 
-type Rule = [RegExp, (moment: Moment, found: RegExpExecArray, now: number) => boolean];
+type Rule = [RegExp, (parsed: ParsedDate, found: RegExpExecArray, now: number) => boolean];
 
 const rules: readonly Rule[] = [
-  [/^(\d{4})-(\d{1,2})-(\d{1,2})(?!\d)T?/i, (moment, [, year, month, day]) => setDate(moment, year, month, day)],
-  [/^(\d{4})(\d{2})(\d{2})(?![\d:])/, (moment, [, year, month, day]) => setDate(moment, year, month, day)],
-  [/^(\d{4})\/(\d{1,2})\/(\d{1,2})(?!\d)/, (moment, [, year, month, day]) => setDate(moment, year, month, day)],
-  [/^(\d{2})(\d{2})(?![\d:/])/, (moment, found) => moment.date !== null && setTime(moment, found)],
+  [/^(\d{4})-(\d{1,2})-(\d{1,2})(?!\d)T?/i, (parsed, [, year, month, day]) => setDate(parsed, year, month, day)],
+  [/^(\d{4})(\d{2})(\d{2})(?![\d:])/, (parsed, [, year, month, day]) => setDate(parsed, year, month, day)],
+  [/^(\d{4})\/(\d{1,2})\/(\d{1,2})(?!\d)/, (parsed, [, year, month, day]) => setDate(parsed, year, month, day)],
+  [/^(\d{2})(\d{2})(?![\d:/])/, (parsed, found) => parsed.date !== null && setTime(parsed, found)],
   [
     /^(\d{1,2})\/(\d{1,2})(?:\/(\d{2,4}))?(?!\d)/,
-    (moment, [, month, day, year], now) => setDate(moment, year ?? String(calendarOf(now).year), month, day),
+    (parsed, [, month, day, year], now) => setDate(parsed, year ?? String(calendarOf(now).year), month, day),
   ],
   [/^(\d{1,2}):(\d{2})(?::(\d{2})(?:[.,]\d+)?)?\s*([ap]\.?m\.?)?/i, setTime],
   [/^(\d{1,2})\s*()()([ap]\.?m\.?)(?![a-z])/i, setTime],
@@ -168,43 +168,43 @@ const rules: readonly Rule[] = [
   [/^([-+]?)\s*(\d+)\s*([a-z]+)/i, addSteps],
   [
     /^(\d{1,2})[\s-]*([a-z]{3,9})\.?(?:[\s,-]*(\d{4})(?!\d|:))?/i,
-    (moment, [, day, name, year], now) => setNamed(moment, name, day, year, now),
+    (parsed, [, day, name, year], now) => setNamed(parsed, name, day, year, now),
   ],
   [
     /^([a-z]{3,9})\.?\s*(\d{1,2})(?![\d:])(?:[\s,]*(\d{4})(?!\d|:))?/i,
-    (moment, [, name, day, year], now) => setNamed(moment, name, day, year, now),
+    (parsed, [, name, day, year], now) => setNamed(parsed, name, day, year, now),
   ],
   [/^([a-z]+)\s+([a-z]+)/i, addOrdinal],
   [/^(utc|gmt|z|[a-z]{1,3}[sd]?t)(?![a-z])/i, setZoneByName],
-  [/^ago(?![a-z])/i, turnBack],
+  [/^ago(?![a-z])/i, applyAgo],
   [/^([a-z]+)/i, addWord],
   [/^[\s,]+/, () => true],
 ];
 
 /** Unix milliseconds of a date as people write it; null if it cannot be read. A date without a time is its midnight. */
-export function momentOf(text: string, now: number): number | null {
+export function parseDateExpression(text: string, now: number): number | null {
   const seconds = /^\s*@(-?\d+)(?:[.,](\d+))?\s*$/.exec(text);
   if (seconds) return Number(seconds[1]) * 1000 + Number(`0.${seconds[2] ?? '0'}`) * 1000;
-  const moment: Moment = { date: null, time: null, zoneMinutes: null, weekday: null, steps: [] };
+  const parsed: ParsedDate = { date: null, time: null, zoneMinutes: null, weekday: null, steps: [] };
   // An empty text is the midnight before.
-  if (text.trim() === '') moment.time = { hour: 0, minute: 0, second: 0 };
+  if (text.trim() === '') parsed.time = { hour: 0, minute: 0, second: 0 };
   for (let rest = text.trim(); rest !== ''; ) {
-    const length = readOne(rest, moment, now);
+    const length = readOne(rest, parsed, now);
     if (length === 0) return null;
     rest = rest.slice(length);
   }
-  return momentMs(moment, now);
+  return toUnixMs(parsed, now);
 }
 
-function readOne(text: string, moment: Moment, now: number): number {
+function readOne(text: string, parsed: ParsedDate, now: number): number {
   for (const [pattern, apply] of rules) {
     const found = pattern.exec(text);
-    if (found && apply(moment, found, now) !== false) return found[0].length;
+    if (found && apply(parsed, found, now) !== false) return found[0].length;
   }
   return 0;
 }
 
-function momentMs({ date, time, zoneMinutes, weekday, steps }: Moment, now: number): number {
+function toUnixMs({ date, time, zoneMinutes, weekday, steps }: ParsedDate, now: number): number {
   const today = calendarOf(now);
   const { year, month, day } = date ?? today;
   const isDayOnly = date !== null || weekday !== null;
@@ -225,18 +225,18 @@ function daysUntil({ index, weeks }: { index: number; weeks: number }, from: num
   return ahead + 7 * (weeks > 0 && ahead > 0 ? weeks - 1 : weeks);
 }
 
-function setDate(moment: Moment, year = '', month = '', day = ''): boolean {
+function setDate(parsed: ParsedDate, year = '', month = '', day = ''): boolean {
   const [y, m, d] = [Number(year), Number(month), Number(day)];
   const isRight =
     m >= 1 && m <= 12 && d >= 1 && calendarOf(unixMsOf({ year: y, month: m - 1, day: d })).month === m - 1;
-  if (!isRight || moment.date) return false;
-  moment.date = { year: year.length === 2 ? y + (y < 69 ? 2000 : 1900) : y, month: m - 1, day: d };
+  if (!isRight || parsed.date) return false;
+  parsed.date = { year: year.length === 2 ? y + (y < 69 ? 2000 : 1900) : y, month: m - 1, day: d };
   return true;
 }
 
-function setNamed(moment: Moment, name = '', day = '', year: string | undefined, now: number): boolean {
+function setNamed(parsed: ParsedDate, name = '', day = '', year: string | undefined, now: number): boolean {
   const month = months.findIndex((each) => isShortFor(name, each));
-  return month >= 0 && setDate(moment, year ?? String(calendarOf(now).year), String(month + 1), day);
+  return month >= 0 && setDate(parsed, year ?? String(calendarOf(now).year), String(month + 1), day);
 }
 
 /** `Jan` and `January`; `Sept` and `Tues` are understood, too. */
@@ -244,26 +244,26 @@ function isShortFor(text: string, name: string): boolean {
   return text.length >= 3 && name.toLowerCase().startsWith(text.toLowerCase());
 }
 
-function setTime(moment: Moment, [, hourText = '', minute = '', second = '', half]: RegExpExecArray): boolean {
+function setTime(parsed: ParsedDate, [, hourText = '', minute = '', second = '', half]: RegExpExecArray): boolean {
   const given = Number(hourText);
   const isPossible = half ? given >= 1 && given <= 12 : given < 24;
-  if (moment.time || !isPossible || Number(minute) > 59 || Number(second) > 60) return false;
+  if (parsed.time || !isPossible || Number(minute) > 59 || Number(second) > 60) return false;
   const hour = half ? (given % 12) + (/^p/i.test(half) ? 12 : 0) : given;
-  moment.time = { hour, minute: Number(minute), second: Number(second) };
+  parsed.time = { hour, minute: Number(minute), second: Number(second) };
   return true;
 }
 
 /** A signed number right behind a time is its zone, even where a unit follows: `12:00 -3 hours` is an hour after 12:00-03. */
-function setZone(moment: Moment, [, sign, hours = '', minutes = '0']: RegExpExecArray): boolean {
-  if (!moment.time || moment.zoneMinutes !== null || moment.steps.length > 0) return false;
-  moment.zoneMinutes = (Number(hours) * 60 + Number(minutes)) * (sign === '-' ? -1 : 1);
+function setZone(parsed: ParsedDate, [, sign, hours = '', minutes = '0']: RegExpExecArray): boolean {
+  if (!parsed.time || parsed.zoneMinutes !== null || parsed.steps.length > 0) return false;
+  parsed.zoneMinutes = (Number(hours) * 60 + Number(minutes)) * (sign === '-' ? -1 : 1);
   return true;
 }
 
-function setZoneByName(moment: Moment, [, name = '']: RegExpExecArray): boolean {
+function setZoneByName(parsed: ParsedDate, [, name = '']: RegExpExecArray): boolean {
   const hours = Object.hasOwn(zones, name.toLowerCase()) ? zones[name.toLowerCase()] : undefined;
-  if (hours === undefined || moment.zoneMinutes !== null) return false;
-  moment.zoneMinutes = hours * 60;
+  if (hours === undefined || parsed.zoneMinutes !== null) return false;
+  parsed.zoneMinutes = hours * 60;
   return true;
 }
 
@@ -272,38 +272,38 @@ function unitOf(word: string): (typeof units)[string] | undefined {
   return Object.hasOwn(units, name) ? units[name] : undefined;
 }
 
-function addUnit(moment: Moment, word: string, count: number): boolean {
+function addUnit(parsed: ParsedDate, word: string, count: number): boolean {
   const unit = unitOf(word);
   if (!unit) return false;
   const { months = 0, days: whole = 0, ms = 0 } = unit;
-  moment.steps.push({ months: months * count, days: whole * count, ms: ms * count });
+  parsed.steps.push({ months: months * count, days: whole * count, ms: ms * count });
   return true;
 }
 
-function addSteps(moment: Moment, [, sign, count = '', word = '']: RegExpExecArray): boolean {
-  return addUnit(moment, word, Number(count) * (sign === '-' ? -1 : 1));
+function addSteps(parsed: ParsedDate, [, sign, count = '', word = '']: RegExpExecArray): boolean {
+  return addUnit(parsed, word, Number(count) * (sign === '-' ? -1 : 1));
 }
 
-function addOrdinal(moment: Moment, [, which = '', word = '']: RegExpExecArray): boolean {
+function addOrdinal(parsed: ParsedDate, [, which = '', word = '']: RegExpExecArray): boolean {
   const name = which.toLowerCase();
   if (!Object.hasOwn(ordinals, name)) return false;
   const count = ordinals[name]!;
   const weekday = days.findIndex((name) => isShortFor(word, name));
-  if (weekday < 0) return addUnit(moment, word, count);
-  moment.weekday = { index: weekday, weeks: count };
+  if (weekday < 0) return addUnit(parsed, word, count);
+  parsed.weekday = { index: weekday, weeks: count };
   return true;
 }
 
 /** `3 days ago`: the last step goes back. */
-function turnBack(moment: Moment): boolean {
-  const step = moment.steps.pop();
-  if (step) moment.steps.push({ months: -step.months, days: -step.days, ms: -step.ms });
+function applyAgo(parsed: ParsedDate): boolean {
+  const step = parsed.steps.pop();
+  if (step) parsed.steps.push({ months: -step.months, days: -step.days, ms: -step.ms });
   return step !== undefined;
 }
 
-function addWord(moment: Moment, [, word = '']: RegExpExecArray): boolean {
+function addWord(parsed: ParsedDate, [, word = '']: RegExpExecArray): boolean {
   const weekday = days.findIndex((name) => isShortFor(word, name));
-  if (weekday < 0) return addUnit(moment, word, 1);
-  moment.weekday = { index: weekday, weeks: 0 };
+  if (weekday < 0) return addUnit(parsed, word, 1);
+  parsed.weekday = { index: weekday, weeks: 0 };
   return true;
 }

@@ -1,7 +1,7 @@
 /** What somebody meant who mistyped a word: candidates that are a letter or two away. Two letters that changed places count as one. */
 
 /** Nearest first; none if the word is too short to tell, or nothing is near. */
-export function nearest(word: string, candidates: readonly string[]): string[] {
+export function suggestSpellings(word: string, candidates: readonly string[]): string[] {
   if (word.length < 3) return [];
   const most = word.length < 6 ? 1 : 2;
   const distances = candidates.map((candidate) => ({ candidate, distance: distanceBetween(word, candidate, most) }));

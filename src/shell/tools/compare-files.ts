@@ -279,8 +279,8 @@ export const join: Program = async (process) => {
   /** One line of the result; a side may have nothing to it. */
   const add = (a: string[] | null, b: string[] | null): void => {
     const shared = a ? (a[fields[0]] ?? '') : (b![fields[1]] ?? '');
-    const picked = (place: string): string => {
-      const [side, field] = place.split('.');
+    const picked = (fieldSpec: string): string => {
+      const [side, field] = fieldSpec.split('.');
       return (field === undefined ? shared : (side === '1' ? a : b)?.[Number(field) - 1]) || filler;
     };
     const cells = order?.map(picked) ?? [shared, ...(a ? rest(a, fields[0]) : []), ...(b ? rest(b, fields[1]) : [])];

@@ -47,9 +47,9 @@ function transfer(run: Transfer): number {
   const { files } = process.host;
   const sources = [...options.operands];
   const folder = options.value('t');
-  if (sources.length === 0) return misused(process, tool, 'missing file operand');
+  if (sources.length === 0) return usageError(process, tool, 'missing file operand');
   const target = folder ?? sources.pop()!;
-  if (sources.length === 0) return misused(process, tool, `missing destination file operand after '${target}'`);
+  if (sources.length === 0) return usageError(process, tool, `missing destination file operand after '${target}'`);
   const isFolder = files.isDirectory(resolvePath(process.cwd, target));
   if (!isFolder && (sources.length > 1 || folder !== null)) {
     const isThere = files.read(resolvePath(process.cwd, target)) !== null;
@@ -64,7 +64,7 @@ function transfer(run: Transfer): number {
   return status;
 }
 
-function misused(process: Process, tool: string, message: string): number {
+function usageError(process: Process, tool: string, message: string): number {
   return fail(process, tool, `${message}\nTry '${tool} --help' for more information.`);
 }
 
@@ -85,7 +85,7 @@ function transferOne(run: Transfer, source: string, target: string): string | nu
   if (isFolder && files.read(to) !== null)
     return `cannot overwrite non-directory '${target}' with directory '${source}'`;
   if (!isFolder && files.isDirectory(to)) return `cannot overwrite directory '${target}' with non-directory`;
-  const reason = whyNot(run, isFolder, to, target);
+  const reason = validateTransfer(run, isFolder, to, target);
   if (reason !== null)
     return tool === 'cp'
       ? `cannot create regular file '${target}': ${reason}`
@@ -104,7 +104,7 @@ function isKept({ process, options }: Transfer, from: string, to: string): boole
   return options.has('n') || (options.has('u') && age(to) >= age(from));
 }
 
-function whyNot({ process }: Transfer, isFolder: boolean, to: string, shown: string): string | null {
+function validateTransfer({ process }: Transfer, isFolder: boolean, to: string, shown: string): string | null {
   const { files } = process.host;
   if (isFolder) return null;
   return shown.endsWith('/') && !files.isDirectory(to) ? 'Not a directory' : whyNotWritable(files, to);
@@ -144,7 +144,7 @@ export const ln: Program = async (process) => {
   const { options } = parsed;
   const { files } = process.host;
   const [source, given = '.'] = options.operands;
-  if (source === undefined) return misused(process, 'ln', 'missing file operand');
+  if (source === undefined) return usageError(process, 'ln', 'missing file operand');
   const isFolder = files.isDirectory(resolvePath(process.cwd, given));
   const name = isFolder ? `${given.replace(/(?<=.)\/+$/, '')}/${nameOf(source)}` : given;
   const [from, to] = [resolvePath(process.cwd, source), resolvePath(process.cwd, name)];

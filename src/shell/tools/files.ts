@@ -4,7 +4,7 @@ import { whyNotWritable } from '../os/memory-files.ts';
 import { nameOf, parentOf, resolvePath } from '../os/paths.ts';
 import type { Process, Program } from '../process.ts';
 import { bytesOf } from '../text/bytes.ts';
-import { momentOf } from '../text/date-parser.ts';
+import { parseDateExpression } from '../text/date-parser.ts';
 import { type ParsedOptions, parseOptions } from '../text/getopt.ts';
 import { fail, INTERRUPTED, openInputs } from './tool-input.ts';
 
@@ -189,11 +189,11 @@ export const touch: Program = async (process) => {
   const { options } = parsed;
   const { files } = process.host;
   if (options.operands.length === 0) return missingOperand(process, 'touch', 'missing file operand');
-  const given = givenMoment(process, options);
+  const given = requestedTimestamp(process, options);
   if (typeof given === 'string') return fail(process, 'touch', given);
   let status = 0;
   // All of them change at the same moment.
-  let moment = given;
+  let timestamp = given;
   for (const name of options.operands) {
     const path = resolvePath(process.cwd, name);
     const isThere = files.isDirectory(path) || files.read(path) !== null;
@@ -204,14 +204,14 @@ export const touch: Program = async (process) => {
       continue;
     }
     if (!files.isDirectory(path)) files.write(path, files.read(path) ?? '');
-    moment ??= files.modifiedAt?.(path) ?? process.host.clock.now();
-    files.setModifiedAt?.(path, moment);
+    timestamp ??= files.modifiedAt?.(path) ?? process.host.clock.now();
+    files.setModifiedAt?.(path, timestamp);
   }
   return status;
 };
 
 /** What `-d`, `-t` or `-r` name; null for now, a text for what is wrong. */
-function givenMoment(process: Process, options: ParsedOptions): number | null | string {
+function requestedTimestamp(process: Process, options: ParsedOptions): number | null | string {
   const { files, clock } = process.host;
   const [date, stamp, reference] = [options.value('d'), options.value('t'), options.value('r')];
   if (reference !== null)
@@ -219,12 +219,12 @@ function givenMoment(process: Process, options: ParsedOptions): number | null | 
       files.modifiedAt?.(resolvePath(process.cwd, reference)) ??
       `failed to get attributes of '${reference}': No such file or directory`
     );
-  if (date !== null) return momentOf(date, clock.now()) ?? `invalid date format ‘${date}’`;
+  if (date !== null) return parseDateExpression(date, clock.now()) ?? `invalid date format ‘${date}’`;
   if (stamp === null) return null;
   const parts = /^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(?:\.(\d\d))?$/.exec(stamp);
-  const moment =
-    parts && momentOf(`${parts[1]}-${parts[2]}-${parts[3]} ${parts[4]}:${parts[5]}:${parts[6] ?? '00'}`, 0);
-  return moment ?? `invalid date format ‘${stamp}’`;
+  const timestamp =
+    parts && parseDateExpression(`${parts[1]}-${parts[2]}-${parts[3]} ${parts[4]}:${parts[5]}:${parts[6] ?? '00'}`, 0);
+  return timestamp ?? `invalid date format ‘${stamp}’`;
 }
 
 export const tee: Program = async (process) => {

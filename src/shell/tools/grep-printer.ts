@@ -6,7 +6,7 @@ import { byteLength } from '../text/bytes.ts';
 import type { ParsedOptions } from '../text/getopt.ts';
 
 /** A line and where it stands; `offset` in bytes. */
-interface Place {
+interface InputLine {
   label: string;
   number: number;
   offset: number;
@@ -24,7 +24,7 @@ export class GrepPrinter {
   readonly #patterns: readonly Pattern[];
   readonly #options: ParsedOptions;
   readonly #isColored: boolean;
-  #held: Place[] = [];
+  #held: InputLine[] = [];
   #followers = 0;
   #lastPrinted = 0;
   #hasPrinted = false;
@@ -46,19 +46,19 @@ export class GrepPrinter {
     this.#isColored = color === 'always' || (color !== null && color !== 'never' && output.terminal !== null);
   }
 
-  line(place: Place, isSelected: boolean): void {
+  line(inputLine: InputLine, isSelected: boolean): void {
     if (isSelected) {
-      const first = this.#held[0]?.number ?? place.number;
+      const first = this.#held[0]?.number ?? inputLine.number;
       const isApart = this.#hasPrinted && (this.#lastPrinted === 0 || first > this.#lastPrinted + 1);
       if (this.#hasContext && isApart) this.#separate();
       for (const held of this.#held) this.#print(held, '-', held.text);
       this.#held = [];
-      this.#printSelected(place);
+      this.#printSelected(inputLine);
       this.#followers = this.after;
     } else if (this.#followers > 0) {
       this.#followers--;
-      this.#print(place, '-', place.text);
-    } else if (this.#before > 0) this.#held = [...this.#held, place].slice(-this.#before);
+      this.#print(inputLine, '-', inputLine.text);
+    } else if (this.#before > 0) this.#held = [...this.#held, inputLine].slice(-this.#before);
   }
 
   endInput(): void {
@@ -85,17 +85,17 @@ export class GrepPrinter {
     return this.#isColored ? `\x1b[${colors[what]}m\x1b[K${text}\x1b[m\x1b[K` : text;
   }
 
-  #printSelected(place: Place): void {
-    const { text } = place;
+  #printSelected(inputLine: InputLine): void {
+    const { text } = inputLine;
     const isInverted = this.#options.has('v');
     if (!this.#options.has('o')) {
       const shown = this.#isColored && !isInverted ? this.#marked(text) : text;
-      return this.#print(place, ':', shown);
+      return this.#print(inputLine, ':', shown);
     }
     if (isInverted) return;
     for (const { index, groups } of this.#matches(text)) {
-      const offset = place.offset + byteLength(text.slice(0, index));
-      this.#print({ ...place, offset }, ':', this.#colored('match', groups[0]!));
+      const offset = inputLine.offset + byteLength(text.slice(0, index));
+      this.#print({ ...inputLine, offset }, ':', this.#colored('match', groups[0]!));
     }
   }
 
@@ -123,8 +123,8 @@ export class GrepPrinter {
     return result + text.slice(from);
   }
 
-  #print(place: Place, separator: string, shown: string): void {
-    const { label, number, offset } = place;
+  #print(inputLine: InputLine, separator: string, shown: string): void {
+    const { label, number, offset } = inputLine;
     const sign = this.#colored('separator', separator);
     const name = this.#isNamed ? this.#colored('name', label) + sign : '';
     const line = this.#options.has('n') ? this.#colored('number', String(number)) + sign : '';

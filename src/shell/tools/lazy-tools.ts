@@ -1,5 +1,5 @@
 /** The names of the small tools: all that a shell has to know of them before one is run. */
-import { fetched } from '../os/lazy-import.ts';
+import { awaitImport } from '../os/lazy-import.ts';
 import type { Program } from '../process.ts';
 
 const names = [
@@ -105,6 +105,6 @@ export async function fetchTools(): Promise<void> {
 const tool =
   (name: ToolName): Program =>
   (process) =>
-    programs ? programs[name](process) : fetched(process.host, fetchTools()).then(() => programs![name](process));
+    programs ? programs[name](process) : awaitImport(process.host, fetchTools()).then(() => programs![name](process));
 
 export const tools: ReadonlyMap<string, Program> = new Map(names.map((name) => [name, tool(name)]));

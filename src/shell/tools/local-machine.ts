@@ -3,7 +3,7 @@ import type { Machine, Process } from '../process.ts';
 import { fail } from './tool-input.ts';
 
 /** Null, with a complaint, where a shell stands alone. */
-export function thisMachine(process: Process, tool: string): Machine | null {
+export function localMachine(process: Process, tool: string): Machine | null {
   const { host } = process;
   const machine = host.machines?.find(({ name }) => name === host.name);
   if (!machine) fail(process, tool, 'Operation not permitted');

@@ -3,9 +3,9 @@
 import { resolvePath } from '../os/paths.ts';
 import type { Process, Program } from '../process.ts';
 import { formatDate } from '../text/date-format.ts';
-import { momentOf } from '../text/date-parser.ts';
+import { parseDateExpression } from '../text/date-parser.ts';
 import { parseOptions } from '../text/getopt.ts';
-import { thisMachine } from './local-machine.ts';
+import { localMachine } from './local-machine.ts';
 import { formatArguments } from './printf.ts';
 import { fail, INTERRUPTED } from './tool-input.ts';
 
@@ -52,7 +52,7 @@ Try 'date --help' for more information.`;
 function setClock(process: Process, to: number | null, text: string): number {
   const { clock, name } = process.host;
   if (to === null) return fail(process, 'date', `invalid date ‘${text}’`);
-  const machine = thisMachine(process, 'date: cannot set date');
+  const machine = localMachine(process, 'date: cannot set date');
   if (!machine) return 1;
   const why = machine.inject({ kind: 'clock-jump', machine: name, seconds: (to - clock.now()) / 1000 });
   if (why !== null) return fail(process, 'date', `cannot set date: ${why}`);
@@ -77,10 +77,10 @@ export const date: Program = async (process) => {
   const [given, reference] = [options.value('d'), options.value('r')];
   const changed = reference === null ? null : (files.modifiedAt?.(resolvePath(process.cwd, reference)) ?? null);
   if (reference !== null && changed === null) return fail(process, 'date', `${reference}: No such file or directory`);
-  const at = given === null ? (changed ?? clock.now()) : momentOf(given, clock.now());
+  const at = given === null ? (changed ?? clock.now()) : parseDateExpression(given, clock.now());
   if (at === null) return fail(process, 'date', `invalid date ‘${given}’`);
   const wanted = options.value('s');
-  if (wanted !== null) return setClock(process, momentOf(wanted, clock.now()), wanted);
+  if (wanted !== null) return setClock(process, parseDateExpression(wanted, clock.now()), wanted);
   const style = process.args.find((word) => STYLE_FLAG.test(word));
   const standard =
     style === undefined ? (options.has('R') ? '%a, %d %b %Y %T %z' : '%a %b %e %H:%M:%S %Z %Y') : styleOf(style);

@@ -28,13 +28,13 @@ async function act(process: Process, tool: string, verb = '', unit = ''): Promis
     process.stdout.write(`${runs ? 'active' : 'inactive'}\n`);
     return runs ? 0 : 3;
   }
-  if (verb === 'stop') return told(process, tool, runs ? machine.act('daemon-stop') : null);
+  if (verb === 'stop') return reportResult(process, tool, runs ? machine.act('daemon-stop') : null);
   if (verb === 'start' && runs) return 0;
   const settings = readDaemonJson(host.files.read(DAEMON_JSON));
   if (settings.ok) {
     const why = machine.startDaemon(settings.value);
     if (why === null) await isUp(process, machine);
-    return told(process, tool, why);
+    return reportResult(process, tool, why);
   }
   if (runs) machine.act('daemon-stop');
   process.stderr.write(
@@ -44,7 +44,7 @@ async function act(process: Process, tool: string, verb = '', unit = ''): Promis
   return fail(process, 'dockerd', settings.message);
 }
 
-const told = (process: Process, tool: string, why: string | null): number =>
+const reportResult = (process: Process, tool: string, why: string | null): number =>
   why === null ? 0 : fail(process, tool, why);
 
 /** The command ends when the daemon is up, or somebody has had enough. */

@@ -19,7 +19,7 @@ import type {
   HostContext,
   Machine,
   MachineNetwork,
-  MachineOrder,
+  MachineRequest,
   OutputStream,
   Program,
 } from '../../shell/process.ts';
@@ -116,7 +116,7 @@ export class CommandRunner {
   }
 
   /** The next free address of the machines' network is its own. One that was removed and is made again has its old address and a new disk. */
-  createMachine({ name, cpus, memoryBytes, engine }: Partial<MachineOrder> & { name: string }): string | null {
+  createMachine({ name, cpus, memoryBytes, engine }: Partial<MachineRequest> & { name: string }): string | null {
     const known = this.#hosts.get(name)?.address;
     const address = known ?? nextAddress([...this.#hosts.values()].map((host) => host.address));
     const result = this.driver.fault({

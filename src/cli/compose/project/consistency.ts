@@ -5,8 +5,8 @@ import { dependencyCycle } from './selection.ts';
 /** The first complaint; null if there is none. */
 export function checkConsistency(project: Project): string | null {
   for (const [name, service] of project.services) {
-    const complaint = complaintAbout(project, name, service);
-    if (complaint !== null) return complaint;
+    const diagnostic = validateService(project, name, service);
+    if (diagnostic !== null) return diagnostic;
   }
   for (const [name, { external, file, environment }] of project.secrets)
     if (!external.external && file === '' && environment === '')
@@ -15,7 +15,7 @@ export function checkConsistency(project: Project): string | null {
   return cycle === null ? null : `dependency cycle detected: ${cycle}`;
 }
 
-function complaintAbout(project: Project, name: string, service: ServiceConfig): string | null {
+function validateService(project: Project, name: string, service: ServiceConfig): string | null {
   const invalid = (text: string): string => `${text}: invalid compose project`;
   if (service.image === '' && service.build === null && service.extras.size === 0)
     return invalid(`service "${name}" has neither an image nor a build context specified`);

@@ -5,7 +5,7 @@
 import { quote } from '../../../lib/go-template/go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import type { Lookup } from '../substitute.ts';
-import { fillIn } from './variables.ts';
+import { substituteVariables } from './variables.ts';
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '"': '"', '\\': '\\', $: '$$' };
 
@@ -22,9 +22,9 @@ export function parseDotEnv(
   for (;;) {
     rest = rest.replace(/^(?:\s+|#[^\n]*)+/, '').replace(/^export\s+/, '');
     if (rest === '') return parsed(variables);
-    const [whole = '', name = '', sign = ''] = /^([\w.[\]-]+)[^\S\n]*(=|:|\n|$)/.exec(rest) ?? [];
-    if (whole === '') return unparsable(`line ${line()}: ${oddName(rest)}`);
-    rest = rest.slice(whole.length);
+    const [integer = '', name = '', sign = ''] = /^([\w.[\]-]+)[^\S\n]*(=|:|\n|$)/.exec(rest) ?? [];
+    if (integer === '') return unparsable(`line ${line()}: ${invalidName(rest)}`);
+    rest = rest.slice(integer.length);
     if (sign === '\n' || sign === '') {
       const inherited = lookup(name);
       if (inherited !== undefined) variables.set(name, inherited);
@@ -41,7 +41,7 @@ export function parseDotEnv(
       continue;
     }
     const plain = quoted ? written.replace(/\\([nrt"\\$])/g, (_, letter: string) => ESCAPES[letter]!) : written;
-    const value = fillIn(plain, known, warn);
+    const value = substituteVariables(plain, known, warn);
     if (!value.ok) return value;
     variables.set(name, value.value);
   }
@@ -51,7 +51,7 @@ function firstLine(text: string): string {
   return text.split('\n')[0]!;
 }
 
-function oddName(text: string): string {
+function invalidName(text: string): string {
   const line = firstLine(text);
   if (/^[\w.[\]-]+\s+[\w.[\]-]+\s*=/.test(line)) return 'key cannot contain a space';
   const odd = /[^\w.\s[\]-]/.exec(line)?.[0] ?? '';

@@ -29,7 +29,7 @@ export interface ProjectOptions {
 }
 
 /** Where a project is. */
-export interface ProjectPlace {
+export interface ProjectLocation {
   /** Absolute; `-` is standard input. */
   files: readonly string[];
   directory: string;
@@ -39,7 +39,7 @@ export interface ProjectPlace {
 
 type Warn = (message: string) => void;
 
-export function findProject(process: Process, options: ProjectOptions, warn: Warn): ParseResult<ProjectPlace> {
+export function findProject(process: Process, options: ProjectOptions, warn: Warn): ParseResult<ProjectLocation> {
   const start = options.directory === '' ? process.cwd : resolvePath(process.cwd, options.directory);
   const here = readEnvFiles(process, options, start, warn);
   if (!here.ok) return here;
@@ -49,8 +49,10 @@ export function findProject(process: Process, options: ProjectOptions, warn: War
   const first = files.find((file) => file !== '-');
   const directory = options.directory !== '' || first === undefined ? start : parentOf(first);
   if (directory === start) return parsed({ files, directory, lookup: here.value });
-  const there = readEnvFiles(process, options, directory, warn);
-  return there.ok ? parsed({ files, directory, lookup: (name) => here.value(name) ?? there.value(name) }) : there;
+  const existing = readEnvFiles(process, options, directory, warn);
+  return existing.ok
+    ? parsed({ files, directory, lookup: (name) => here.value(name) ?? existing.value(name) })
+    : existing;
 }
 
 function namedByVariable(lookup: Lookup): string[] {
@@ -60,9 +62,9 @@ function namedByVariable(lookup: Lookup): string[] {
 
 function findDefaults({ host }: Process, start: string, warn: Warn): string[] {
   for (let folder = start; ; folder = parentOf(folder)) {
-    const there = (names: readonly string[]): string[] =>
+    const existing = (names: readonly string[]): string[] =>
       names.map((name) => `${folder === '/' ? '' : folder}/${name}`).filter((path) => host.files.read(path) !== null);
-    const [found, overrides] = [there(NAMES), there(OVERRIDES)];
+    const [found, overrides] = [existing(NAMES), existing(OVERRIDES)];
     if (found[0] !== undefined) {
       if (found.length > 1) {
         warn(`Found multiple config files with supported names: ${found.join(', ')}`);

@@ -181,8 +181,8 @@ describe('a project is refused', () => {
       { 'compose.yaml': 'services:\n  web:\n    image: ${IMAGE:?say which}\n' },
       'error while interpolating services.web.image: required variable IMAGE is missing a value: say which',
     ],
-  ])('%s', async (_why, files, complaint) => {
-    expect(await config(files)).toBe(complaint);
+  ])('%s', async (_why, files, diagnostic) => {
+    expect(await config(files)).toBe(diagnostic);
   });
 
   it('for a service that there is not', async () => {

@@ -17,7 +17,7 @@ import { validate } from '../validate.ts';
 import { isMapping, type Mapping, type Value } from '../value.ts';
 import { checkConsistency } from './consistency.ts';
 import { parseDotEnv } from './dot-env.ts';
-import { findProject, type ProjectOptions, type ProjectPlace } from './find-files.ts';
+import { findProject, type ProjectLocation, type ProjectOptions } from './find-files.ts';
 import {
   type FileObjectConfig,
   fileObjectsShape,
@@ -40,9 +40,9 @@ type Sections = Pick<Project, 'services' | 'networks' | 'volumes' | 'secrets' | 
 };
 
 /** Where files are read, and what is said on the way. */
-interface Loading {
+interface ProjectLoader {
   process: Process;
-  place: ProjectPlace;
+  location: ProjectLocation;
   warn: Warn;
 }
 
@@ -52,19 +52,19 @@ export async function loadProject(
   options: ProjectOptions,
   warn: Warn,
 ): Promise<ParseResult<Project>> {
-  const place = findProject(process, options, warn);
-  if (!place.ok) return place;
-  if (place.value.files.length === 0) return unparsable('no configuration file provided: not found');
-  const loading = { process, place: place.value, warn };
+  const location = findProject(process, options, warn);
+  if (!location.ok) return location;
+  if (location.value.files.length === 0) return unparsable('no configuration file provided: not found');
+  const loading = { process, place: location.value, warn };
   let sections: Sections | null = null;
-  for (const file of place.value.files) {
+  for (const file of location.value.files) {
     const read = await loadFile(loading, file);
     if (!read.ok) return read;
     sections = sections === null ? read.value : merge(sections, read.value);
   }
-  const name = projectName(options, place.value, sections!.name);
+  const name = projectName(options, location.value, sections!.name);
   if (!name.ok) return name;
-  const { lookup, directory, files } = place.value;
+  const { lookup, directory, files } = location.value;
   const project: Project = {
     ...sections!,
     name: name.value,
@@ -73,27 +73,27 @@ export async function loadProject(
     disabled: new Map(),
     variable: (variable) => (variable === 'COMPOSE_PROJECT_NAME' ? name.value : lookup(variable)),
   };
-  const whole = normalized(project, loading);
-  if (!whole.ok) return whole;
+  const integer = normalized(project, loading);
+  if (!integer.ok) return integer;
   const profiles = [...options.profiles, ...(lookup('COMPOSE_PROFILES') ?? '').split(',').filter((one) => one !== '')];
-  const chosen = withProfiles(whole.value, profiles);
-  const complaint = checkConsistency(chosen);
-  return complaint === null ? parsed(chosen) : unparsable(complaint);
+  const chosen = withProfiles(integer.value, profiles);
+  const diagnostic = checkConsistency(chosen);
+  return diagnostic === null ? parsed(chosen) : unparsable(diagnostic);
 }
 
 // ---- one file
 
-async function loadFile(loading: Loading, file: string): Promise<ParseResult<Sections>> {
+async function loadFile(loading: ProjectLoader, file: string): Promise<ParseResult<Sections>> {
   const text = file === '-' ? parsed(await readToEnd(loading.process)) : readTextFile(loading.process, file);
   return text.ok ? readSections(loading, file, text.value) : text;
 }
 
-function readSections(loading: Loading, file: string, text: string): ParseResult<Sections> {
+function readSections(loading: ProjectLoader, file: string, text: string): ParseResult<Sections> {
   const config = readYaml(text);
   if (!config.ok) return config;
   if (config.value === null) return unparsable('empty compose file');
   if (!isMapping(config.value)) return unparsable('top-level object must be a mapping');
-  const filled = interpolate(config.value, loading.place.lookup, composeInterpolation(loading.warn));
+  const filled = interpolate(config.value, loading.location.lookup, composeInterpolation(loading.warn));
   if (!filled.ok) return filled;
   const problem = validate(projectRules, filled.value);
   if (problem !== null) return unparsable(`validating ${file}: ${problem}`);
@@ -105,7 +105,7 @@ function readSections(loading: Loading, file: string, text: string): ParseResult
   return decodeSections(loading, file, filled.value);
 }
 
-function decodeSections(loading: Loading, file: string, config: Mapping): ParseResult<Sections> {
+function decodeSections(loading: ProjectLoader, file: string, config: Mapping): ParseResult<Sections> {
   const section = (key: string): Value => config.get(key) ?? new Map();
   const services = decode(servicesShape, section('services'));
   if (!services.ok) return services;
@@ -132,21 +132,21 @@ function decodeSections(loading: Loading, file: string, config: Mapping): ParseR
 
 /** Services on top of those that they extend. */
 function extendServices(
-  loading: Loading,
+  loading: ProjectLoader,
   file: string,
   services: ReadonlyMap<string, ServiceConfig>,
 ): ParseResult<ReadonlyMap<string, ServiceConfig>> {
-  const whole = new Map<string, ServiceConfig>();
+  const integer = new Map<string, ServiceConfig>();
   for (const name of services.keys()) {
     const extended = extendService(loading, file, services, name, []);
     if (!extended.ok) return extended;
-    whole.set(name, extended.value);
+    integer.set(name, extended.value);
   }
-  return parsed(whole);
+  return parsed(integer);
 }
 
 function extendService(
-  loading: Loading,
+  loading: ProjectLoader,
   file: string,
   services: ReadonlyMap<string, ServiceConfig>,
   name: string,
@@ -168,9 +168,9 @@ function extendService(
     const source = absolutePath(parentOf(file), String(other));
     const text = readTextFile(loading.process, source);
     if (!text.ok) return text;
-    const there = readSections(loading, source, text.value);
-    if (!there.ok) return there;
-    const found = there.value.services.get(wanted);
+    const existing = readSections(loading, source, text.value);
+    if (!existing.ok) return existing;
+    const found = existing.value.services.get(wanted);
     if (!found) return unparsable(notExtended(name, file, wanted));
     base = parsed(found);
   }
@@ -198,7 +198,7 @@ function merge(first: Sections, second: Sections): Sections {
 /** `-p`, then `COMPOSE_PROJECT_NAME`, then the files' own name, then that of the folder. */
 function projectName(
   { name }: ProjectOptions,
-  { lookup, directory }: ProjectPlace,
+  { lookup, directory }: ProjectLocation,
   named: string,
 ): ParseResult<string> {
   const given = name || (lookup('COMPOSE_PROJECT_NAME') ?? '');
@@ -222,7 +222,7 @@ function normalizedName(text: string): string {
 // ---- what is not said
 
 /** The project with what its files leave unsaid: names, networks, absolute paths, the variables of env files. */
-function normalized(project: Project, loading: Loading): ParseResult<Project> {
+function normalized(project: Project, loading: ProjectLoader): ParseResult<Project> {
   const services = new Map<string, ServiceConfig>();
   for (const name of [...project.services.keys()].sort()) {
     const service = normalizedService(project, project.services.get(name)!, loading);
@@ -267,7 +267,11 @@ function withName<T extends Named>(project: Project, key: string, object: T): T 
   return { ...object, name: name || external.name || (external.external ? key : `${project.name}_${key}`) };
 }
 
-function normalizedService(project: Project, service: ServiceConfig, loading: Loading): ParseResult<ServiceConfig> {
+function normalizedService(
+  project: Project,
+  service: ServiceConfig,
+  loading: ProjectLoader,
+): ParseResult<ServiceConfig> {
   const { workingDirectory } = project;
   const environment = resolvedEnvironment(project, service, loading);
   if (!environment.ok) return environment;
@@ -319,7 +323,7 @@ function withImplied(service: ServiceConfig): ServiceConfig['depends_on'] {
 function resolvedEnvironment(
   project: Project,
   service: ServiceConfig,
-  { process, warn }: Loading,
+  { process, warn }: ProjectLoader,
 ): ParseResult<ServiceConfig['environment']> {
   const own = new Map(service.environment ?? []);
   for (const [name, value] of own) own.set(name, value ?? project.variable(name) ?? null);

@@ -8,19 +8,19 @@ import { parsePortBindings } from '../../opts/port-binding.ts';
 import { mergeByKey, mergeLogging } from '../merge.ts';
 import {
   anything,
+  bool,
   type Infer,
+  integer,
   listOf,
   mapOf,
   merging,
-  natural,
   optional,
   ratio,
   type Shape,
   struct,
   text,
   transformed,
-  truth,
-  whole,
+  unsigned,
 } from '../shape.ts';
 import {
   command,
@@ -53,7 +53,7 @@ const extraHosts: typeof hostList = {
 };
 
 /** Printed also where it is false. */
-const statedTruth: Shape<boolean> = { ...truth, isZero: () => false };
+const explicitBool: Shape<boolean> = { ...bool, isZero: () => false };
 
 const build = transformed(
   struct({
@@ -64,21 +64,21 @@ const build = transformed(
     ssh: anything,
     labels,
     cache_from: textList,
-    no_cache: truth,
+    no_cache: bool,
     additional_contexts: labels,
-    pull: truth,
+    pull: bool,
     extra_hosts: extraHosts,
     network: text,
     target: text,
     secrets: fileReferences,
     tags: textList,
     platforms: textList,
-    privileged: truth,
+    privileged: bool,
   }),
   withContext,
 );
 
-const dependency = struct({ condition: text, restart: truth, required: statedTruth });
+const dependency = struct({ condition: text, restart: bool, required: explicitBool });
 
 /** Names of services, or what each must have become: all long. */
 function longDependencies(value: Value): ParseResult<Value> {
@@ -94,7 +94,7 @@ function longDependencies(value: Value): ParseResult<Value> {
   return parsed(new Map(withRequired));
 }
 
-const envFile = struct({ path: text, required: statedTruth, format: text });
+const envFile = struct({ path: text, required: explicitBool, format: text });
 
 /** One path, several, or long forms. */
 function longEnvFiles(value: Value): ParseResult<Value> {
@@ -110,7 +110,7 @@ const port = struct({
   name: text,
   mode: text,
   host_ip: text,
-  target: natural,
+  target: unsigned,
   published: text,
   protocol: text,
   app_protocol: text,
@@ -150,11 +150,11 @@ const mount = transformed(
     type: text,
     source: text,
     target: text,
-    read_only: truth,
+    read_only: bool,
     consistency: text,
-    bind: optional(struct({ propagation: text, create_host_path: truth, recursive: text, selinux: text })),
-    volume: optional(struct({ labels, nocopy: truth, subpath: text })),
-    tmpfs: optional(struct({ size, mode: whole })),
+    bind: optional(struct({ propagation: text, create_host_path: bool, recursive: text, selinux: text })),
+    volume: optional(struct({ labels, nocopy: bool, subpath: text })),
+    tmpfs: optional(struct({ size, mode: integer })),
     image: optional(struct({ subpath: text })),
   }),
   (value) => {
@@ -172,7 +172,7 @@ const resource = optional(
   struct({
     cpus: ratio,
     memory: size,
-    pids: whole,
+    pids: integer,
     devices: anything,
     generic_resources: anything,
   }),
@@ -196,13 +196,13 @@ const networkUse = optional(
   struct({
     aliases: listOf(text),
     driver_opts: options,
-    gw_priority: whole,
+    gw_priority: integer,
     interface_name: text,
     ipv4_address: text,
     ipv6_address: text,
     link_local_ips: listOf(text),
     mac_address: text,
-    priority: whole,
+    priority: integer,
   }),
 );
 
@@ -212,7 +212,7 @@ const latest: Shape<Value> = { ...anything, merge: (first, second) => second ?? 
 export const serviceShape = struct({
   profiles: listOf(text),
   annotations: labels,
-  attach: optional(truth),
+  attach: optional(bool),
   build: optional(build),
   develop: anything,
   blkio_config: anything,
@@ -220,13 +220,13 @@ export const serviceShape = struct({
   cap_drop: listOf(text),
   cgroup_parent: text,
   cgroup: text,
-  cpu_count: whole,
+  cpu_count: integer,
   cpu_percent: ratio,
-  cpu_period: whole,
-  cpu_quota: whole,
+  cpu_period: integer,
+  cpu_quota: integer,
   cpus: ratio,
   cpuset: text,
-  cpu_shares: whole,
+  cpu_shares: integer,
   command,
   configs: fileReferences,
   container_name: text,
@@ -251,7 +251,7 @@ export const serviceShape = struct({
   hostname: text,
   healthcheck: optional(healthcheck),
   image: text,
-  init: optional(truth),
+  init: optional(bool),
   ipc: text,
   isolation: text,
   labels,
@@ -265,32 +265,32 @@ export const serviceShape = struct({
   mac_address: text,
   network_mode: text,
   networks: transformed(mapOf(networkUse, networkUse.merge), networkMap),
-  oom_kill_disable: truth,
-  oom_score_adj: whole,
+  oom_kill_disable: bool,
+  oom_score_adj: integer,
   pid: text,
-  pids_limit: whole,
+  pids_limit: integer,
   platform: text,
   ports: merging(transformed(listOf(port), longPorts), (first, second) =>
     mergeByKey(first, second, ({ host_ip, target, published, protocol }) =>
       [host_ip, published, target, protocol].join(':'),
     ),
   ),
-  privileged: truth,
+  privileged: bool,
   pull_policy: text,
-  read_only: truth,
+  read_only: bool,
   restart: text,
   runtime: text,
   scale: count,
   secrets: fileReferences,
   security_opt: listOf(text),
   shm_size: size,
-  stdin_open: truth,
+  stdin_open: bool,
   stop_grace_period: optional(time),
   stop_signal: text,
   storage_opt: anything,
   sysctls: labels,
   tmpfs: textList,
-  tty: truth,
+  tty: bool,
   ulimits: mapOf(ulimit, ulimit.merge),
   user: text,
   userns_mode: text,
@@ -302,13 +302,13 @@ export const serviceShape = struct({
   pre_stop: anything,
 });
 
-const externalStruct = transformed(struct({ name: text, external: truth }), externalName);
+const externalStruct = transformed(struct({ name: text, external: bool }), externalName);
 
 /** Printed as a truth value. */
 const external: Shape<Infer<typeof externalStruct>> = {
   ...externalStruct,
   isZero: (value) => !value.external,
-  print: (value) => truth.print(value.external),
+  print: (value) => bool.print(value.external),
 };
 
 const network = struct({
@@ -320,11 +320,11 @@ const network = struct({
     config: listOf(struct({ subnet: text, gateway: text, ip_range: text, aux_addresses: labels })),
   }),
   external,
-  internal: truth,
-  attachable: truth,
+  internal: bool,
+  attachable: bool,
   labels,
-  enable_ipv4: optional(truth),
-  enable_ipv6: optional(truth),
+  enable_ipv4: optional(bool),
+  enable_ipv6: optional(bool),
 });
 
 const volume = struct({ name: text, driver: text, driver_opts: options, external, labels });

@@ -17,8 +17,8 @@ function each(names: string, rule: Rule): Properties {
 
 const name = /^[a-zA-Z0-9._-]+$/;
 const text = type('string');
-const truth = type('boolean', 'string');
-const whole = type('integer', 'string');
+const bool = type('boolean', 'string');
+const integer = type('integer', 'string');
 const number = type('number', 'string');
 const texts = listOf(text);
 const uniqueTexts = listOf(text, { uniqueItems: true });
@@ -38,7 +38,7 @@ const fileReferences = listOf({
 });
 
 const ulimits = keyed(/^[a-z]+$/, {
-  oneOf: [whole, spec({ hard: whole, soft: whole }, { required: ['soft', 'hard'] })],
+  oneOf: [integer, spec({ hard: integer, soft: integer }, { required: ['soft', 'hard'] })],
 });
 
 const build: Rule = {
@@ -48,8 +48,8 @@ const build: Rule = {
       ...each('context dockerfile dockerfile_inline network target isolation', text),
       ...each('args ssh labels additional_contexts', pairs),
       ...each('cache_from cache_to entitlements tags platforms', texts),
-      ...each('no_cache pull privileged', truth),
-      shm_size: whole,
+      ...each('no_cache pull privileged', bool),
+      shm_size: integer,
       extra_hosts: extraHosts,
       secrets: fileReferences,
       ulimits,
@@ -64,7 +64,7 @@ const dependsOn: Rule = {
       name,
       spec(
         {
-          restart: truth,
+          restart: bool,
           required: type('boolean'),
           condition: {
             types: ['string'],
@@ -81,12 +81,12 @@ const dependsOn: Rule = {
 const envFile: Rule = {
   oneOf: [
     text,
-    listOf({ oneOf: [text, closed({ path: text, format: text, required: truth }, { required: ['path'] })] }),
+    listOf({ oneOf: [text, closed({ path: text, format: text, required: bool }, { required: ['path'] })] }),
   ],
 };
 
 const healthcheck = spec({
-  disable: truth,
+  disable: bool,
   ...each('interval timeout start_period start_interval', text),
   retries: number,
   test: { oneOf: [text, texts] },
@@ -118,7 +118,7 @@ const ports = listOf(
     oneOf: [
       type('number'),
       text,
-      spec({ ...each('name mode host_ip protocol app_protocol', text), target: whole, published: whole }),
+      spec({ ...each('name mode host_ip protocol app_protocol', text), target: integer, published: integer }),
     ],
   },
   { uniqueItems: true },
@@ -132,10 +132,10 @@ const mounts = listOf(
         {
           type: { types: ['string'], enum: ['bind', 'volume', 'tmpfs', 'cluster', 'npipe', 'image'] },
           ...each('source target consistency', text),
-          read_only: truth,
-          bind: spec({ ...each('propagation recursive selinux', text), create_host_path: truth }),
-          volume: spec({ labels: pairs, nocopy: truth, subpath: text }),
-          tmpfs: spec({ size: whole, mode: number }),
+          read_only: bool,
+          bind: spec({ ...each('propagation recursive selinux', text), create_host_path: bool }),
+          volume: spec({ labels: pairs, nocopy: bool, subpath: text }),
+          tmpfs: spec({ size: integer, mode: number }),
           image: spec({ subpath: text }),
         },
         { required: ['type'] },
@@ -146,7 +146,7 @@ const mounts = listOf(
 );
 
 const updateConfig = spec({
-  parallelism: whole,
+  parallelism: integer,
   ...each('delay failure_action monitor', text),
   max_failure_ratio: number,
   order: { types: ['string'], enum: ['start-first', 'stop-first'] },
@@ -155,12 +155,12 @@ const updateConfig = spec({
 const deployment = spec(
   {
     ...each('mode endpoint_mode', text),
-    replicas: whole,
+    replicas: integer,
     labels: pairs,
     rollback_config: updateConfig,
     update_config: updateConfig,
     resources: spec({
-      limits: spec({ cpus: number, memory: text, pids: whole }),
+      limits: spec({ cpus: number, memory: text, pids: integer }),
       reservations: spec({
         cpus: number,
         memory: text,
@@ -168,11 +168,11 @@ const deployment = spec(
         devices: listOf(anything),
       }),
     }),
-    restart_policy: spec({ ...each('condition delay window', text), max_attempts: whole }),
+    restart_policy: spec({ ...each('condition delay window', text), max_attempts: integer }),
     placement: spec({
       constraints: texts,
       preferences: listOf(spec({ spread: text })),
-      max_replicas_per_node: whole,
+      max_replicas_per_node: integer,
     }),
   },
   { types: ['object', 'null'] },
@@ -181,7 +181,7 @@ const deployment = spec(
 const service = spec({
   ...each('develop blkio_config devices gpus provider storage_opt post_start pre_stop', anything),
   ...each('annotations environment labels sysctls', pairs),
-  ...each('attach init oom_kill_disable privileged read_only stdin_open tty', truth),
+  ...each('attach init oom_kill_disable privileged read_only stdin_open tty', bool),
   ...each('cap_add cap_drop device_cgroup_rules dns_opt external_links links', uniqueTexts),
   ...each('profiles security_opt volumes_from', uniqueTexts),
   ...each('cgroup cgroup_parent container_name cpuset domainname hostname image ipc isolation mac_address', text),
@@ -206,7 +206,7 @@ const service = spec({
   networks: serviceNetworks,
   pid: type('string', 'null'),
   ports,
-  scale: whole,
+  scale: integer,
   ulimits,
   volumes: mounts,
 });
@@ -223,7 +223,7 @@ const network = spec(
       options: keyed(/^.+$/, text),
     }),
     external,
-    ...each('internal enable_ipv4 enable_ipv6 attachable', truth),
+    ...each('internal enable_ipv4 enable_ipv6 attachable', bool),
     labels: pairs,
   },
   { types: ['object', 'null'] },

@@ -39,8 +39,8 @@ export function composeInterpolation(warn: (message: string) => void): Interpola
   return {
     casts,
     castsAll: true,
-    substitute: (text, lookup) => fillIn(text, lookup, warn),
-    complaint: (path, message) =>
+    substitute: (text, lookup) => substituteVariables(text, lookup, warn),
+    diagnostic: (path, message) =>
       message.startsWith(INVALID)
         ? `invalid interpolation format for ${path}.\nYou may need to escape any $ with another $.\n${message.slice(INVALID.length)}`
         : `error while interpolating ${path}: ${message}`,
@@ -48,7 +48,11 @@ export function composeInterpolation(warn: (message: string) => void): Interpola
 }
 
 /** The text with its variables filled in. */
-export function fillIn(text: string, lookup: Lookup, warn: (message: string) => void): ParseResult<string> {
+export function substituteVariables(
+  text: string,
+  lookup: Lookup,
+  warn: (message: string) => void,
+): ParseResult<string> {
   let result = '';
   let at = 0;
   for (let dollar = text.indexOf('$'); dollar >= 0; dollar = text.indexOf('$', at)) {
@@ -59,9 +63,9 @@ export function fillIn(text: string, lookup: Lookup, warn: (message: string) => 
       at = dollar + 2;
       continue;
     }
-    const braced = rest.startsWith('{') ? upToItsBrace(rest) : null;
+    const braced = rest.startsWith('{') ? upToClosingBrace(rest) : null;
     const named = braced ?? /^[_a-z][_a-z0-9]*/i.exec(rest)?.[0] ?? '';
-    const value = filledIn(named, lookup, warn);
+    const value = substituted(named, lookup, warn);
     if (value === null) return unparsable(`${INVALID}${text}`);
     if (!value.ok) return value;
     result += value.value;
@@ -71,7 +75,7 @@ export function fillIn(text: string, lookup: Lookup, warn: (message: string) => 
 }
 
 /** What stands between a brace and the one that closes it; null: none does. */
-function upToItsBrace(text: string): string | null {
+function upToClosingBrace(text: string): string | null {
   let depth = 0;
   for (let at = 0; at < text.length; at++) {
     if (text[at] === '{') depth++;
@@ -81,7 +85,7 @@ function upToItsBrace(text: string): string | null {
 }
 
 /** The value of `NAME`, `NAME:-default` and their like; null if it is no such thing. */
-function filledIn(expression: string, lookup: Lookup, warn: (message: string) => void): ParseResult<string> | null {
+function substituted(expression: string, lookup: Lookup, warn: (message: string) => void): ParseResult<string> | null {
   const match = /^([_a-z][_a-z0-9]*)(?:(:?)([-+?])([\s\S]*))?$/i.exec(expression);
   if (!match) return null;
   const [, name = '', colon, sign, word = ''] = match;
@@ -91,7 +95,7 @@ function filledIn(expression: string, lookup: Lookup, warn: (message: string) =>
     if (value === undefined) warn(`The ${quote(name)} variable is not set. Defaulting to a blank string.`);
     return parsed(value ?? '');
   }
-  const other = fillIn(word, lookup, warn);
+  const other = substituteVariables(word, lookup, warn);
   if (!other.ok) return other;
   if (sign === '+') return parsed(isThere ? other.value : (value ?? ''));
   if (isThere) return parsed(value);

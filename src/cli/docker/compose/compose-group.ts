@@ -3,7 +3,7 @@
  * Source: `compose: cmd/compose/compose.go`.
  */
 
-import { fetched } from '../../../shell/os/lazy-import.ts';
+import { awaitImport } from '../../../shell/os/lazy-import.ts';
 import type { Flag } from '../../flags/flag.ts';
 import { anyArgs, type Command, type CommandContext, type CommandGroup, type CompleteWord } from '../command.ts';
 import { notModelled } from '../not-modelled.ts';
@@ -62,7 +62,7 @@ function command(
 
 async function run(context: CommandContext, name: Action): Promise<number> {
   if (context.groupFlags.get(projectFlags.dryRun)) return context.fail('docker compose --dry-run is not modelled here');
-  const { actions } = await fetched(context.process.host, import('./actions.ts'));
+  const { actions } = await awaitImport(context.process.host, import('./actions.ts'));
   return actions[name](context);
 }
 

@@ -18,16 +18,16 @@ import { startCommand } from '../container/signals.ts';
 import { statsCommand } from '../container/stats.ts';
 import { runAny } from '../root.ts';
 import { containerOf, containersOf, nameOf } from './containers.ts';
-import { createContainers, makeContainer, withSharedNetwork } from './converge.ts';
+import { createContainers, createServiceContainer, withSharedNetwork } from './converge.ts';
 import { execFlags, index, runFlags, statsFlags } from './flags.ts';
 import { ensureImages } from './images.ts';
 import { composeLabels } from './labels.ts';
-import { orFail, projectOf, projectOrName, withProgress, workOn } from './operation.ts';
+import { orFail, projectOf, projectOrName, runOperation, withProgress } from './operation.ts';
 import { startContainers } from './start.ts';
-import { createWishes } from './up.ts';
+import { createOptions } from './up.ts';
 
 /** Hands over to a command of docker. */
-function handOver({ process }: CommandContext, command: Command, words: readonly string[]): Promise<number> {
+function delegate({ process }: CommandContext, command: Command, words: readonly string[]): Promise<number> {
   return runAny(process, { command, path: `docker ${command.name}` }, words);
 }
 
@@ -55,7 +55,7 @@ export async function exec(context: CommandContext): Promise<number> {
     `--user=${flags.get(execFlags.user)}`,
     `--workdir=${flags.get(execFlags.workdir)}`,
   ];
-  return handOver(context, execCommand, [...words, Id, ...command]);
+  return delegate(context, execCommand, [...words, Id, ...command]);
 }
 
 /** `docker compose run`: a container of its own for a service, beside those that the service has. */
@@ -71,9 +71,9 @@ export async function run(context: CommandContext): Promise<number> {
   await startDependencies(context, project, name);
   const slug = sha256(`${project.name} ${name} ${process.host.clock.now()}`);
   const id = await withProgress(context, 'Creating', async (progress) => {
-    const work = workOn(context, orFail(withSelected(project, [name], 'alone')), progress);
-    const images = await ensureImages(work, createWishes(context).images);
-    return makeContainer(work, name, await withSharedNetwork(work, service), {
+    const operation = runOperation(context, orFail(withSelected(project, [name], 'alone')), progress);
+    const images = await ensureImages(operation, createOptions(context).images);
+    return createServiceContainer(operation, name, await withSharedNetwork(operation, service), {
       name: flags.get(runFlags.name) || `${project.name}-${name}-run-${slug.slice(0, 12)}`,
       number: null,
       imageId: [...images.values()][0],
@@ -84,7 +84,7 @@ export async function run(context: CommandContext): Promise<number> {
     });
   });
   if (!flags.get(runFlags.detach))
-    return handOver(context, startCommand, [
+    return delegate(context, startCommand, [
       '--attach',
       ...(flags.get(runFlags.interactive) ? ['--interactive'] : []),
       id,
@@ -99,9 +99,9 @@ async function startDependencies(context: CommandContext, project: Project, name
   const services = new Map([...project.services].filter(([other]) => other !== name));
   const disabled = new Map([...project.disabled, [name, project.services.get(name)!]]);
   await withProgress(context, 'Running', async (progress) => {
-    const work = workOn(context, { ...project, services, disabled }, progress);
-    await createContainers(work, { ...createWishes(context), services: [] });
-    if (services.size > 0) await startContainers(work);
+    const operation = runOperation(context, { ...project, services, disabled }, progress);
+    await createContainers(operation, { ...createOptions(context), services: [] });
+    if (services.size > 0) await startContainers(operation);
   });
 }
 
@@ -148,7 +148,7 @@ export async function attach(context: CommandContext): Promise<number> {
   const { api, args, fail, flags } = context;
   if (args.length !== 1) return fail(`accepts 1 arg(s), received ${args.length}`);
   const { name } = await projectOrName(context);
-  return handOver(context, attachCommand, [(await containerOf(api, name, args[0]!, flags.get(index))).Id]);
+  return delegate(context, attachCommand, [(await containerOf(api, name, args[0]!, flags.get(index))).Id]);
 }
 
 /** `web:/etc/hosts .`, `./file web:/tmp`. */
@@ -162,7 +162,7 @@ export async function cp(context: CommandContext): Promise<number> {
     const container = service === undefined ? null : await containerOf(api, name, service, flags.get(index));
     words.push(container ? `${nameOf(container)}:${path}` : argument);
   }
-  return handOver(context, cpCommand, words);
+  return delegate(context, cpCommand, words);
 }
 
 export async function stats(context: CommandContext): Promise<number> {
@@ -175,5 +175,5 @@ export async function stats(context: CommandContext): Promise<number> {
     ...(flags.get(statsFlags.noTrunc) ? ['--no-trunc'] : []),
     ...(flags.get(statsFlags.format) === '' ? [] : [`--format=${flags.get(statsFlags.format)}`]),
   ];
-  return handOver(context, statsCommand, [...words, ...containers.map(nameOf).sort()]);
+  return delegate(context, statsCommand, [...words, ...containers.map(nameOf).sort()]);
 }

@@ -16,7 +16,7 @@ import { composeLabels, composeVersion } from './labels.ts';
 import { hashOf } from './networks-and-volumes.ts';
 
 /** What differs between the containers of one service. */
-export interface ContainerWishes {
+export interface ContainerOptions {
   name: string;
   /** The name that others know it by, if it is to get that later. */
   alias?: string;
@@ -52,7 +52,7 @@ export function containerRequest(
   project: Project,
   name: string,
   service: ServiceConfig,
-  wishes: ContainerWishes,
+  settings: ContainerOptions,
 ): Record<string, unknown> {
   const environment = [...(service.environment ?? [])].map(([key, value]) =>
     value === null ? key : `${key}=${value}`,
@@ -65,15 +65,15 @@ export function containerRequest(
     ExposedPorts: exposedPorts(service),
     Tty: service.tty,
     OpenStdin: service.stdin_open,
-    StdinOnce: (wishes.attachesStdin ?? false) && service.stdin_open,
-    AttachStdin: wishes.attachesStdin ?? false,
+    StdinOnce: (settings.attachesStdin ?? false) && service.stdin_open,
+    AttachStdin: settings.attachesStdin ?? false,
     AttachStdout: true,
     AttachStderr: true,
     Cmd: service.command,
     Image: imageOf(project, name),
     WorkingDir: service.working_dir,
     Entrypoint: service.entrypoint,
-    Labels: containerLabels(project, name, service, wishes),
+    Labels: containerLabels(project, name, service, settings),
     ...(service.stop_signal !== '' && { StopSignal: service.stop_signal }),
     ...(stop_grace_period !== null && { StopTimeout: Math.ceil(stop_grace_period / 1e9) }),
     Env: environment,
@@ -88,10 +88,10 @@ export function containerRequest(
       },
     }),
     HostConfig: {
-      ...hostConfig(project, service, wishes),
+      ...hostConfig(project, service, settings),
       ...(logging && { LogConfig: { Type: logging.driver, Config: Object.fromEntries(logging.options ?? []) } }),
     },
-    NetworkingConfig: { EndpointsConfig: endpoints(project, name, service, wishes) },
+    NetworkingConfig: { EndpointsConfig: endpoints(project, name, service, settings) },
   };
 }
 
@@ -99,7 +99,7 @@ function containerLabels(
   project: Project,
   name: string,
   service: ServiceConfig,
-  { number, imageId, labels }: ContainerWishes,
+  { number, imageId, labels }: ContainerOptions,
 ): Record<string, string> {
   const dependencies = [...(service.depends_on ?? [])].map(
     ([other, { condition, restart }]) => `${other}:${condition}:${restart}`,
@@ -126,7 +126,7 @@ function exposedPorts({ expose, ports }: ServiceConfig): Record<string, object> 
   return Object.fromEntries([...exposed, ...published].map((port) => [port, {}]));
 }
 
-function hostConfig(project: Project, service: ServiceConfig, wishes: ContainerWishes): Record<string, unknown> {
+function hostConfig(project: Project, service: ServiceConfig, settings: ContainerOptions): Record<string, unknown> {
   const { deploy, ports } = service;
   const limits = deploy?.resources.limits;
   const bindings: Record<string, { HostIp: string; HostPort: string }[]> = {};
@@ -135,8 +135,8 @@ function hostConfig(project: Project, service: ServiceConfig, wishes: ContainerW
     bindings[key] = [...(bindings[key] ?? []), { HostIp: host_ip, HostPort: published }];
   }
   return {
-    ...mounts(project, service, wishes.inherits ?? null),
-    AutoRemove: wishes.autoRemove ?? false,
+    ...mounts(project, service, settings.inherits ?? null),
+    AutoRemove: settings.autoRemove ?? false,
     CapAdd: canonicalCapabilities(service.cap_add ?? []),
     CapDrop: canonicalCapabilities(service.cap_drop ?? []),
     Dns: service.dns ?? [],
@@ -156,7 +156,7 @@ function hostConfig(project: Project, service: ServiceConfig, wishes: ContainerW
     PortBindings: bindings,
     Privileged: service.privileged,
     ReadonlyRootfs: service.read_only,
-    RestartPolicy: wishes.number === null ? { Name: 'no' } : restartPolicy(service),
+    RestartPolicy: settings.number === null ? { Name: 'no' } : restartPolicy(service),
     SecurityOpt: service.security_opt ?? [],
     ShmSize: service.shm_size,
     Sysctls: Object.fromEntries(service.sysctls ?? []),
@@ -197,7 +197,7 @@ function endpoints(
   project: Project,
   name: string,
   service: ServiceConfig,
-  wishes: ContainerWishes,
+  settings: ContainerOptions,
 ): Record<string, unknown> {
   if (service.network_mode !== '') return {};
   const linked = [...project.services.values()].flatMap(({ links }) => (links ?? []).map((link) => link.split(':')));
@@ -206,8 +206,8 @@ function endpoints(
     networksByPriority(service).map((key) => {
       const { aliases, ipv4_address = '', mac_address = '' } = service.networks?.get(key) ?? {};
       const names = [
-        wishes.alias ?? wishes.name,
-        ...((wishes.hasAliases ?? true) ? [name, ...(aliases ?? []), ...linkNames] : []),
+        settings.alias ?? settings.name,
+        ...((settings.hasAliases ?? true) ? [name, ...(aliases ?? []), ...linkNames] : []),
       ];
       return [
         project.networks.get(key)!.name,

@@ -6,7 +6,7 @@ import { composeLabels, isOneOff } from './labels.ts';
 import { ComposeError } from './operation.ts';
 
 /** Which of them are wanted. */
-export interface Wanted {
+export interface ContainerFilter {
   /** Also those that do not run. */
   all?: boolean;
   /** Those of `docker compose run`: without them unless told otherwise. */
@@ -18,7 +18,7 @@ export interface Wanted {
 export async function containersOf(
   api: DockerClient,
   project: string,
-  { all = false, oneOff, services = [] }: Wanted = {},
+  { all = false, oneOff, services = [] }: ContainerFilter = {},
 ): Promise<ContainerSummary[]> {
   const label = [`${composeLabels.project}=${project}`, composeLabels.configHash];
   if (oneOff !== 'too') label.push(`${composeLabels.oneOff}=False`);

@@ -9,18 +9,18 @@ import { describeError } from '../client.ts';
 import { withHostFiles } from '../container/host-files.ts';
 import { containerRequest, serviceHash } from './container-request.ts';
 import { containersOf, lineOf, nameOf, numberOf, orphansOf, serviceOf } from './containers.ts';
-import { ensureImages, type Images, type ImageWishes } from './images.ts';
+import { ensureImages, type ImageOptions, type Images } from './images.ts';
 import { composeLabels, isOneOff } from './labels.ts';
-import { ensureNetworks, ensureVolumes, NOT_HERE_YET } from './networks-and-volumes.ts';
-import type { Work } from './operation.ts';
-import { giveFiles } from './secrets-and-configs.ts';
+import { ensureNetworks, ensureVolumes, NOT_ON_THIS_NODE } from './networks-and-volumes.ts';
+import type { Operation } from './operation.ts';
+import { injectSecretsAndConfigs } from './secrets-and-configs.ts';
 import { allOf, stopAndRemove, stopContainer } from './stop-and-remove.ts';
 
 type Recreate = 'if changed' | 'always' | 'never';
 
 /** What the user wishes beside the files. */
-export interface CreateWishes {
-  images: ImageWishes;
+export interface CreateOptions {
+  images: ImageOptions;
   /** Services that were named; none: all. What they depend on is there, too. */
   services: readonly string[];
   recreate: Recreate;
@@ -32,32 +32,36 @@ export interface CreateWishes {
   timeout: number | null;
 }
 
-export async function createContainers(work: Work, wishes: CreateWishes): Promise<void> {
-  const { api, project } = work;
-  const images = await ensureImages(work, wishes.images);
-  const networks = await ensureNetworks(work);
-  await ensureVolumes(work);
-  const there = await containersOf(api, project.name, { all: true, oneOff: 'too' });
-  await lookAfterOrphans(work, orphansOf(project, there), wishes);
+export async function createContainers(operation: Operation, settings: CreateOptions): Promise<void> {
+  const { api, project } = operation;
+  const images = await ensureImages(operation, settings.images);
+  const networks = await ensureNetworks(operation);
+  await ensureVolumes(operation);
+  const existing = await containersOf(api, project.name, { all: true, oneOff: 'too' });
+  await handleOrphans(operation, orphansOf(project, existing), settings);
   const convergence = new Convergence(
-    work,
-    wishes,
+    operation,
+    settings,
     images,
     networks,
-    there.filter((one) => !isOneOff(one)),
+    existing.filter((one) => !isOneOff(one)),
   );
   await inDependencyOrder(project.services, 'forward', (name, service) => convergence.ensureService(name, service));
 }
 
-async function lookAfterOrphans(work: Work, orphans: readonly ContainerSummary[], wishes: CreateWishes): Promise<void> {
+async function handleOrphans(
+  operation: Operation,
+  orphans: readonly ContainerSummary[],
+  settings: CreateOptions,
+): Promise<void> {
   if (orphans.length === 0) return;
-  if (wishes.removeOrphans) {
-    await allOf(orphans.map((container) => stopAndRemove(work, container)));
+  if (settings.removeOrphans) {
+    await allOf(orphans.map((container) => stopAndRemove(operation, container)));
     return;
   }
-  if (/^(1|t|true)$/i.test(work.project.variable('COMPOSE_IGNORE_ORPHANS') ?? '')) return;
+  if (/^(1|t|true)$/i.test(operation.project.variable('COMPOSE_IGNORE_ORPHANS') ?? '')) return;
   const names = orphans.map(nameOf).join(' ');
-  work.warn(
+  operation.warn(
     `Found orphan containers ([${names}]) for this project. If you removed or renamed this service in your compose file, you can run this command with the --remove-orphans flag to clean it up.`,
   );
 }
@@ -73,39 +77,39 @@ export function containerName(
 }
 
 class Convergence {
-  readonly #work: Work;
-  readonly #wishes: CreateWishes;
+  readonly #operation: Operation;
+  readonly #settings: CreateOptions;
   readonly #images: Images;
   readonly #networks: ReadonlyMap<string, string>;
-  readonly #there: readonly ContainerSummary[];
+  readonly #existing: readonly ContainerSummary[];
 
   constructor(
-    work: Work,
-    wishes: CreateWishes,
+    operation: Operation,
+    settings: CreateOptions,
     images: Images,
     networks: ReadonlyMap<string, string>,
-    there: readonly ContainerSummary[],
+    existing: readonly ContainerSummary[],
   ) {
-    this.#work = work;
-    this.#wishes = wishes;
+    this.#operation = operation;
+    this.#settings = settings;
     this.#images = images;
     this.#networks = networks;
-    this.#there = there;
+    this.#existing = existing;
   }
 
   async ensureService(name: string, declared: ServiceConfig): Promise<void> {
-    const { api, progress, project } = this.#work;
-    const service = await withSharedNetwork(this.#work, declared);
+    const { api, progress, project } = this.#operation;
+    const service = await withSharedNetwork(this.#operation, declared);
     const wanted = scaleOf(service);
-    const { services, recreate, recreateDependencies } = this.#wishes;
+    const { services, recreate, recreateDependencies } = this.#settings;
     const policy = services.length === 0 || services.includes(name) ? recreate : recreateDependencies;
     const isObsolete = (container: ContainerSummary): boolean => this.#mustRecreate(name, service, container, policy);
     // Those that are up to date and have low numbers stay.
-    const containers = this.#there
+    const containers = this.#existing
       .filter((container) => serviceOf(container) === name)
       .sort((a, b) => Number(isObsolete(a)) - Number(isObsolete(b)) || numberOf(a) - numberOf(b));
     const changes = containers.map(async (container, at) => {
-      if (at >= wanted) return stopAndRemove(this.#work, container, { seconds: this.#wishes.timeout });
+      if (at >= wanted) return stopAndRemove(this.#operation, container, { seconds: this.#settings.timeout });
       if (isObsolete(container)) return this.#recreate(name, service, container);
       const line = { id: lineOf(container), status: 'done' } as const;
       if (container.State === 'running') progress.event({ ...line, statusText: 'Running' });
@@ -124,21 +128,21 @@ class Convergence {
     if (policy !== 'if changed') return policy === 'always';
     const { Labels, NetworkSettings } = container;
     if (Labels[composeLabels.configHash] !== serviceHash(service)) return true;
-    const image = this.#images.get(service.image || `${this.#work.project.name}-${name}`);
+    const image = this.#images.get(service.image || `${this.#operation.project.name}-${name}`);
     if ((Labels[composeLabels.image] ?? image) !== image) return true;
     const attached = Object.values(NetworkSettings.Networks).map(({ NetworkID }) => NetworkID);
     return [...(service.networks?.keys() ?? [])].some((key) => {
       const id = this.#networks.get(key);
-      return id !== undefined && id !== NOT_HERE_YET && !attached.includes(id);
+      return id !== undefined && id !== NOT_ON_THIS_NODE && !attached.includes(id);
     });
   }
 
   async #create(name: string, service: ServiceConfig, number: number, containerName: string): Promise<void> {
-    const { progress } = this.#work;
+    const { progress } = this.#operation;
     const id = `Container ${containerName}`;
     progress.event({ id, status: 'working', statusText: 'Creating' });
     try {
-      await makeContainer(this.#work, name, service, {
+      await createServiceContainer(this.#operation, name, service, {
         name: containerName,
         number,
         imageId: this.#imageId(name, service),
@@ -151,27 +155,27 @@ class Convergence {
   }
 
   #imageId(name: string, service: ServiceConfig): string | undefined {
-    return this.#images.get(service.image || `${this.#work.project.name}-${name}`);
+    return this.#images.get(service.image || `${this.#operation.project.name}-${name}`);
   }
 
   /** The new one is made under another name, the old one goes, the new one gets its name. */
   async #recreate(name: string, service: ServiceConfig, old: ContainerSummary): Promise<void> {
-    const { api, progress, project } = this.#work;
+    const { api, progress, project } = this.#operation;
     await this.#stopDependents(name);
     const id = lineOf(old);
     progress.event({ id, status: 'working', statusText: 'Recreate' });
     const number = numberOf(old);
     const final = containerName(project, name, service, number);
     try {
-      const created = await makeContainer(this.#work, name, service, {
+      const created = await createServiceContainer(this.#operation, name, service, {
         name: `${old.Id.slice(0, 12)}_${final}`,
         number,
         imageId: this.#imageId(name, service),
-        inherits: this.#wishes.keepsVolumes ? old : null,
+        inherits: this.#settings.keepsVolumes ? old : null,
         labels: { [composeLabels.replaces]: old.Id },
         alias: final,
       });
-      const { timeout } = this.#wishes;
+      const { timeout } = this.#settings;
       await api.post(`/containers/${old.Id}/stop`, { query: { t: timeout === null ? undefined : String(timeout) } });
       await api.delete(`/containers/${old.Id}`);
       await api.post(`/containers/${created}/rename`, { query: { name: final } });
@@ -184,33 +188,40 @@ class Convergence {
 
   /** Those that are to start again with it (`depends_on.*.restart`). */
   async #stopDependents(name: string): Promise<void> {
-    const dependents = [...this.#work.project.services].filter(([, { depends_on }]) => depends_on?.get(name)?.restart);
+    const dependents = [...this.#operation.project.services].filter(
+      ([, { depends_on }]) => depends_on?.get(name)?.restart,
+    );
     const names = dependents.map(([dependent]) => dependent);
-    const running = this.#there.filter((one) => one.State === 'running' && names.includes(serviceOf(one)));
-    await allOf(running.map((container) => stopContainer(this.#work, container, null)));
+    const running = this.#existing.filter((one) => one.State === 'running' && names.includes(serviceOf(one)));
+    await allOf(running.map((container) => stopContainer(this.#operation, container, null)));
   }
 }
 
 /** `network_mode: service:db` means the network of that service's container. */
-export async function withSharedNetwork({ api, project }: Work, service: ServiceConfig): Promise<ServiceConfig> {
+export async function withSharedNetwork({ api, project }: Operation, service: ServiceConfig): Promise<ServiceConfig> {
   const other = /^service:(.*)$/.exec(service.network_mode)?.[1];
   if (other === undefined) return service;
   const [first] = await containersOf(api, project.name, { all: true, services: [other] });
   return first ? { ...service, network_mode: `container:${first.Id}` } : service;
 }
 
-type Making = Parameters<typeof containerRequest>[3];
+type NewContainerOptions = Parameters<typeof containerRequest>[3];
 
 /** Makes one container, with its secrets and configs in it; gives its ID. */
-export async function makeContainer(work: Work, name: string, service: ServiceConfig, wishes: Making): Promise<string> {
-  const { api, progress, project } = work;
-  const query = { name: wishes.name, platform: service.platform || undefined };
-  const body = withHostFiles(work.process.host.files, containerRequest(project, name, service, wishes));
+export async function createServiceContainer(
+  operation: Operation,
+  name: string,
+  service: ServiceConfig,
+  settings: NewContainerOptions,
+): Promise<string> {
+  const { api, progress, project } = operation;
+  const query = { name: settings.name, platform: service.platform || undefined };
+  const body = withHostFiles(operation.process.host.files, containerRequest(project, name, service, settings));
   const { Id, Warnings } = await api.post<Pick<ContainerInspect, 'Id'> & { Warnings?: string[] | null }>(
     '/containers/create',
     { query, body },
   );
   for (const warning of Warnings ?? []) progress.event({ id: name, status: 'warning', text: warning });
-  await giveFiles(work, Id, service);
+  await injectSecretsAndConfigs(operation, Id, service);
   return Id;
 }

@@ -6,7 +6,7 @@ import { describeError, isNotFound } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { buildFlags, pullFlags, pushFlags } from './flags.ts';
 import { buildImage, pullImage, pushImage } from './images.ts';
-import { orFail, projectOf, type Work, withProgress, workOn } from './operation.ts';
+import { type Operation, orFail, projectOf, runOperation, withProgress } from './operation.ts';
 import { allOf } from './stop-and-remove.ts';
 
 /** The services named; what they depend on only where that is asked for. */
@@ -18,18 +18,18 @@ async function servicesOf(context: CommandContext, withDependencies: boolean): P
 export async function build(context: CommandContext): Promise<number> {
   const { flags } = context;
   const project = await servicesOf(context, flags.get(buildFlags.withDependencies));
-  const wishes = {
+  const settings = {
     args: toRecord(flags.get(buildFlags.buildArg)),
     noCache: flags.get(buildFlags.noCache),
     pull: flags.get(buildFlags.pull),
     quiet: flags.get(buildFlags.quiet),
   };
   await withProgress(context, 'Building', async (progress) => {
-    const work = workOn(context, project, progress);
+    const operation = runOperation(context, project, progress);
     await inDependencyOrder(project.services, 'forward', async (name, service) => {
-      if (service.build) await buildImage(work, name, service, wishes);
+      if (service.build) await buildImage(operation, name, service, settings);
     });
-    if (flags.get(buildFlags.push)) await pushAll(work, false, false);
+    if (flags.get(buildFlags.push)) await pushAll(operation, false, false);
   });
   return 0;
 }
@@ -39,7 +39,7 @@ export async function pull(context: CommandContext): Promise<number> {
   const project = await servicesOf(context, flags.get(pullFlags.includeDeps));
   const toBuild: string[] = [];
   await withProgress(context, 'Pulling', async (progress) => {
-    const work = workOn(context, project, progress);
+    const operation = runOperation(context, project, progress);
     const skip = (id: string, why: string): void => progress.event({ id, status: 'done', text: `Skipped${why}` });
     const pulled = new Map<string, string>();
     await allOf(
@@ -55,11 +55,11 @@ export async function pull(context: CommandContext): Promise<number> {
         if (
           ['missing', 'if_not_present'].includes(policy) &&
           /:(?!latest$)[^/]+$/.test(image) &&
-          (await isHere(work, image))
+          (await existsLocally(operation, image))
         )
           return skip(name, ' - Image is already present locally');
         try {
-          await pullImage(work, name, service, flags.get(pullFlags.quiet));
+          await pullImage(operation, name, service, flags.get(pullFlags.quiet));
         } catch (error) {
           if (describeError(error) === null || (!own && !flags.get(pullFlags.ignoreFailures))) throw error;
           if (own) toBuild.push(name);
@@ -74,7 +74,7 @@ export async function pull(context: CommandContext): Promise<number> {
   return 0;
 }
 
-async function isHere({ api }: Work, image: string): Promise<boolean> {
+async function existsLocally({ api }: Operation, image: string): Promise<boolean> {
   try {
     await api.get(`/images/${image}/json`);
     return true;
@@ -88,20 +88,20 @@ export async function push(context: CommandContext): Promise<number> {
   const { flags } = context;
   const project = await servicesOf(context, flags.get(pushFlags.includeDeps));
   await withProgress(context, 'Pushing', (progress) =>
-    pushAll(workOn(context, project, progress), flags.get(pushFlags.quiet), flags.get(pushFlags.ignoreFailures)),
+    pushAll(runOperation(context, project, progress), flags.get(pushFlags.quiet), flags.get(pushFlags.ignoreFailures)),
   );
   return 0;
 }
 
 /** Only what is built here and has a name is pushed. */
-async function pushAll(work: Work, quiet: boolean, ignoresFailures: boolean): Promise<void> {
-  const { process, progress, project } = work;
+async function pushAll(operation: Operation, quiet: boolean, ignoresFailures: boolean): Promise<void> {
+  const { process, progress, project } = operation;
   await allOf(
     [...project.services].map(async ([name, { build: own, image }]) => {
       if (!own || image === '') return progress.event({ id: name, status: 'done', text: 'Skipped' });
       for (const tag of [image, ...(own.tags ?? [])]) {
         try {
-          await pushImage(work, tag, quiet);
+          await pushImage(operation, tag, quiet);
         } catch (error) {
           const line = describeError(error);
           if (line === null || !ignoresFailures) throw error;

@@ -11,14 +11,14 @@ import { ApiError, isNotFound } from '../client.ts';
 import { pairsQuery, readBuildContext, sendBuild, sendingLine } from '../image/send-build.ts';
 import { authHeader } from '../registry/credentials.ts';
 import { composeLabels } from './labels.ts';
-import { ComposeError, orFail, type Work } from './operation.ts';
+import { ComposeError, type Operation, orFail } from './operation.ts';
 import { allOf } from './stop-and-remove.ts';
 
 /** IDs by the names that services use. */
 export type Images = Map<string, string>;
 
 /** How images are come by. */
-export interface ImageWishes {
+export interface ImageOptions {
   /** `--build`: also those that are there. */
   build: boolean;
   noBuild: boolean;
@@ -28,29 +28,29 @@ export interface ImageWishes {
 }
 
 /** Pulls and builds what services need and the host lacks. */
-export async function ensureImages(work: Work, wishes: ImageWishes): Promise<Images> {
-  const { project } = work;
-  const images = await localImages(work);
-  const missing = [...project.services].filter(([, service]) => mustPull(project, service, images, wishes));
+export async function ensureImages(operation: Operation, settings: ImageOptions): Promise<Images> {
+  const { project } = operation;
+  const images = await localImages(operation);
+  const missing = [...project.services].filter(([, service]) => mustPull(project, service, images, settings));
   const pulls = missing.map(async ([name, service]) => {
     try {
-      images.set(service.image, await pullImage(work, name, service, wishes.quiet));
+      images.set(service.image, await pullImage(operation, name, service, settings.quiet));
     } catch (error) {
       if (!canBeBuilt(project, service)) throw error;
     }
   });
   await allOf(pulls);
-  if (pulls.length > 0) work.progress.close();
-  if (wishes.noBuild) return images;
+  if (pulls.length > 0) operation.progress.close();
+  if (settings.noBuild) return images;
   await inDependencyOrder(project.services, 'forward', async (name, service) => {
     const image = imageOf(project, name);
-    const isWanted = wishes.build || service.pull_policy === 'build' || !images.has(image);
-    if (service.build && isWanted) images.set(image, await buildImage(work, name, service));
+    const isWanted = settings.build || service.pull_policy === 'build' || !images.has(image);
+    if (service.build && isWanted) images.set(image, await buildImage(operation, name, service));
   });
   return images;
 }
 
-async function localImages({ api, project }: Work): Promise<Images> {
+async function localImages({ api, project }: Operation): Promise<Images> {
   const images: Images = new Map();
   for (const name of project.services.keys()) {
     const image = imageOf(project, name);
@@ -67,7 +67,7 @@ async function localImages({ api, project }: Work): Promise<Images> {
  * Simplified: what can be built is pulled only on request. The original looks in the registry first; that of this world has every name, so that
  * nothing would ever be built.
  */
-function mustPull(project: Project, service: ServiceConfig, images: Images, { pull }: ImageWishes): boolean {
+function mustPull(project: Project, service: ServiceConfig, images: Images, { pull }: ImageOptions): boolean {
   const { image, pull_policy } = service;
   const policy = pull || pull_policy;
   if (image === '' || policy === 'never' || policy === 'build') return false;
@@ -86,8 +86,13 @@ interface LayerMessage {
 }
 
 /** Pulls one image; gives its ID. */
-export async function pullImage(work: Work, name: string, service: ServiceConfig, quiet: boolean): Promise<string> {
-  const { api, progress, process } = work;
+export async function pullImage(
+  operation: Operation,
+  name: string,
+  service: ServiceConfig,
+  quiet: boolean,
+): Promise<string> {
+  const { api, progress, process } = operation;
   const { image, build, platform } = service;
   progress.event({ id: name, status: 'working', text: 'Pulling' });
   const reference = parseImageReference(withDefaultTag(image));
@@ -114,7 +119,7 @@ export async function pullImage(work: Work, name: string, service: ServiceConfig
 }
 
 /** To the end of a stream; what the daemon reports there is an error as any other. */
-async function finished(opening: ReturnType<Work['api']['stream']>): Promise<void> {
+async function finished(opening: ReturnType<Operation['api']['stream']>): Promise<void> {
   const stream = await opening;
   try {
     await stream.done;
@@ -125,7 +130,7 @@ async function finished(opening: ReturnType<Work['api']['stream']>): Promise<voi
 }
 
 /** What `docker compose build` can be told beside the files. */
-export interface BuildWishes {
+export interface BuildOptions {
   args?: Readonly<Record<string, string>>;
   noCache?: boolean;
   pull?: boolean;
@@ -134,10 +139,10 @@ export interface BuildWishes {
 
 /** Builds the image of a service; gives its ID. */
 export async function buildImage(
-  { api, process, progress, project }: Work,
+  { api, process, progress, project }: Operation,
   name: string,
   service: ServiceConfig,
-  { args = {}, noCache = false, pull = false, quiet = false }: BuildWishes = {},
+  { args = {}, noCache = false, pull = false, quiet = false }: BuildOptions = {},
 ): Promise<string> {
   const { context, dockerfile, target, labels, tags, platforms, dockerfile_inline, ...build } = service.build!;
   if (dockerfile_inline !== '') throw new ComposeError('`dockerfile_inline` is not modelled here');
@@ -172,7 +177,7 @@ export async function buildImage(
 }
 
 /** Sends an image to its registry. */
-export async function pushImage({ api, process, progress }: Work, image: string, quiet: boolean): Promise<void> {
+export async function pushImage({ api, process, progress }: Operation, image: string, quiet: boolean): Promise<void> {
   const reference = parseImageReference(withDefaultTag(image));
   if (!reference) throw new ComposeError('invalid reference format');
   const { domain, path, tag } = reference;

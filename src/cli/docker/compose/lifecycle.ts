@@ -11,15 +11,15 @@ import { confirm } from '../prompt.ts';
 import { containersOf, lineOf, nameOf, orphansOf, serviceOf } from './containers.ts';
 import { downFlags, killFlags, restartFlags, rmFlags, timeout } from './flags.ts';
 import { removeNetwork, removeUnlessUsed } from './networks-and-volumes.ts';
-import { orFail, projectOrName, type Work, withProgress, workOn } from './operation.ts';
-import { knownProject } from './project-from-labels.ts';
+import { type Operation, orFail, projectOrName, runOperation, withProgress } from './operation.ts';
+import { projectFromLabels } from './project-from-labels.ts';
 import { startContainers } from './start.ts';
 import { allOf, stopAndRemove, stopContainer } from './stop-and-remove.ts';
 
 /** The project of the files, or what is known of the one that was named. */
 async function projectHere(context: CommandContext, services: readonly string[]): Promise<Project> {
   const { project, name } = await projectOrName(context, services);
-  return project ?? orFail(withSelected(await knownProject(context.api, name), services));
+  return project ?? orFail(withSelected(await projectFromLabels(context.api, name), services));
 }
 
 function secondsOf({ flags }: CommandContext): number | null {
@@ -31,72 +31,79 @@ export async function down(context: CommandContext): Promise<number> {
   const rmi = flags.get(downFlags.rmi);
   if (!['', 'all', 'local'].includes(rmi)) return context.fail(`invalid value for --rmi: "${rmi}"`);
   const given = await projectOrName(context);
-  const project = given.project ?? (await knownProject(api, given.name));
+  const project = given.project ?? (await projectFromLabels(api, given.name));
   const unknown = args.find((name) => !project.services.has(name));
   if (unknown !== undefined && given.project) return context.fail(`no such service: ${unknown}: not found`);
   const removesOrphans = flags.get(downFlags.removeOrphans);
   const containers = await containersOf(api, project.name, { all: true, ...(removesOrphans && { oneOff: 'too' }) });
   await withProgress(context, 'Running', async (progress) => {
-    const work = workOn(context, project, progress);
+    const operation = runOperation(context, project, progress);
     const options = { seconds: secondsOf(context), volumes: flags.get(downFlags.volumes) };
     await inDependencyOrder(project.services, 'backward', async (name) => {
       if (args.length > 0 && !args.includes(name)) return;
-      await allOf(containers.filter((one) => serviceOf(one) === name).map((one) => stopAndRemove(work, one, options)));
+      await allOf(
+        containers.filter((one) => serviceOf(one) === name).map((one) => stopAndRemove(operation, one, options)),
+      );
     });
-    if (removesOrphans) await allOf(orphansOf(project, containers).map((one) => stopAndRemove(work, one, options)));
-    const isAnythingGone = await removeWhatIsShared(work, rmi, options.volumes);
+    if (removesOrphans)
+      await allOf(orphansOf(project, containers).map((one) => stopAndRemove(operation, one, options)));
+    const isAnythingGone = await removeSharedResources(operation, rmi, options.volumes);
     if (!isAnythingGone && containers.length === 0)
-      work.warn(`Warning: No resource found to remove for project "${project.name}".`);
+      operation.warn(`Warning: No resource found to remove for project "${project.name}".`);
   });
   return 0;
 }
 
 /** Networks, and what the flags name; false if there was nothing. */
-async function removeWhatIsShared(work: Work, rmi: string, volumes: boolean): Promise<boolean> {
-  const { api, project } = work;
+async function removeSharedResources(operation: Operation, rmi: string, volumes: boolean): Promise<boolean> {
+  const { api, project } = operation;
   const own = <T extends { external: { external: boolean } }>(objects: ReadonlyMap<string, T>): [string, T][] =>
     [...objects].filter(([, { external }]) => !external.external);
-  const networks = own(project.networks).map(([key, { name }]) => removeNetwork(work, key, name));
+  const networks = own(project.networks).map(([key, { name }]) => removeNetwork(operation, key, name));
   const images = [...project.services]
     .filter(([, { image }]) => rmi === 'all' || (rmi === 'local' && image === ''))
     .map(([name]) => imageOf(project, name));
-  const there = volumes ? ((await api.get<{ Volumes: { Name: string }[] | null }>('/volumes')).Volumes ?? []) : [];
-  const removed = own(project.volumes).filter(([, { name }]) => there.some(({ Name }) => Name === name));
+  const existing = volumes ? ((await api.get<{ Volumes: { Name: string }[] | null }>('/volumes')).Volumes ?? []) : [];
+  const removed = own(project.volumes).filter(([, { name }]) => existing.some(({ Name }) => Name === name));
   const found = await allOf([
     ...networks,
     ...[...new Set(images)].map((image) =>
-      removeUnlessUsed(work, `Image ${image}`, `/images/${image}`).then(() => true),
+      removeUnlessUsed(operation, `Image ${image}`, `/images/${image}`).then(() => true),
     ),
-    ...removed.map(([, { name }]) => removeUnlessUsed(work, `Volume ${name}`, `/volumes/${name}`).then(() => true)),
+    ...removed.map(([, { name }]) =>
+      removeUnlessUsed(operation, `Volume ${name}`, `/volumes/${name}`).then(() => true),
+    ),
   ]);
   return found.some(Boolean);
 }
 
 /** Stops what depends on others first. No names: all. */
 export async function stopServices(
-  work: Pick<Work, 'api' | 'progress'>,
+  operation: Pick<Operation, 'api' | 'progress'>,
   project: Project,
   names: readonly string[],
   seconds: number | null,
 ): Promise<void> {
-  const containers = await containersOf(work.api, project.name, { all: true });
+  const containers = await containersOf(operation.api, project.name, { all: true });
   await inDependencyOrder(project.services, 'backward', async (name) => {
     if (names.length > 0 && !names.includes(name)) return;
-    await allOf(containers.filter((one) => serviceOf(one) === name).map((one) => stopContainer(work, one, seconds)));
+    await allOf(
+      containers.filter((one) => serviceOf(one) === name).map((one) => stopContainer(operation, one, seconds)),
+    );
   });
 }
 
 export async function stop(context: CommandContext): Promise<number> {
   const project = await projectHere(context, context.args);
   await withProgress(context, 'Stopping', (progress) =>
-    stopServices(workOn(context, project, progress), project, context.args, secondsOf(context)),
+    stopServices(runOperation(context, project, progress), project, context.args, secondsOf(context)),
   );
   return 0;
 }
 
 export async function start(context: CommandContext): Promise<number> {
   const project = await projectHere(context, context.args);
-  await withProgress(context, 'Running', (progress) => startContainers(workOn(context, project, progress)));
+  await withProgress(context, 'Running', (progress) => startContainers(runOperation(context, project, progress)));
   return 0;
 }
 

@@ -17,7 +17,7 @@ export class LogPrinter {
   readonly #style: LogStyle;
   readonly #colors = new Map<string, string>();
   /** What was written of a line that has not ended yet. */
-  readonly #rests = new Map<string, string>();
+  readonly #partialLines = new Map<string, string>();
   #width = 0;
 
   constructor(out: OutputStream, style: LogStyle) {
@@ -33,14 +33,14 @@ export class LogPrinter {
 
   /** Text as it comes, lines in any pieces. */
   write(name: string, text: string): void {
-    const lines = ((this.#rests.get(name) ?? '') + text).split('\n');
-    this.#rests.set(name, lines.pop()!);
+    const lines = ((this.#partialLines.get(name) ?? '') + text).split('\n');
+    this.#partialLines.set(name, lines.pop()!);
     for (const line of lines) this.#out.write(`${this.#prefix(name)}${line}\n`);
   }
 
   /** What was left without a newline. */
   finish(name: string): void {
-    if (this.#rests.get(name)) this.write(name, '\n');
+    if (this.#partialLines.get(name)) this.write(name, '\n');
   }
 
   /** `web-1 exited with code 0` */

@@ -12,41 +12,41 @@ import { networksShape, volumesShape } from '../../compose/project/project.ts';
 import { ApiError, filtersQuery, forStep, isNotFound } from '../client.ts';
 import { containersOf } from './containers.ts';
 import { composeLabels, composeVersion } from './labels.ts';
-import { ComposeError, type Work } from './operation.ts';
+import { ComposeError, type Operation } from './operation.ts';
 import { stopContainer } from './stop-and-remove.ts';
 
 /** IDs by the names that the files give them. */
-export async function ensureNetworks(work: Work): Promise<ReadonlyMap<string, string>> {
+export async function ensureNetworks(operation: Operation): Promise<ReadonlyMap<string, string>> {
   const ids = new Map<string, string>();
-  for (const [key, network] of work.project.networks)
+  for (const [key, network] of operation.project.networks)
     ids.set(
       key,
-      network.external.external ? await externalNetwork(work, network) : await ownNetwork(work, key, network),
+      network.external.external ? await externalNetwork(operation, network) : await ownNetwork(operation, key, network),
     );
   return ids;
 }
 
-async function findNetwork({ api }: Work, name: string): Promise<Network | undefined> {
+async function findNetwork({ api }: Operation, name: string): Promise<Network | undefined> {
   const networks = await api.get<Network[]>('/networks', { filters: filtersQuery({ name: [name] }) });
   return networks.find(({ Name }) => Name === name);
 }
 
 /** Stands for the ID of a network of the swarm that this host does not know yet. */
-export const NOT_HERE_YET = 'swarm';
+export const NOT_ON_THIS_NODE = 'swarm';
 
-async function externalNetwork(work: Work, { name }: NetworkConfig): Promise<string> {
-  const found = await findNetwork(work, name);
+async function externalNetwork(operation: Operation, { name }: NetworkConfig): Promise<string> {
+  const found = await findNetwork(operation, name);
   if (found) return found.Id;
-  const { Swarm } = await work.api.get<Info>('/info');
-  if (Swarm?.LocalNodeState === 'active') return NOT_HERE_YET;
+  const { Swarm } = await operation.api.get<Info>('/info');
+  if (Swarm?.LocalNodeState === 'active') return NOT_ON_THIS_NODE;
   throw new ComposeError(`network ${name} declared as external, but could not be found`);
 }
 
-async function ownNetwork(work: Work, key: string, network: NetworkConfig): Promise<string> {
-  const { api, progress, project, warn } = work;
+async function ownNetwork(operation: Operation, key: string, network: NetworkConfig): Promise<string> {
+  const { api, progress, project, warn } = operation;
   const { name, driver, driver_opts, internal, attachable, labels, ipam } = network;
   const hash = hashOf(networksShape.print(new Map([[key, network]])));
-  const found = await findNetwork(work, name);
+  const found = await findNetwork(operation, name);
   if (found) {
     const own = found.Labels?.[composeLabels.project];
     if (own !== project.name)
@@ -60,7 +60,7 @@ async function ownNetwork(work: Work, key: string, network: NetworkConfig): Prom
       );
     const known = found.Labels?.[composeLabels.configHash] ?? '';
     if (known === '' || known === hash) return found.Id;
-    await removeDiverged(work, key, found);
+    await removeDiverged(operation, key, found);
   }
   const line = { id: `Network ${name}` };
   progress.event({ ...line, status: 'working', statusText: 'Creating' });
@@ -80,7 +80,7 @@ async function ownNetwork(work: Work, key: string, network: NetworkConfig): Prom
         })),
       },
     }),
-    Labels: { ...Object.fromEntries(labels ?? []), ...ownLabels(work, composeLabels.network, key, hash) },
+    Labels: { ...Object.fromEntries(labels ?? []), ...ownLabels(operation, composeLabels.network, key, hash) },
   };
   try {
     const { Id } = await forStep(
@@ -96,15 +96,17 @@ async function ownNetwork(work: Work, key: string, network: NetworkConfig): Prom
 }
 
 /** A network that the files describe otherwise now: its containers are stopped, and will be made anew on the new one. */
-async function removeDiverged(work: Work, key: string, { Id, Name }: Network): Promise<void> {
-  const services = [...work.project.services].filter(([, { networks }]) => networks?.has(key)).map(([name]) => name);
-  const containers = await containersOf(work.api, work.project.name, { services });
-  await Promise.all(containers.map((container) => stopContainer(work, container, null)));
-  await work.api.delete(`/networks/${Id}`);
-  work.progress.event({ id: `Network ${Name}`, status: 'done', statusText: 'Removed' });
+async function removeDiverged(operation: Operation, key: string, { Id, Name }: Network): Promise<void> {
+  const services = [...operation.project.services]
+    .filter(([, { networks }]) => networks?.has(key))
+    .map(([name]) => name);
+  const containers = await containersOf(operation.api, operation.project.name, { services });
+  await Promise.all(containers.map((container) => stopContainer(operation, container, null)));
+  await operation.api.delete(`/networks/${Id}`);
+  operation.progress.event({ id: `Network ${Name}`, status: 'done', statusText: 'Removed' });
 }
 
-function ownLabels({ project }: Work, kind: string, key: string, hash: string): Record<string, string> {
+function ownLabels({ project }: Operation, kind: string, key: string, hash: string): Record<string, string> {
   return {
     [composeLabels.configHash]: hash,
     [kind]: key,
@@ -118,12 +120,12 @@ export function hashOf(printed: Parameters<typeof jsonOf>[0]): string {
   return sha256(JSON.stringify(jsonOf(printed)));
 }
 
-export async function ensureVolumes(work: Work): Promise<void> {
-  for (const [key, volume] of work.project.volumes) await ensureVolume(work, key, volume);
+export async function ensureVolumes(operation: Operation): Promise<void> {
+  for (const [key, volume] of operation.project.volumes) await ensureVolume(operation, key, volume);
 }
 
-async function ensureVolume(work: Work, key: string, volume: VolumeConfig): Promise<void> {
-  const { api, progress, project, warn } = work;
+async function ensureVolume(operation: Operation, key: string, volume: VolumeConfig): Promise<void> {
+  const { api, progress, project, warn } = operation;
   const { name, driver, driver_opts, external, labels } = volume;
   try {
     const { Labels } = await api.get<Volume>(`/volumes/${name}`);
@@ -149,14 +151,18 @@ async function ensureVolume(work: Work, key: string, volume: VolumeConfig): Prom
     Name: name,
     Driver: driver,
     DriverOpts: Object.fromEntries(driver_opts ?? []),
-    Labels: { ...Object.fromEntries(labels ?? []), ...ownLabels(work, composeLabels.volume, key, hash) },
+    Labels: { ...Object.fromEntries(labels ?? []), ...ownLabels(operation, composeLabels.volume, key, hash) },
   };
   await api.post('/volumes/create', { body });
   progress.event({ ...line, status: 'done', statusText: 'Created' });
 }
 
 /** Removes the project's own networks, by name. */
-export async function removeNetwork({ api, progress, project }: Work, key: string, name: string): Promise<boolean> {
+export async function removeNetwork(
+  { api, progress, project }: Operation,
+  key: string,
+  name: string,
+): Promise<boolean> {
   const label = [`${composeLabels.project}=${project.name}`, `${composeLabels.network}=${key}`];
   const networks = await api.get<Network[]>('/networks', { filters: filtersQuery({ label }) });
   const found = networks.find(({ Name }) => Name === name);
@@ -174,7 +180,7 @@ export async function removeNetwork({ api, progress, project }: Work, key: strin
 }
 
 /** Removes something by its path; what others use stays. */
-export async function removeUnlessUsed({ api, progress }: Work, id: string, path: string): Promise<void> {
+export async function removeUnlessUsed({ api, progress }: Operation, id: string, path: string): Promise<void> {
   progress.event({ id, status: 'working', statusText: 'Removing' });
   try {
     await api.delete(path);

@@ -15,7 +15,7 @@ import { createProgress, type Progress, type ProgressMode } from './progress.ts'
 import { projectFlags } from './project-flags.ts';
 
 /** A project that is being worked on. */
-export interface Work {
+export interface Operation {
   process: Process;
   api: DockerClient;
   project: Project;
@@ -112,7 +112,7 @@ function isMode(text: string): text is ProgressMode {
 }
 
 /** The work on a project, shown on `progress`. */
-export function workOn({ process, api }: CommandContext, project: Project, progress: Progress): Work {
+export function runOperation({ process, api }: CommandContext, project: Project, progress: Progress): Operation {
   const warn = warnOn(process);
   return { process, api, project, progress, warn: (message) => progress.aside(() => warn(message)) };
 }

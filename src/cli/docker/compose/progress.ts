@@ -40,7 +40,7 @@ export type ProgressMode = 'auto' | 'tty' | 'plain' | 'quiet' | 'json';
 export function createProgress(stream: OutputStream, clock: VirtualClock, mode: ProgressMode, title: string): Progress {
   if (mode === 'quiet') return quietProgress;
   if (mode === 'json') return lines((event) => stream.write(`${JSON.stringify(jsonEvent(event))}\n`));
-  if (mode === 'tty' || (mode === 'auto' && stream.terminal)) return new Drawing(stream, clock, title);
+  if (mode === 'tty' || (mode === 'auto' && stream.terminal)) return new TtyProgress(stream, clock, title);
   return lines(({ id, text = '', statusText = '' }) => stream.write(` ${id} ${text} ${statusText}\n`));
 }
 
@@ -64,7 +64,7 @@ const COLORS = { working: '', done: '\x1b[32m', warning: '\x1b[33;1m', error: '\
 const BLUE = '\x1b[34m';
 const RESET = '\x1b[0m';
 
-class Drawing implements Progress {
+class TtyProgress implements Progress {
   readonly #stream: OutputStream;
   readonly #clock: VirtualClock;
   readonly #title: string;

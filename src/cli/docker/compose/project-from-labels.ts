@@ -11,7 +11,7 @@ import { containersOf, serviceOf } from './containers.ts';
 import { composeLabels } from './labels.ts';
 import { orFail } from './operation.ts';
 
-export async function knownProject(api: DockerClient, name: string): Promise<Project> {
+export async function projectFromLabels(api: DockerClient, name: string): Promise<Project> {
   const services = new Map<string, Value>();
   for (const container of await containersOf(api, name, { all: true })) {
     const dependencies = (container.Labels[composeLabels.dependencies] ?? '').split(',').filter((one) => one !== '');

@@ -1,18 +1,22 @@
 /** Secrets and configs of a service, put into its container as files. Source: `compose: pkg/compose/secrets.go, create.go` (`buildContainerSecretMounts`). */
 import { ARCHIVE_TYPE, type Archive, type ArchiveEntry } from '../../../lib/archive.ts';
 import type { FileObjectConfig, ServiceConfig } from '../../compose/project/project.ts';
-import { ComposeError, type Work } from './operation.ts';
+import { ComposeError, type Operation } from './operation.ts';
 
-export async function giveFiles(work: Work, container: string, service: ServiceConfig): Promise<void> {
-  const { project } = work;
+export async function injectSecretsAndConfigs(
+  operation: Operation,
+  container: string,
+  service: ServiceConfig,
+): Promise<void> {
+  const { project } = operation;
   const entries = [
-    ...filesOf(work, 'secret', '/run/secrets/', service.secrets, project.secrets),
-    ...filesOf(work, 'config', '/', service.configs, project.configs),
+    ...filesOf(operation, 'secret', '/run/secrets/', service.secrets, project.secrets),
+    ...filesOf(operation, 'config', '/', service.configs, project.configs),
   ];
   if (entries.length === 0) return;
-  const folders = new Set(entries.flatMap(({ path }) => foldersAbove(path)));
+  const folders = new Set(entries.flatMap(({ path }) => parentDirectories(path)));
   const body: Archive = { entries: [...[...folders].map((path) => ({ path, text: null, mode: 0o755 })), ...entries] };
-  await work.api.request('PUT', `/containers/${container}/archive`, {
+  await operation.api.request('PUT', `/containers/${container}/archive`, {
     query: { path: '/' },
     headers: { 'Content-Type': ARCHIVE_TYPE },
     body,
@@ -20,13 +24,13 @@ export async function giveFiles(work: Work, container: string, service: ServiceC
 }
 
 /** `run`, `run/secrets` */
-function foldersAbove(path: string): string[] {
+function parentDirectories(path: string): string[] {
   const parts = path.split('/').slice(0, -1);
   return parts.map((_, at) => parts.slice(0, at + 1).join('/'));
 }
 
 function filesOf(
-  work: Work,
+  operation: Operation,
   kind: 'secret' | 'config',
   folder: string,
   uses: ServiceConfig['secrets'],
@@ -37,13 +41,13 @@ function filesOf(
     if (object.external.external) throw new ComposeError(`unsupported external ${kind} ${object.name}`);
     if (object.driver !== '') throw new ComposeError(`Docker Compose does not support ${kind}s.*.driver`);
     if (object.file !== '' && (mode !== null || uid !== '' || gid !== ''))
-      work.warn(`${kind}s \`uid\`, \`gid\` and \`mode\` are not supported, they will be ignored`);
+      operation.warn(`${kind}s \`uid\`, \`gid\` and \`mode\` are not supported, they will be ignored`);
     const path = target.startsWith('/') ? target : `${folder}${target || source}`;
-    return { path: path.slice(1), text: textOf(work, kind, source, object), mode: mode ?? 0o444 };
+    return { path: path.slice(1), text: textOf(operation, kind, source, object), mode: mode ?? 0o444 };
   });
 }
 
-function textOf({ process, project, warn }: Work, kind: string, key: string, object: FileObjectConfig): string {
+function textOf({ process, project, warn }: Operation, kind: string, key: string, object: FileObjectConfig): string {
   const { file, environment, content, name } = object;
   if (content !== '') return content;
   if (environment !== '') {

@@ -7,7 +7,7 @@ import { type DependencyConfig, type Project, scaleOf } from '../../compose/proj
 import { inDependencyOrder } from '../../compose/project/selection.ts';
 import { Interrupted } from '../client.ts';
 import { containersOf, lineOf, numberOf, serviceOf } from './containers.ts';
-import { ComposeError, type Work } from './operation.ts';
+import { ComposeError, type Operation } from './operation.ts';
 import { allOf } from './stop-and-remove.ts';
 
 const LOOK_MS = 500;
@@ -15,11 +15,11 @@ const LOOK_MS = 500;
 /** Running is enough where there is no health check: what `--wait` waits for. */
 const RUNNING_OR_HEALTHY = 'running_or_healthy';
 
-export async function startContainers(work: Work): Promise<void> {
-  const { api, project, progress } = work;
+export async function startContainers(operation: Operation): Promise<void> {
+  const { api, project, progress } = operation;
   const containers = await containersOf(api, project.name, { all: true });
   await inDependencyOrder(project.services, 'forward', async (name, service) => {
-    await waitForDependencies(work, name, service.depends_on ?? new Map(), containers);
+    await waitForDependencies(operation, name, service.depends_on ?? new Map(), containers);
     const own = containers.filter((one) => serviceOf(one) === name).sort((a, b) => numberOf(a) - numberOf(b));
     if (own.length === 0 && scaleOf(service) > 0) throw new ComposeError(`service "${name}" has no container to start`);
     for (const container of own.filter(({ State }) => State !== 'running')) {
@@ -31,8 +31,8 @@ export async function startContainers(work: Work): Promise<void> {
 }
 
 /** `--wait`: until all run, those with a health check are healthy, and those that others wait for the end of have ended. */
-export async function waitForAll(work: Work, seconds: number): Promise<void> {
-  const { api, project, process } = work;
+export async function waitForAll(operation: Operation, seconds: number): Promise<void> {
+  const { api, project, process } = operation;
   const containers = await containersOf(api, project.name, { all: true });
   const isAwaited = (name: string): boolean =>
     [...project.services.values()].some(
@@ -43,26 +43,26 @@ export async function waitForAll(work: Work, seconds: number): Promise<void> {
     return [name, { condition, restart: false, required: true, extras: new Map() }];
   });
   const end = seconds > 0 ? process.host.clock.now() + seconds * 1000 : Number.POSITIVE_INFINITY;
-  const inTime = await waitForDependencies(work, project.name, new Map(wanted), containers, end);
+  const inTime = await waitForDependencies(operation, project.name, new Map(wanted), containers, end);
   if (!inTime) throw new ComposeError(`application not healthy after ${seconds}s`);
 }
 
 /** Resolves to false if the time was not enough. */
 async function waitForDependencies(
-  work: Work,
+  operation: Operation,
   dependent: string,
   dependencies: ReadonlyMap<string, DependencyConfig>,
   containers: readonly ContainerSummary[],
   end = Number.POSITIVE_INFINITY,
 ): Promise<boolean> {
   const waits = [...dependencies]
-    .filter(([name, { condition }]) => condition !== 'service_started' && isToRun(work.project, name))
+    .filter(([name, { condition }]) => condition !== 'service_started' && isToRun(operation.project, name))
     .map(([name, dependency]) => {
       const awaited = containers.filter((one) => serviceOf(one) === name);
-      if (awaited.length > 0) return waitForService(work, name, dependency, awaited, end);
+      if (awaited.length > 0) return waitForService(operation, name, dependency, awaited, end);
       const message = `${dependent} is missing dependency ${name}`;
       if (dependency.required) return Promise.reject(new ComposeError(message));
-      work.warn(message);
+      operation.warn(message);
       return Promise.resolve(true);
     });
   return (await allOf(waits)).every(Boolean);
@@ -74,13 +74,13 @@ function isToRun({ services }: Project, name: string): boolean {
 }
 
 async function waitForService(
-  work: Work,
+  operation: Operation,
   name: string,
   { condition, required }: DependencyConfig,
   containers: readonly ContainerSummary[],
   end: number,
 ): Promise<boolean> {
-  const { progress, process } = work;
+  const { progress, process } = operation;
   const { clock } = process.host;
   const tell = (status: 'working' | 'done' | 'warning' | 'error', statusText: string): void => {
     for (const container of containers) progress.event({ id: lineOf(container), status, statusText });
@@ -90,7 +90,7 @@ async function waitForService(
     await clock.sleep(LOOK_MS, process.signal);
     if (process.signal.aborted) throw new Interrupted('interrupted');
     if (clock.now() > end) return false;
-    const state = await stateOf(work, containers, condition);
+    const state = await stateOf(operation, containers, condition);
     if (state.is === 'not yet') continue;
     if (state.is === 'there') {
       tell('done', condition === 'service_completed_successfully' ? 'Exited' : 'Healthy');
@@ -99,7 +99,7 @@ async function waitForService(
     if (!required) {
       const message = `optional dependency "${name}" failed to start`;
       tell('warning', `Skipped: ${message}`);
-      work.warn(`${message}: ${state.why}`);
+      operation.warn(`${message}: ${state.why}`);
       return true;
     }
     if (condition === 'service_completed_successfully') {
@@ -115,7 +115,7 @@ async function waitForService(
 
 type State = { is: 'there' } | { is: 'not yet' } | { is: 'never'; why: string };
 
-async function stateOf({ api }: Work, containers: readonly ContainerSummary[], condition: string): Promise<State> {
+async function stateOf({ api }: Operation, containers: readonly ContainerSummary[], condition: string): Promise<State> {
   for (const { Id } of containers) {
     const container = await api.get<ContainerInspect>(`/containers/${Id}/json`);
     const state =

@@ -2,13 +2,13 @@
 import type { ContainerSummary } from '../../../protocol/engine-api.ts';
 import { ApiError, isNotFound } from '../client.ts';
 import { lineOf } from './containers.ts';
-import type { Work } from './operation.ts';
+import type { Operation } from './operation.ts';
 
-type Workplace = Pick<Work, 'api' | 'progress'>;
+type StopContext = Pick<Operation, 'api' | 'progress'>;
 
 /** `seconds` before it is killed; null: its own. */
 export async function stopContainer(
-  { api, progress }: Workplace,
+  { api, progress }: StopContext,
   container: ContainerSummary,
   seconds: number | null,
 ): Promise<void> {
@@ -27,14 +27,14 @@ export async function stopContainer(
 
 /** With `volumes` also those that nobody gave a name. */
 export async function stopAndRemove(
-  work: Workplace,
+  operation: StopContext,
   container: ContainerSummary,
   { seconds = null, volumes = false }: { seconds?: number | null; volumes?: boolean } = {},
 ): Promise<void> {
-  const { api, progress } = work;
+  const { api, progress } = operation;
   const id = lineOf(container);
   try {
-    await stopContainer(work, container, seconds);
+    await stopContainer(operation, container, seconds);
   } catch (error) {
     if (!isNotFound(error)) throw error;
     progress.event({ id, status: 'done', statusText: 'Removed' });
@@ -54,8 +54,8 @@ export async function stopAndRemove(
 }
 
 /** All at once; the first failure counts, when all have come to an end. */
-export async function allOf<T>(work: readonly Promise<T>[]): Promise<T[]> {
-  const results = await Promise.allSettled(work);
+export async function allOf<T>(operation: readonly Promise<T>[]): Promise<T[]> {
+  const results = await Promise.allSettled(operation);
   return results.map((result) => {
     if (result.status === 'rejected') throw result.reason;
     return result.value;

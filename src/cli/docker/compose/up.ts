@@ -10,34 +10,34 @@ import { DockerClient, isNotFound, type OpenStream } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { interruptedStatus } from '../root.ts';
 import { containersOf, numberOf, serviceOf, shortNameOf } from './containers.ts';
-import { type CreateWishes, createContainers } from './converge.ts';
+import { type CreateOptions, createContainers } from './converge.ts';
 import { createFlags, timeout, upFlags } from './flags.ts';
 import { stopServices } from './lifecycle.ts';
 import { LogPrinter } from './log-printer.ts';
-import { ComposeError, orFail, projectOf, withProgress, workOn } from './operation.ts';
+import { ComposeError, orFail, projectOf, runOperation, withProgress } from './operation.ts';
 import { quietProgress } from './progress.ts';
 import { startContainers, waitForAll } from './start.ts';
 
 export async function up(context: CommandContext): Promise<number> {
   const { args, flags } = context;
-  const complaint = contradiction(flags);
-  if (complaint !== null) return context.fail(complaint);
+  const diagnostic = validateUpFlags(flags);
+  if (diagnostic !== null) return context.fail(diagnostic);
   const selected = await projectOf(context, args);
   if (selected.services.size === 0) return context.fail('no service selected');
   const project = scaled(flags.get(upFlags.noDeps) ? orFail(withSelected(selected, args, 'alone')) : selected, flags);
   const isDetached = flags.get(upFlags.detach) || flags.get(upFlags.wait);
   await withProgress(context, 'Running', async (progress) => {
-    const work = workOn(context, project, progress);
-    await createContainers(work, createWishes(context));
+    const operation = runOperation(context, project, progress);
+    await createContainers(operation, createOptions(context));
     if (!isDetached || flags.get(upFlags.noStart)) return;
-    await startContainers(work);
-    if (flags.get(upFlags.wait)) await waitForAll(work, flags.get(upFlags.waitTimeout));
+    await startContainers(operation);
+    if (flags.get(upFlags.wait)) await waitForAll(operation, flags.get(upFlags.waitTimeout));
   });
   return isDetached || flags.get(upFlags.noStart) ? 0 : new Attached(context, project).run();
 }
 
 /** Flags that do not go together. */
-function contradiction(flags: ParsedFlags): string | null {
+function validateUpFlags(flags: ParsedFlags): string | null {
   const { abortOnExit, abortOnFailure, attach, attachDependencies, detach, wait } = upFlags;
   const stopsAll = flags.get(abortOnExit) || flags.get(upFlags.exitCodeFrom) !== '';
   if (stopsAll && flags.get(abortOnFailure))
@@ -50,17 +50,17 @@ function contradiction(flags: ParsedFlags): string | null {
     return '--no-recreate and --renew-anon-volumes are incompatible';
   if (flags.get(upFlags.alwaysRecreateDeps) && flags.get(createFlags.noRecreate))
     return '--always-recreate-deps and --no-recreate are incompatible';
-  return createContradiction(flags);
+  return validateCreateFlags(flags);
 }
 
-function createContradiction(flags: ParsedFlags): string | null {
+function validateCreateFlags(flags: ParsedFlags): string | null {
   if (flags.get(createFlags.build) && flags.get(createFlags.noBuild)) return '--build and --no-build are incompatible';
   if (flags.get(createFlags.forceRecreate) && flags.get(createFlags.noRecreate))
     return '--force-recreate and --no-recreate are incompatible';
   return null;
 }
 
-export function createWishes({ args, flags }: CommandContext): CreateWishes {
+export function createOptions({ args, flags }: CommandContext): CreateOptions {
   const recreate = flags.get(createFlags.forceRecreate)
     ? 'always'
     : flags.get(createFlags.noRecreate)
@@ -114,11 +114,11 @@ function withScales(project: Project, scales: readonly (readonly [name: string, 
 }
 
 export async function create(context: CommandContext): Promise<number> {
-  const complaint = createContradiction(context.flags);
-  if (complaint !== null) return context.fail(complaint);
+  const diagnostic = validateCreateFlags(context.flags);
+  if (diagnostic !== null) return context.fail(diagnostic);
   const project = scaled(await projectOf(context, context.args), context.flags);
   await withProgress(context, 'Creating', (progress) =>
-    createContainers(workOn(context, project, progress), createWishes(context)),
+    createContainers(runOperation(context, project, progress), createOptions(context)),
   );
   return 0;
 }
@@ -137,9 +137,9 @@ export async function scale(context: CommandContext): Promise<number> {
   const selected = await projectOf(context, names);
   const alone = context.flags.get(upFlags.noDeps) ? orFail(withSelected(selected, names, 'alone')) : selected;
   await withProgress(context, 'Scaling', async (progress) => {
-    const work = workOn(context, withScales(alone, scales), progress);
-    await createContainers(work, { ...createWishes(context), services: names });
-    await startContainers(work);
+    const operation = runOperation(context, withScales(alone, scales), progress);
+    await createContainers(operation, { ...createOptions(context), services: names });
+    await startContainers(operation);
   });
   return 0;
 }
@@ -188,7 +188,7 @@ class Attached {
     context.process.finishAfterInterrupt?.();
     try {
       const following = await Promise.all(shown.map((container) => this.#follow(container)));
-      const starting = startContainers({ ...workOn(context, this.#project, quietProgress), api: this.#api });
+      const starting = startContainers({ ...runOperation(context, this.#project, quietProgress), api: this.#api });
       const ended = Promise.all([starting, ...following.map(({ ended }) => ended)]).then(() => 'ended' as const);
       if ((await Promise.race([ended, interrupted])) === 'ended') return this.#exit;
       this.#isEnding = true;
@@ -230,7 +230,7 @@ class Attached {
         this.#printer.status(name, `exited with code ${state.ExitCode}`);
         const goesOn = state.Running || state.Restarting;
         stream = goesOn ? await this.#attach(container) : null;
-        if (!goesOn) await this.#oneHasEnded(serviceOf(container), state.ExitCode);
+        if (!goesOn) await this.#handleExit(serviceOf(container), state.ExitCode);
       }
     };
     return { ended: follow() };
@@ -256,7 +256,7 @@ class Attached {
   }
 
   /** With some flags that is the end of all. */
-  async #oneHasEnded(service: string, exitCode: number): Promise<void> {
+  async #handleExit(service: string, exitCode: number): Promise<void> {
     const { flags, err } = this.#context;
     const from = flags.get(upFlags.exitCodeFrom);
     const stopsAll =

@@ -1,7 +1,7 @@
 /** `docker commit`, `docker export`. Source: `cli: cli/command/container/commit.go, export.go`. */
 import { boolFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
-import { complaintAboutImage, parseImageReference } from '../../opts/image-reference.ts';
-import { complaintAboutOutput, writeArchive } from '../archive-file.ts';
+import { parseImageReference, validateImage } from '../../opts/image-reference.ts';
+import { validateOutputPath, writeArchive } from '../archive-file.ts';
 import { type Command, exactArgs, requiresRangeArgs } from '../command.ts';
 import { completeAllContainers } from '../completion.ts';
 
@@ -24,8 +24,8 @@ export const commitCommand: Command = {
   flags: [author, change, message, pause],
   run: async ({ api, args, fail, flags, out }) => {
     const [container, name = ''] = args;
-    const complaint = name === '' ? null : complaintAboutImage(name);
-    if (complaint !== null) return fail(complaint);
+    const diagnostic = name === '' ? null : validateImage(name);
+    if (diagnostic !== null) return fail(diagnostic);
     const reference = parseImageReference(name);
     const query = {
       container,
@@ -56,8 +56,8 @@ export const exportCommand: Command = {
   run: async (context) => {
     const { api, args, fail, flags } = context;
     const file = flags.get(output);
-    const complaint = complaintAboutOutput(context, file);
-    if (complaint !== null) return fail(file === '' ? complaint : `failed to export container: ${complaint}`);
+    const diagnostic = validateOutputPath(context, file);
+    if (diagnostic !== null) return fail(file === '' ? diagnostic : `failed to export container: ${diagnostic}`);
     writeArchive(context, file, await api.get(`/containers/${args[0]}/export`));
     return 0;
   },

@@ -86,9 +86,9 @@ async function copyOut(
   for (const { path: inner, text } of entries) {
     const rest = inner.slice(root.length).replace(/^\//, '');
     const base = isFolder && !insideOnly(path) ? `${target}/${root}` : target;
-    const place = rest === '' ? base : `${base}/${rest}`;
-    if (text === null) files.makeDirectory(place);
-    else files.write(place, text);
+    const destination = rest === '' ? base : `${base}/${rest}`;
+    if (text === null) files.makeDirectory(destination);
+    else files.write(destination, text);
   }
   if (!flags.get(quiet) && process.stderr.terminal)
     context.err(`Successfully copied ${formatDecimalSize(archiveBytes(entries), 3)} to ${target}\n`);

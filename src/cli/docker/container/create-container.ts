@@ -38,14 +38,14 @@ export async function createContainer(context: CommandContext, isDetached: boole
     if (pull === 'always') await pullImage(context, image);
     return { ok: true, id: await send() };
   } catch (error) {
-    if (!isMissingImage(error) || pull === 'never') return refusal(error);
+    if (!isMissingImage(error) || pull === 'never') return reportCreateError(error);
   }
   try {
     if (!flags.get(containerFlags.quiet)) context.err(`Unable to find image '${withDefaultTag(image)}' locally\n`);
     await pullImage(context, image);
     return { ok: true, id: await send() };
   } catch (error) {
-    return refusal(error);
+    return reportCreateError(error);
   }
 }
 
@@ -56,7 +56,7 @@ function wantedPlatform({ flags }: CommandContext): ParseResult<string | undefin
 }
 
 /** The daemon's refusal as a line; any other error is thrown on. */
-export function refusal(error: unknown): { ok: false; line: string } {
+export function reportCreateError(error: unknown): { ok: false; line: string } {
   const line = describeError(error);
   if (line === null) throw error;
   return { ok: false, line };

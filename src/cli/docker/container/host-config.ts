@@ -164,8 +164,8 @@ const flagNamed = (wanted: string): Flag<unknown> => plainFlags.find(({ name }) 
 export function hostConfigOf(context: CommandContext): ParseResult<Record<string, unknown>> {
   const { flags, process } = context;
   const f = shapedFlags;
-  const complaint = namespaceComplaint(context);
-  if (complaint !== null) return unparsable(complaint);
+  const diagnostic = validateNamespaces(context);
+  if (diagnostic !== null) return unparsable(diagnostic);
   const devices = allParsed(flags.get(f.device), parseDevice);
   if (!devices.ok) return devices;
   if (flags.get(f.logDriver) === 'none' && flags.get(f.logOpt).length > 0)
@@ -220,7 +220,7 @@ const NAMESPACES: readonly { flag: string; word: string; modes: RegExp }[] = [
 ];
 
 /** The first namespace flag with a mode that there is not; null: none. That of `--ipc` is looked at by the daemon. */
-function namespaceComplaint({ flags }: CommandContext): string | null {
+function validateNamespaces({ flags }: CommandContext): string | null {
   const odd = NAMESPACES.find(({ flag, modes }) => !modes.test(String(flags.get(flagNamed(flag)))));
   return odd ? `--${odd.flag}: invalid ${odd.word} mode` : null;
 }

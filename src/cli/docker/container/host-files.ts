@@ -6,7 +6,7 @@
 import type { ArchiveEntry, HostFiles } from '../../../lib/archive.ts';
 import type { FileSystem } from '../../../shell/process.ts';
 
-const MOST_CHARACTERS = 1_000_000;
+const MAX_CHARACTERS = 1_000_000;
 
 interface Mounting {
   HostConfig?: { Binds?: readonly string[] | null; Mounts?: readonly { Type?: string; Source?: string }[] | null };
@@ -21,7 +21,7 @@ export function withHostFiles<Body extends Record<string, unknown>>(files: FileS
   for (const source of new Set(sources.filter((path) => /^\/./.test(path)))) {
     const entries = entriesBelow(files, source.replace(/\/+$/, ''), '');
     const size = entries.reduce((sum, { text }) => sum + (text?.length ?? 0), 0);
-    if (entries.some(({ text }) => text !== null) && size <= MOST_CHARACTERS) found[source] = entries;
+    if (entries.some(({ text }) => text !== null) && size <= MAX_CHARACTERS) found[source] = entries;
   }
   return Object.keys(found).length === 0 ? body : { ...body, HostFiles: found };
 }

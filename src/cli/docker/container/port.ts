@@ -8,7 +8,7 @@ import { completeContainers } from '../completion.ts';
 const oneOrTwo: ArgsRule = (args) =>
   args.length === 1 || args.length === 2
     ? null
-    : { complaint: 'requires at least 1 and at most 2 arguments', hint: 'Run' };
+    : { diagnostic: 'requires at least 1 and at most 2 arguments', hint: 'Run' };
 
 export const portCommand: Command = {
   kind: 'command',

@@ -12,7 +12,7 @@ import { type Command, type CommandContext, requiresMinArgs } from '../command.t
 import { interruptedStatus } from '../root.ts';
 import { type AttachedStreams, attachStreams, resizeTerminal } from './attached-streams.ts';
 import { allContainerFlags, containerFlags, wantedStreams } from './container-flags.ts';
-import { createContainer, refusal } from './create-container.ts';
+import { createContainer, reportCreateError } from './create-container.ts';
 import { waitForExit } from './wait-for-exit.ts';
 
 const detach = boolFlag({
@@ -77,7 +77,7 @@ async function runContainer(context: CommandContext): Promise<number> {
     await api.post(`/containers/${id}/start`);
   } catch (error) {
     attached?.cancel();
-    const { line } = refusal(error);
+    const { line } = reportCreateError(error);
     // What is to be removed at its end is removed by the daemon now.
     if (flags.get(containerFlags.rm)) await exit;
     return failed(context, line, exitOfStart(line));
@@ -139,7 +139,7 @@ async function follow(
     return (await exit) ?? DOCKER_FAILED;
   } catch (error) {
     // The daemon is gone, and with it whoever could tell how it ended.
-    refusal(error);
+    reportCreateError(error);
     return DOCKER_FAILED;
   } finally {
     givenUp.forget();

@@ -31,7 +31,7 @@ export const statsCommand: Command = {
 };
 
 /** What the daemon measures, as far as it is shown. */
-interface Reading {
+interface StatsSample {
   name: string;
   id: string;
   pids_stats: { current?: number };
@@ -51,12 +51,12 @@ interface Cpu {
 /** One container; `reading` null: nothing is known. */
 interface StatsRow {
   container: string;
-  reading: Reading | null;
+  reading: StatsSample | null;
   isTruncated: boolean;
 }
 
 const known =
-  (show: (reading: Reading) => string, unknown = '--') =>
+  (show: (reading: StatsSample) => string, unknown = '--') =>
   ({ reading }: StatsRow): string =>
     reading === null ? unknown : show(reading);
 
@@ -88,32 +88,32 @@ const statsListing: Listing<StatsRow> = {
 const pair = (first: number, second: number): string =>
   `${formatDecimalSize(first, 3)} / ${formatDecimalSize(second, 3)}`;
 
-function memoryText({ memory_stats: { usage = 0, limit = 0, stats = {} } }: Reading): string {
+function memoryText({ memory_stats: { usage = 0, limit = 0, stats = {} } }: StatsSample): string {
   return `${formatBinarySize(usage - (stats.inactive_file ?? 0))} / ${formatBinarySize(limit)}`;
 }
 
-function memoryPercent({ memory_stats: { usage = 0, limit = 0, stats = {} } }: Reading): number {
+function memoryPercent({ memory_stats: { usage = 0, limit = 0, stats = {} } }: StatsSample): number {
   return limit === 0 ? 0 : ((usage - (stats.inactive_file ?? 0)) / limit) * 100;
 }
 
-function cpuPercent({ cpu_stats: now, precpu_stats: before }: Reading): number {
+function cpuPercent({ cpu_stats: now, precpu_stats: before }: StatsSample): number {
   const own = now.cpu_usage.total_usage - before.cpu_usage.total_usage;
   const whole = (now.system_cpu_usage ?? 0) - (before.system_cpu_usage ?? 0);
   return own > 0 && whole > 0 ? (own / whole) * (now.online_cpus ?? 1) * 100 : 0;
 }
 
-function blockBytes({ blkio_stats }: Reading, operation: string): number {
+function blockBytes({ blkio_stats }: StatsSample, operation: string): number {
   const entries = blkio_stats.io_service_bytes_recursive ?? [];
   return entries.filter(({ op }) => op.toLowerCase() === operation).reduce((sum, { value }) => sum + value, 0);
 }
 
-function netBytes({ networks = {} }: Reading, key: 'rx_bytes' | 'tx_bytes'): number {
+function netBytes({ networks = {} }: StatsSample, key: 'rx_bytes' | 'tx_bytes'): number {
   return Object.values(networks).reduce((sum, network) => sum + network[key], 0);
 }
 
 async function showStats(context: CommandContext): Promise<number> {
   const { api, args, flags, process } = context;
-  const view = new Readings(context);
+  const view = new StatsCollector(context);
   if (args.length > 0) for (const name of args) await view.follow(name);
   else {
     const query = { all: flags.get(all) ? '1' : undefined };
@@ -140,7 +140,7 @@ async function showStats(context: CommandContext): Promise<number> {
 }
 
 /** The newest reading of each container. */
-class Readings {
+class StatsCollector {
   /** What the daemon says of those that it does not know. */
   readonly failures: string[] = [];
   readonly #context: CommandContext;
@@ -156,7 +156,7 @@ class Readings {
     const row: StatsRow = { container, reading: null, isTruncated: !flags.get(noTruncFlag) };
     this.#rows.push(row);
     const take = (chunk: ApiChunk): void => {
-      if ('json' in chunk) row.reading = chunk.json as Reading;
+      if ('json' in chunk) row.reading = chunk.json as StatsSample;
     };
     const query = { stream: flags.get(noStream) ? '0' : '1' };
     try {

@@ -4,7 +4,7 @@
  */
 import { sha256 } from '../../../lib/sha256.ts';
 import type { Process } from '../../../shell/process.ts';
-import { readSettings, settingsFolder } from '../registry/credentials.ts';
+import { configDirectory, readConfigFile } from '../registry/credentials.ts';
 
 /** The daemon of this host, unless `DOCKER_HOST` names another. */
 export const DEFAULT_CONTEXT = 'default';
@@ -21,7 +21,7 @@ export interface DockerContext {
 const NAME = /^[a-zA-Z0-9][a-zA-Z0-9_.+-]+$/;
 
 /** What is wrong with a new context's name; null: nothing. */
-export function complaintAboutName(name: string): string | null {
+export function validateContextName(name: string): string | null {
   if (name === '') return 'context name cannot be empty';
   if (name === DEFAULT_CONTEXT) return '"default" is a reserved context name';
   if (!NAME.test(name))
@@ -29,7 +29,7 @@ export function complaintAboutName(name: string): string | null {
   return null;
 }
 
-const folder = (process: Process): string => `${settingsFolder(process)}/contexts/meta`;
+const folder = (process: Process): string => `${configDirectory(process)}/contexts/meta`;
 const pathOf = (process: Process, name: string): string => `${folder(process)}/${sha256(name)}/meta.json`;
 
 /** As Go says that the file is not there. */
@@ -49,7 +49,7 @@ export function findContext(process: Process, name: string): DockerContext | nul
 }
 
 /** By name, without the default one. */
-export function keptContexts(process: Process): DockerContext[] {
+export function storedContexts(process: Process): DockerContext[] {
   const { files } = process.host;
   const found = (files.list(folder(process)) ?? []).flatMap(
     (id) => parse(files.read(`${folder(process)}/${id}/meta.json`)) ?? [],
@@ -57,7 +57,7 @@ export function keptContexts(process: Process): DockerContext[] {
   return found.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-export function keepContext(process: Process, { name, description, host, skipTlsVerify }: DockerContext): void {
+export function saveContext(process: Process, { name, description, host, skipTlsVerify }: DockerContext): void {
   const { files } = process.host;
   const path = pathOf(process, name);
   files.makeDirectory(path.slice(0, path.lastIndexOf('/')));
@@ -99,5 +99,5 @@ function parse(text: string | null): DockerContext | null {
 export function currentContext(process: Process): string {
   const { env } = process;
   if (env.get('DOCKER_HOST')) return DEFAULT_CONTEXT;
-  return env.get('DOCKER_CONTEXT') || readSettings(process).currentContext || DEFAULT_CONTEXT;
+  return env.get('DOCKER_CONTEXT') || readConfigFile(process).currentContext || DEFAULT_CONTEXT;
 }

@@ -5,7 +5,7 @@ import { type Flag, parsed, unparsable } from '../../flags/flag.ts';
 import { stringFlag } from '../../flags/flag-types.ts';
 import { toRecord } from '../../opts/key-value.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
-import { complaintAboutName, DEFAULT_CONTEXT, findContext, keepContext, notFound } from './context-store.ts';
+import { DEFAULT_CONTEXT, findContext, notFound, saveContext, validateContextName } from './context-store.ts';
 
 const description = stringFlag({ name: 'description', description: 'What the context is for' });
 /** pflag's map of texts: pairs separated by commas. */
@@ -48,8 +48,8 @@ export const contextUpdate: Command = {
 
 async function createContext({ args, err, fail, flags, out, process }: CommandContext): Promise<number> {
   const name = args[0]!;
-  const complaint = complaintAboutName(name);
-  if (complaint !== null) return fail(complaint);
+  const diagnostic = validateContextName(name);
+  if (diagnostic !== null) return fail(diagnostic);
   if (findContext(process, name)) return fail(`context "${name}" already exists`);
   const source = flags.get(from) || (flags.get(docker).from ?? '');
   const original = source === '' ? null : findContext(process, source);
@@ -57,7 +57,7 @@ async function createContext({ args, err, fail, flags, out, process }: CommandCo
   if (!original && !flags.changed(docker)) return fail('docker endpoint configuration is required');
   const endpoint = endpointOf(flags.get(docker), original?.host ?? '', original?.skipTlsVerify ?? false);
   if (typeof endpoint === 'string') return fail(endpoint);
-  keepContext(process, { name, description: flags.get(description) || (original?.description ?? ''), ...endpoint });
+  saveContext(process, { name, description: flags.get(description) || (original?.description ?? ''), ...endpoint });
   out(`${name}\n`);
   err(`Successfully created context "${name}"\n`);
   return 0;
@@ -66,11 +66,11 @@ async function createContext({ args, err, fail, flags, out, process }: CommandCo
 async function updateContext({ args, err, fail, flags, out, process }: CommandContext): Promise<number> {
   const name = args[0]!;
   const context = name === DEFAULT_CONTEXT ? null : findContext(process, name);
-  if (!context) return fail(name === DEFAULT_CONTEXT ? complaintAboutName(name)! : notFound(process, name));
+  if (!context) return fail(name === DEFAULT_CONTEXT ? validateContextName(name)! : notFound(process, name));
   const endpoint = flags.changed(docker) ? endpointOf(flags.get(docker), '', false) : context;
   if (typeof endpoint === 'string') return fail(endpoint);
   const changed = flags.changed(description) ? flags.get(description) : context.description;
-  keepContext(process, { name, host: endpoint.host, skipTlsVerify: endpoint.skipTlsVerify, description: changed });
+  saveContext(process, { name, host: endpoint.host, skipTlsVerify: endpoint.skipTlsVerify, description: changed });
   out(`${name}\n`);
   err(`Successfully updated context "${name}"\n`);
   return 0;

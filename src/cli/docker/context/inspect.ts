@@ -3,7 +3,7 @@ import { sha256 } from '../../../lib/sha256.ts';
 import { anyArgs, type Command } from '../command.ts';
 import { inspectFormatFlag } from '../format-flag.ts';
 import { inspectObjects } from '../inspect.ts';
-import { settingsFolder } from '../registry/credentials.ts';
+import { configDirectory } from '../registry/credentials.ts';
 import { currentContext, DEFAULT_CONTEXT, findContext, notFound } from './context-store.ts';
 
 export const contextInspect: Command = {
@@ -20,15 +20,15 @@ export const contextInspect: Command = {
       const found = findContext(process, name);
       if (!found) return { error: notFound(process, name) };
       const isDefault = name === DEFAULT_CONTEXT;
-      const place = (kind: string): string =>
-        isDefault ? '<IN MEMORY>' : `${settingsFolder(process)}/contexts/${kind}/${sha256(name)}`;
+      const storagePath = (kind: string): string =>
+        isDefault ? '<IN MEMORY>' : `${configDirectory(process)}/contexts/${kind}/${sha256(name)}`;
       return {
         raw: {
           Name: name,
           Metadata: isDefault || found.description === '' ? {} : { Description: found.description },
           Endpoints: { docker: { Host: found.host, SkipTLSVerify: found.skipTlsVerify } },
           TLSMaterial: {},
-          Storage: { MetadataPath: place('meta'), TLSPath: place('tls') },
+          Storage: { MetadataPath: storagePath('meta'), TLSPath: storagePath('tls') },
         },
       };
     });

@@ -3,7 +3,7 @@ import { type Listing, renderListing } from '../../table/listing.ts';
 import { compareNaturally } from '../../table/natural-order.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
 import { listFormatFlag, quietFlag } from '../format-flag.ts';
-import { currentContext, DEFAULT_CONTEXT, type DockerContext, findContext, keptContexts } from './context-store.ts';
+import { currentContext, DEFAULT_CONTEXT, type DockerContext, findContext, storedContexts } from './context-store.ts';
 
 const quiet = quietFlag('Print names alone');
 
@@ -43,7 +43,7 @@ function cut(text: string): string {
 
 async function listContexts({ err, fail, flags, out, process }: CommandContext): Promise<number> {
   const current = currentContext(process);
-  const all = [findContext(process, DEFAULT_CONTEXT)!, ...keptContexts(process)];
+  const all = [findContext(process, DEFAULT_CONTEXT)!, ...storedContexts(process)];
   const rows = all.map((context) => ({ ...context, isCurrent: context.name === current }));
   rows.sort((a, b) => compareNaturally(a.name, b.name));
   const text = renderListing(contextListing, rows, { format: flags.get(listFormatFlag), quiet: flags.get(quiet) });

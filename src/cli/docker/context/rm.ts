@@ -1,7 +1,7 @@
 /** `docker context rm`. Source: `cli: cli/command/context/remove.go`. */
 import { boolFlag } from '../../flags/flag-types.ts';
 import { type Command, requiresMinArgs } from '../command.ts';
-import { readSettings, writeSettings } from '../registry/credentials.ts';
+import { readConfigFile, writeConfigFile } from '../registry/credentials.ts';
 import { currentContext, DEFAULT_CONTEXT, findContext, removeContext } from './context-store.ts';
 
 const force = boolFlag({ name: 'force', shorthand: 'f', description: 'Also the one that is in use' });
@@ -23,8 +23,8 @@ export const contextRm: Command = {
       else if (isCurrent && !flags.get(force)) errors.push(`context "${name}" is in use, set -f flag to force remove`);
       else {
         if (isCurrent) {
-          const { currentContext: _, ...settings } = readSettings(process);
-          writeSettings(process, settings);
+          const { currentContext: _, ...settings } = readConfigFile(process);
+          writeConfigFile(process, settings);
         }
         removeContext(process, name);
         out(`${name}\n`);

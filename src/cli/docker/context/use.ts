@@ -1,6 +1,6 @@
 /** `docker context use`, `docker context show`. Source: `cli: cli/command/context/use.go, show.go`. */
 import { type Command, exactArgs, noArgs } from '../command.ts';
-import { readSettings, writeSettings } from '../registry/credentials.ts';
+import { readConfigFile, writeConfigFile } from '../registry/credentials.ts';
 import { currentContext, DEFAULT_CONTEXT, findContext, notFound } from './context-store.ts';
 
 export const contextUse: Command = {
@@ -13,10 +13,10 @@ export const contextUse: Command = {
   run: async ({ args, err, fail, out, process }) => {
     const name = args[0]!;
     if (!findContext(process, name)) return fail(notFound(process, name));
-    const { currentContext: before, ...settings } = readSettings(process);
+    const { currentContext: before, ...settings } = readConfigFile(process);
     const wanted = name === DEFAULT_CONTEXT ? undefined : name;
     if (wanted !== before)
-      writeSettings(process, wanted === undefined ? settings : { ...settings, currentContext: wanted });
+      writeConfigFile(process, wanted === undefined ? settings : { ...settings, currentContext: wanted });
     out(`${name}\n`);
     err(`Current context is now "${name}"\n`);
     const host = process.env.get('DOCKER_HOST');

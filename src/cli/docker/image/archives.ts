@@ -4,8 +4,8 @@ import { ARCHIVE_TYPE } from '../../../lib/archive.ts';
 import { StreamError } from '../../../protocol/api.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { boolFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
-import { complaintAboutImage } from '../../opts/image-reference.ts';
-import { complaintAboutOutput, readArchive, writeArchive } from '../archive-file.ts';
+import { validateImage } from '../../opts/image-reference.ts';
+import { readArchive, validateOutputPath, writeArchive } from '../archive-file.ts';
 import { type Command, type CommandContext, noArgs, requiresMinArgs } from '../command.ts';
 import { completeImages } from '../completion.ts';
 import { jsonMessages } from '../progress/json-messages.ts';
@@ -23,8 +23,8 @@ export const saveCommand: Command = {
   flags: [output, ...saveIgnored],
   run: async (context) => {
     const file = context.flags.get(output);
-    const complaint = complaintAboutOutput(context, file);
-    if (complaint !== null) return context.fail(file === '' ? complaint : `failed to save image: ${complaint}`);
+    const diagnostic = validateOutputPath(context, file);
+    if (diagnostic !== null) return context.fail(file === '' ? diagnostic : `failed to save image: ${diagnostic}`);
     writeArchive(context, file, await context.api.get('/images/get', { names: context.args.join(',') }));
     return 0;
   },
@@ -52,7 +52,7 @@ export const loadCommand: Command = {
     const isQuiet = flags.get(quiet) || !process.stdout.terminal;
     const headers = { 'Content-Type': ARCHIVE_TYPE };
     const query = { quiet: isQuiet ? '1' : '0' };
-    return told(context, '/images/load', { query, ...(archive.value && { headers, body: archive.value }) });
+    return printMessages(context, '/images/load', { query, ...(archive.value && { headers, body: archive.value }) });
   },
 };
 
@@ -78,8 +78,8 @@ export const importCommand: Command = {
     const isFile = !/^https?:/.test(source);
     const archive = isFile ? await readArchive(context, source) : null;
     if (archive && !archive.ok) return fail(archive.message);
-    const complaint = name === '' ? null : complaintAboutImage(name);
-    if (complaint !== null) return fail(`Error response from daemon: ${complaint}`);
+    const diagnostic = name === '' ? null : validateImage(name);
+    if (diagnostic !== null) return fail(`Error response from daemon: ${diagnostic}`);
     const query = {
       fromSrc: isFile ? '-' : source,
       repo: name,
@@ -87,12 +87,12 @@ export const importCommand: Command = {
       changes: flags.get(change).join('\n') || undefined,
     };
     const headers = { 'Content-Type': ARCHIVE_TYPE };
-    return told(context, '/images/create', { query, headers, body: archive?.value ?? { entries: [] } });
+    return printMessages(context, '/images/create', { query, headers, body: archive?.value ?? { entries: [] } });
   },
 };
 
 /** Sends it and shows what the daemon tells meanwhile. */
-async function told(
+async function printMessages(
   { api, process, fail }: CommandContext,
   path: string,
   parts: Parameters<CommandContext['api']['stream']>[2],

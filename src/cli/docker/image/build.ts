@@ -7,7 +7,7 @@ import { resolvePath } from '../../../shell/os/paths.ts';
 import { listFlag } from '../../flags/flag.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { boolFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
-import { complaintAboutImage } from '../../opts/image-reference.ts';
+import { validateImage } from '../../opts/image-reference.ts';
 import { parseLabel, toRecord } from '../../opts/key-value.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { pairsQuery, readBuildContext, sendBuild, sendingLine } from './send-build.ts';
@@ -26,8 +26,8 @@ const tags = listFlag({
   shorthand: 't',
   description: 'Name of the image ("name:tag")',
   parse: (text) => {
-    const complaint = complaintAboutImage(text);
-    return complaint === null ? { ok: true, value: text } : { ok: false, message: complaint };
+    const diagnostic = validateImage(text);
+    return diagnostic === null ? { ok: true, value: text } : { ok: false, message: diagnostic };
   },
 });
 const ignored = flagLines(`

@@ -1,7 +1,7 @@
 /** `docker pull`. Source: `cli: cli/command/image/pull.go`. */
 import { StreamError } from '../../../protocol/api.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
-import { complaintAboutImage, parseImageReference } from '../../opts/image-reference.ts';
+import { parseImageReference, validateImage } from '../../opts/image-reference.ts';
 import { Interrupted } from '../client.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { completeImages } from '../completion.ts';
@@ -28,9 +28,9 @@ export const pullCommand: Command = {
 async function pullImage(context: CommandContext): Promise<number> {
   const { api, args, flags, process, out, fail } = context;
   const name = args[0]!;
-  const complaint = complaintAboutImage(name);
-  const parsed = complaint === null ? parseImageReference(name) : null;
-  if (parsed === null) return fail(complaint ?? 'invalid reference format');
+  const diagnostic = validateImage(name);
+  const parsed = diagnostic === null ? parseImageReference(name) : null;
+  if (parsed === null) return fail(diagnostic ?? 'invalid reference format');
   const isBare = parsed.tag === null && parsed.digest === null;
   if (flags.get(allTags))
     return fail(isBare ? 'docker pull --all-tags is not modelled here' : "tag can't be used with --all-tags/-a");

@@ -2,7 +2,7 @@
 import { StreamError } from '../../../protocol/api.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
-import { complaintAboutImage, parseImageReference } from '../../opts/image-reference.ts';
+import { parseImageReference, validateImage } from '../../opts/image-reference.ts';
 import { Interrupted } from '../client.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { completeImages } from '../completion.ts';
@@ -31,9 +31,9 @@ export const pushCommand: Command = {
 async function pushImage(context: CommandContext): Promise<number> {
   const { api, args, fail, flags, out, process } = context;
   const name = args[0]!;
-  const complaint = complaintAboutImage(name);
-  const parsed = complaint === null ? parseImageReference(name) : null;
-  if (!parsed) return fail(complaint ?? 'invalid reference format');
+  const diagnostic = validateImage(name);
+  const parsed = diagnostic === null ? parseImageReference(name) : null;
+  if (!parsed) return fail(diagnostic ?? 'invalid reference format');
   if (flags.get(allTags)) {
     if (parsed.tag !== null) return fail("tag can't be used with --all-tags/-a");
     return fail('docker push --all-tags is not modelled here');

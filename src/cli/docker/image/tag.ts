@@ -1,5 +1,5 @@
 /** `docker tag`. Source: `cli: cli/command/image/tag.go`, `moby: client/image_tag.go`. */
-import { complaintAboutImage, parseImageReference } from '../../opts/image-reference.ts';
+import { parseImageReference, validateImage } from '../../opts/image-reference.ts';
 import { type Command, exactArgs } from '../command.ts';
 import { completeImages } from '../completion.ts';
 
@@ -14,9 +14,9 @@ export const tagCommand: Command = {
   run: async ({ api, args, fail }) => {
     const [source = '', target = ''] = args;
     for (const name of [source, target]) {
-      const complaint = complaintAboutImage(name);
-      if (complaint !== null)
-        return fail(`Error parsing reference: "${name}" is not a valid repository/tag: ${complaint}`);
+      const diagnostic = validateImage(name);
+      if (diagnostic !== null)
+        return fail(`Error parsing reference: "${name}" is not a valid repository/tag: ${diagnostic}`);
     }
     const reference = parseImageReference(target);
     if (!reference || reference.digest !== null) return fail('refusing to create a tag with a digest reference');

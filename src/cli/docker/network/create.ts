@@ -64,7 +64,7 @@ export const networkCreate: Command = {
 async function createNetwork(context: CommandContext): Promise<number> {
   const { api, flags } = context;
   const ipam = ipamConfigs(flags);
-  if ('complaint' in ipam) return context.fail(ipam.complaint);
+  if ('complaint' in ipam) return context.fail(ipam.diagnostic);
   const body: Omit<NetworkCreateRequest, 'ConfigFrom'> & { ConfigFrom: { Network: string } | null } = {
     Driver: flags.get(driver),
     Scope: flags.get(scope),
@@ -90,28 +90,28 @@ async function createNetwork(context: CommandContext): Promise<number> {
 }
 
 /** Subnets with the ranges, gateways and other addresses that lie in them; or why they do not fit together. */
-function ipamConfigs(flags: ParsedFlags): { configs: IpamConfig[] } | { complaint: string } {
+function ipamConfigs(flags: ParsedFlags): { configs: IpamConfig[] } | { diagnostic: string } {
   const networks = flags.get(subnets);
   if (networks.length < flags.get(ranges).length || networks.length < flags.get(gateways).length) {
-    return { complaint: 'every ip-range or gateway must have a corresponding subnet' };
+    return { diagnostic: 'every ip-range or gateway must have a corresponding subnet' };
   }
   const configs = new Map<string, IpamConfig>();
   for (const subnet of networks) {
     // What is compared with nothing is left to the daemon.
     for (const other of configs.keys()) {
       const wrong = notComparable(subnet, other);
-      if (wrong !== null) return { complaint: wrong };
+      if (wrong !== null) return { diagnostic: wrong };
     }
     if ([...configs.keys()].some((other) => isInSubnet(subnet, other) || isInSubnet(other, subnet))) {
-      return { complaint: 'multiple overlapping subnet configuration is not supported' };
+      return { diagnostic: 'multiple overlapping subnet configuration is not supported' };
     }
     configs.set(subnet, { Subnet: subnet });
   }
-  const complaint =
-    place(configs, flags.get(ranges), 'IPRange', 'range') ??
-    place(configs, flags.get(gateways), 'Gateway', 'gateway') ??
+  const diagnostic =
+    assignToSubnet(configs, flags.get(ranges), 'IPRange', 'range') ??
+    assignToSubnet(configs, flags.get(gateways), 'Gateway', 'gateway') ??
     placeAuxAddresses(configs, flags.get(auxAddresses));
-  return complaint === null ? { configs: [...configs.values()] } : { complaint };
+  return diagnostic === null ? { configs: [...configs.values()] } : { diagnostic };
 }
 
 /** Why a subnet cannot be held against another one, or against nothing but an address. */
@@ -120,7 +120,7 @@ function notComparable(subnet: string, other: string | null): string | null {
   return other !== null && !isPrefix(other) ? `invalid CIDR address: ${other}` : null;
 }
 
-function place(
+function assignToSubnet(
   configs: Map<string, IpamConfig>,
   addresses: readonly string[],
   field: 'IPRange' | 'Gateway',
@@ -136,8 +136,8 @@ function place(
     const [subnet, config] = found;
     const before = config[field];
     if (before !== undefined) {
-      const place = field === 'IPRange' ? 'on the same' : 'for the same';
-      return `cannot configure multiple ${word}s (${address}, ${before}) ${place} subnet (${subnet})`;
+      const assignToSubnet = field === 'IPRange' ? 'on the same' : 'for the same';
+      return `cannot configure multiple ${word}s (${address}, ${before}) ${assignToSubnet} subnet (${subnet})`;
     }
     config[field] = address;
   }

@@ -5,11 +5,11 @@
 import type { ProgressOutput } from './progress-lines.ts';
 import { drawOverall, type Observation, type ProgressUpdater } from './progress-updater.ts';
 import { drawServiceTask } from './task-line.ts';
-import { currentTasks, isRunning, mostBars } from './task-states.ts';
+import { currentTasks, isRunning, maxBars } from './task-states.ts';
 
 export class GlobalProgress implements ProgressUpdater {
   readonly #output: ProgressOutput;
-  #hasBegun = false;
+  #isInitialized = false;
   #isDone = false;
 
   constructor(output: ProgressOutput) {
@@ -19,16 +19,16 @@ export class GlobalProgress implements ProgressUpdater {
   update({ tasks, activeNodes, rollback }: Observation): boolean {
     const current = currentTasks(tasks, (task) => task.NodeID ?? '');
     const nodeCount = current.length;
-    if (!this.#hasBegun && nodeCount === 0) {
+    if (!this.#isInitialized && nodeCount === 0) {
       // The tasks are not made yet, or no node meets the constraints: which of both cannot be seen.
       this.#output.line('overall progress', 'waiting for new tasks');
       return false;
     }
-    if (!this.#hasBegun) drawOverall(this.#output, 0, nodeCount, rollback);
-    this.#hasBegun = true;
+    if (!this.#isInitialized) drawOverall(this.#output, 0, nodeCount, rollback);
+    this.#isInitialized = true;
     if (current.some(([, task]) => task.Status.State !== 'running')) this.#isDone = false;
     const active = current.filter(([node]) => activeNodes.has(node));
-    if (!this.#isDone && nodeCount <= mostBars) {
+    if (!this.#isDone && nodeCount <= maxBars) {
       for (const [node, task] of active) drawServiceTask(this.#output, task, node.slice(0, 12));
     }
     const running = active.filter(([, task]) => isRunning(task)).length;

@@ -7,7 +7,7 @@ import type { Service, Task } from '../../../protocol/engine-api.ts';
 import type { ProgressOutput } from './progress-lines.ts';
 import type { Observation, ProgressUpdater } from './progress-updater.ts';
 import { drawJobTask } from './task-line.ts';
-import { mostBars, stateNumber } from './task-states.ts';
+import { maxBars, stateNumber } from './task-states.ts';
 
 function isOfIteration(task: Task, service: Service): boolean {
   return task.JobIteration !== undefined && task.JobIteration.Index === service.JobStatus?.JobIteration.Index;
@@ -41,7 +41,7 @@ export class ReplicatedJobProgress implements ProgressUpdater {
   readonly #output: ProgressOutput;
   readonly #total: number;
   readonly #concurrent: number;
-  #hasBegun = false;
+  #isInitialized = false;
 
   constructor(output: ProgressOutput, service: Service) {
     this.#output = output;
@@ -50,13 +50,13 @@ export class ReplicatedJobProgress implements ProgressUpdater {
   }
 
   update({ service, tasks }: Observation): boolean {
-    if (!this.#hasBegun) this.#begin();
+    if (!this.#isInitialized) this.#begin();
     const counted = tasks.filter(
       (task) =>
         isOfIteration(task, service) && stateNumber(task.DesiredState) > 0 && stateNumber(task.Status.State) > 0,
     );
     const current = leastAdvanced(counted, (task) => task.Slot ?? 0).map(([, task]) => task);
-    if (this.#total <= mostBars) {
+    if (this.#total <= maxBars) {
       for (const task of current) drawJobTask(this.#output, task, `${(task.Slot ?? 0) + 1}/${this.#total}`);
     }
     const active = current.filter((task) => stateNumber(task.Status.State) < stateNumber('complete')).length;
@@ -67,10 +67,10 @@ export class ReplicatedJobProgress implements ProgressUpdater {
 
   #begin(): void {
     this.#drawOverall(0, 0);
-    for (let line = 1; this.#total <= mostBars && line <= this.#total; line++) {
+    for (let line = 1; this.#total <= maxBars && line <= this.#total; line++) {
       this.#output.line(`${line}/${this.#total}`, ' ');
     }
-    this.#hasBegun = true;
+    this.#isInitialized = true;
   }
 
   #drawOverall(active: number, completed: number): void {
@@ -107,7 +107,7 @@ export class GlobalJobProgress implements ProgressUpdater {
       ours.filter((task) => nodes.has(task.NodeID ?? '')),
       (task) => task.NodeID ?? '',
     );
-    if (nodes.size <= mostBars) for (const [node, task] of current) drawJobTask(this.#output, task, node);
+    if (nodes.size <= maxBars) for (const [node, task] of current) drawJobTask(this.#output, task, node);
     const completed = current.filter(([, task]) => isComplete(task)).length;
     drawCompleted(this.#output, completed, nodes.size);
     return completed === nodes.size;

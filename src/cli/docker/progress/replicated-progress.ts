@@ -7,13 +7,13 @@ import type { Task } from '../../../protocol/engine-api.ts';
 import type { ProgressOutput } from './progress-lines.ts';
 import { drawOverall, type Observation, type ProgressUpdater } from './progress-updater.ts';
 import { drawServiceTask } from './task-line.ts';
-import { currentTasks, isRunning, mostBars } from './task-states.ts';
+import { currentTasks, isRunning, maxBars } from './task-states.ts';
 
 export class ReplicatedProgress implements ProgressUpdater {
   readonly #output: ProgressOutput;
   /** Slots, in the order in which they were seen: a slot's place in it is the number of its line. */
   readonly #slots: number[] = [];
-  #hasBegun = false;
+  #isInitialized = false;
   #isDone = false;
 
   constructor(output: ProgressOutput) {
@@ -22,7 +22,7 @@ export class ReplicatedProgress implements ProgressUpdater {
 
   update({ service, tasks, activeNodes, rollback }: Observation): boolean {
     const replicas = service.Spec.Mode.Replicated?.Replicas ?? 0;
-    if (!this.#hasBegun) this.#begin(replicas, rollback);
+    if (!this.#isInitialized) this.#begin(replicas, rollback);
     const current = currentTasks(
       tasks,
       (task) => task.Slot ?? 0,
@@ -41,10 +41,10 @@ export class ReplicatedProgress implements ProgressUpdater {
   /** All lines once, so that they come in order. */
   #begin(replicas: number, rollback: boolean): void {
     drawOverall(this.#output, 0, replicas, rollback);
-    for (let line = 1; replicas <= mostBars && line <= replicas; line++) {
+    for (let line = 1; replicas <= maxBars && line <= replicas; line++) {
       this.#output.line(`${line}/${replicas}`, ' ');
     }
-    this.#hasBegun = true;
+    this.#isInitialized = true;
   }
 
   #lineOf(slot: number): number {
@@ -53,7 +53,7 @@ export class ReplicatedProgress implements ProgressUpdater {
   }
 
   #drawTask(task: Task, line: number, replicas: number): void {
-    if (this.#isDone || replicas > mostBars || line > replicas) return;
+    if (this.#isDone || replicas > maxBars || line > replicas) return;
     drawServiceTask(this.#output, task, `${line}/${replicas}`);
   }
 }

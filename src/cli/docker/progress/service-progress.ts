@@ -47,7 +47,7 @@ class ServiceWatch {
   #convergedAt: number | null = null;
   #rollback = false;
   /** Said after the last line. */
-  #lastWord: string | null = null;
+  #lastMessage: string | null = null;
 
   constructor(waiting: Waiting, name: string, output: ProgressOutput) {
     this.#waiting = waiting;
@@ -59,7 +59,7 @@ class ServiceWatch {
     const { clock } = this.#waiting.process.host;
     const { signal } = this.#waiting.process;
     for (;;) {
-      const end = await this.#look();
+      const end = await this.#poll();
       if (end !== 'continue') return end;
       await clock.sleep(pollMs, signal);
       if (signal.aborted) throw new Interrupted('interrupted');
@@ -74,7 +74,7 @@ class ServiceWatch {
   }
 
   /** One look; `continue`, or how the command ends: an error line or null. */
-  async #look(): Promise<'continue' | string | null> {
+  async #poll(): Promise<'continue' | string | null> {
     const { api } = this.#waiting;
     const service = await api.get<docker.Service>(`/services/${this.#name}`, { insertDefaults: 'false' });
     if (service.Spec.UpdateConfig?.Monitor) this.#monitorMs = service.Spec.UpdateConfig.Monitor / 1e6;
@@ -108,7 +108,7 @@ class ServiceWatch {
       case 'rollback_paused':
         return `service rollback paused: ${message}`;
       case 'rollback_completed':
-        if (!this.#hasConverged) this.#lastWord = message;
+        if (!this.#hasConverged) this.#lastMessage = message;
         this.#rollback = true;
     }
     return 'continue';
@@ -116,7 +116,7 @@ class ServiceWatch {
 
   #finish(): null {
     this.#output.line('verify', `Service ${this.#name} converged`);
-    if (this.#lastWord !== null) this.#output.message(this.#lastWord, 'rollback');
+    if (this.#lastMessage !== null) this.#output.message(this.#lastMessage, 'rollback');
     return null;
   }
 

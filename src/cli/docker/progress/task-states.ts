@@ -22,7 +22,7 @@ const ORDER: readonly TaskState[] = [
 ];
 
 /** Above this many tasks only the summary is shown. */
-export const mostBars = 20;
+export const maxBars = 20;
 
 /** Place of a state from 1 on; 0 if it is not counted. */
 export function stateNumber(state: TaskState | undefined): number {

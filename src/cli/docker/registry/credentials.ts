@@ -19,13 +19,13 @@ interface ConfigFile {
 }
 
 /** Where settings are. */
-export function settingsFolder({ env }: Process): string {
+export function configDirectory({ env }: Process): string {
   return env.get('DOCKER_CONFIG') ?? `${env.get('HOME') ?? '/home/docker'}/.docker`;
 }
 
 /** What is in `config.json`; a file that is no JSON counts as empty. */
-export function readSettings(process: Process): ConfigFile {
-  const text = process.host.files.read(`${settingsFolder(process)}/config.json`);
+export function readConfigFile(process: Process): ConfigFile {
+  const text = process.host.files.read(`${configDirectory(process)}/config.json`);
   try {
     const value: unknown = JSON.parse(text ?? '{}');
     return typeof value === 'object' && value !== null ? (value as ConfigFile) : {};
@@ -34,8 +34,8 @@ export function readSettings(process: Process): ConfigFile {
   }
 }
 
-export function writeSettings(process: Process, settings: ConfigFile): void {
-  const folder = settingsFolder(process);
+export function writeConfigFile(process: Process, settings: ConfigFile): void {
+  const folder = configDirectory(process);
   process.host.files.makeDirectory(folder);
   process.host.files.write(`${folder}/config.json`, JSON.stringify(settings, null, '\t'));
 }
@@ -47,23 +47,23 @@ export function serverKey(server: string): string {
 }
 
 export function credentialsFor(process: Process, server: string): Credentials | null {
-  const entry = readSettings(process).auths?.[serverKey(server)];
+  const entry = readConfigFile(process).auths?.[serverKey(server)];
   if (!entry?.auth) return null;
   const [username = '', ...rest] = decodeBase64Text(entry.auth).split(':');
   return { username, password: rest.join(':') };
 }
 
-export function keepCredentials(process: Process, server: string, { username, password }: Credentials): void {
-  const settings = readSettings(process);
+export function saveCredentials(process: Process, server: string, { username, password }: Credentials): void {
+  const settings = readConfigFile(process);
   const auth = encodeBase64(utf8Bytes(`${username}:${password}`));
-  writeSettings(process, { ...settings, auths: { ...settings.auths, [serverKey(server)]: { auth } } });
+  writeConfigFile(process, { ...settings, auths: { ...settings.auths, [serverKey(server)]: { auth } } });
 }
 
 /** Returns whether there was something to forget. */
-export function forgetCredentials(process: Process, server: string): boolean {
-  const settings = readSettings(process);
+export function eraseCredentials(process: Process, server: string): boolean {
+  const settings = readConfigFile(process);
   const { [serverKey(server)]: known, ...auths } = settings.auths ?? {};
-  if (known) writeSettings(process, { ...settings, auths });
+  if (known) writeConfigFile(process, { ...settings, auths });
   return known !== undefined;
 }
 

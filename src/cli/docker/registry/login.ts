@@ -6,11 +6,11 @@ import { readToEnd } from '../../read-input.ts';
 import { type Command, type CommandContext, requiresMaxArgs } from '../command.ts';
 import {
   type Credentials,
+  configDirectory,
   credentialsFor,
-  forgetCredentials,
-  keepCredentials,
+  eraseCredentials,
+  saveCredentials,
   serverKey,
-  settingsFolder,
 } from './credentials.ts';
 
 const password = stringFlag({ name: 'password', shorthand: 'p', description: 'Password, or personal access token' });
@@ -38,7 +38,7 @@ export const logoutCommand: Command = {
     const server = args[0] ?? '';
     const key = serverKey(server);
     out(`Removing login credentials for ${key}\n`);
-    forgetCredentials(process, server);
+    eraseCredentials(process, server);
     return 0;
   },
 };
@@ -59,7 +59,7 @@ async function login(context: CommandContext): Promise<number> {
   const body = { ...credentials, serveraddress: serverKey(server) };
   const { Status } = await api.post<{ Status: string }>('/auth', { body });
   if (!known) {
-    keepCredentials(process, server, credentials);
+    saveCredentials(process, server, credentials);
     err(unencrypted(process));
   }
   out(`${Status}\n`);
@@ -87,7 +87,7 @@ async function credentialsGiven({ flags, process, out }: CommandContext): Promis
 }
 
 function unencrypted(process: Process): string {
-  return `\nWARNING! Your credentials are stored unencrypted in '${settingsFolder(process)}/config.json'.
+  return `\nWARNING! Your credentials are stored unencrypted in '${configDirectory(process)}/config.json'.
 Configure a credential helper to remove this warning. See
 https://docs.docker.com/go/credential-store/
 

@@ -9,7 +9,7 @@ import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { readTextFile, readToEnd } from '../../read-input.ts';
 
 /** The most that is read: twice what the manager takes, in bytes. */
-const mostBytes = { secret: 2 * 500 * 1024, config: 2 * 1000 * 1024 };
+const maxBytes = { secret: 2 * 500 * 1024, config: 2 * 1000 * 1024 };
 
 /** The content as base64, or the complaint. */
 export async function readContent(
@@ -21,7 +21,7 @@ export async function readContent(
   const source = file === '-' ? 'STDIN' : file;
   const content = file === '-' ? parsed(await readToEnd(process)) : readTextFile(process, file);
   if (!content.ok) return unparsable(`error reading from ${source}: ${content.message}`);
-  const bytes = utf8Bytes(content.value).slice(0, mostBytes[kind]);
+  const bytes = utf8Bytes(content.value).slice(0, maxBytes[kind]);
   if (bytes.length === 0) return unparsable(`error reading from ${source}: data is empty`);
   return parsed(encodeBase64(bytes));
 }

@@ -8,7 +8,7 @@ import { type Command, type CommandContext, requiresMinArgs } from '../command.t
 import { completeServices } from '../completion.ts';
 import { inspectFormatFlag } from '../format-flag.ts';
 import { inspectObjects } from '../inspect.ts';
-import { complaintAboutBlank } from './named-object.ts';
+import { validateNotBlank } from './named-object.ts';
 import { prettyService } from './pretty.ts';
 
 const pretty = boolFlag({ name: 'pretty', description: 'Print for reading instead of as JSON' });
@@ -41,7 +41,7 @@ async function runInspect(context: CommandContext): Promise<number> {
 
 /** The service, its empty fields filled with the manager's defaults; or the line that says why not. */
 async function findService(api: DockerClient, name: string): Promise<{ service: Service } | { error: string }> {
-  const blank = complaintAboutBlank('service', name);
+  const blank = validateNotBlank('service', name);
   if (blank !== null) return { error: blank };
   try {
     return { service: await api.get<Service>(`/services/${name}`, { insertDefaults: 'true' }) };

@@ -6,7 +6,7 @@ import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { completeAnyOf, completeServices, completeTasks } from '../completion.ts';
 import { logFlags, logQuery, writeLogs } from '../container/log-stream.ts';
 import { LogPrefixer } from './log-prefix.ts';
-import { complaintAboutBlank } from './named-object.ts';
+import { validateNotBlank } from './named-object.ts';
 
 const noResolve = boolFlag({ name: 'no-resolve', description: 'Print IDs instead of names' });
 const noTrunc = boolFlag({ name: 'no-trunc', description: 'Print IDs in full' });
@@ -34,7 +34,7 @@ interface Source {
 
 async function runLogs(context: CommandContext): Promise<number> {
   const { flags, api } = context;
-  const blank = complaintAboutBlank('service', context.args[0]!);
+  const blank = validateNotBlank('service', context.args[0]!);
   if (blank !== null) return context.fail(blank);
   const source = await findSource(context, context.args[0]!);
   if (source === null) return context.fail(`no such task or service: ${context.args[0]}`);

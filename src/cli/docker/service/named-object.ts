@@ -13,14 +13,14 @@ import type { FileReference } from '../../opts/file-reference.ts';
 import { type DockerClient, filtersQuery } from '../client.ts';
 
 /** The complaint of the real client about a blank name, before it asks the daemon; null if there is none. */
-export function complaintAboutBlank(kind: 'service' | 'network' | 'container' | 'task', name: string): string | null {
+export function validateNotBlank(kind: 'service' | 'network' | 'container' | 'task', name: string): string | null {
   return name.trim() === '' ? `invalid ${kind} name or ID: value is empty` : null;
 }
 
 /** The ID of a swarm network. */
 export async function findNetworkId(api: DockerClient, name: string): Promise<ParseResult<string>> {
-  const complaint = complaintAboutBlank('network', name);
-  if (complaint !== null) return unparsable(complaint);
+  const diagnostic = validateNotBlank('network', name);
+  if (diagnostic !== null) return unparsable(diagnostic);
   return parsed((await api.get<Network>(`/networks/${name}`, { scope: 'swarm' })).Id);
 }
 

@@ -2,7 +2,7 @@
 import { describeError } from '../client.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { completeServices } from '../completion.ts';
-import { complaintAboutBlank } from './named-object.ts';
+import { validateNotBlank } from './named-object.ts';
 
 export const removeCommand: Command = {
   kind: 'command',
@@ -27,7 +27,7 @@ async function runRemove(context: CommandContext): Promise<number> {
 }
 
 async function removeOne({ api }: CommandContext, name: string): Promise<string | null> {
-  const blank = complaintAboutBlank('service', name);
+  const blank = validateNotBlank('service', name);
   if (blank !== null) return blank;
   try {
     await api.delete(`/services/${name}`);

@@ -3,7 +3,7 @@ import type { Service } from '../../../protocol/engine-api.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { completeServices } from '../completion.ts';
 import { converge } from './create.ts';
-import { complaintAboutBlank } from './named-object.ts';
+import { validateNotBlank } from './named-object.ts';
 import { updateService } from './send-service.ts';
 import { detachFlag, quietFlag } from './service-flags.ts';
 
@@ -20,7 +20,7 @@ export const rollbackCommand: Command = {
 
 async function runRollback(context: CommandContext): Promise<number> {
   const name = context.args[0]!;
-  const blank = complaintAboutBlank('service', name);
+  const blank = validateNotBlank('service', name);
   if (blank !== null) return context.fail(blank);
   const service = await context.api.get<Service>(`/services/${name}`, { insertDefaults: 'false' });
   const warnings = await updateService(context.api, service, service.Spec, { rollback: 'previous' });

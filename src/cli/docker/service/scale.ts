@@ -21,8 +21,8 @@ export const scaleCommand: Command = {
 };
 
 async function runScale(context: CommandContext): Promise<number> {
-  const complaint = complaintAboutArgs(context);
-  if (complaint !== null) return context.fail(complaint);
+  const diagnostic = validateArgs(context);
+  if (diagnostic !== null) return context.fail(diagnostic);
   const errors: string[] = [];
   const scaled: string[] = [];
   for (const arg of context.args) {
@@ -39,7 +39,7 @@ async function runScale(context: CommandContext): Promise<number> {
   return errors.length === 0 ? 0 : context.fail(errors.join('\n'));
 }
 
-function complaintAboutArgs({ args, commandPath }: CommandContext): string | null {
+function validateArgs({ args, commandPath }: CommandContext): string | null {
   const bad = args.find((arg) => !/^[^=]+=[\s\S]/.test(arg));
   if (bad === undefined) return null;
   return [

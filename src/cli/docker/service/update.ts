@@ -15,7 +15,7 @@ import { privilegesWith, sentContainerSpec } from '../../spec/spec-parts.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { completeServices } from '../completion.ts';
 import { converge } from './create.ts';
-import { byTarget, complaintAboutBlank, findConfigs, findNetworkId, findSecrets } from './named-object.ts';
+import { byTarget, findConfigs, findNetworkId, findSecrets, validateNotBlank } from './named-object.ts';
 import { updateService } from './send-service.ts';
 import { updateOnly as only, shared, updateFlags } from './service-flags.ts';
 import { updateSpec } from './update-spec.ts';
@@ -34,7 +34,7 @@ export const updateCommand: Command = {
 async function runUpdate(context: CommandContext): Promise<number> {
   const { flags, api } = context;
   const name = context.args[0]!;
-  const blank = complaintAboutBlank('service', name);
+  const blank = validateNotBlank('service', name);
   if (blank !== null) return context.fail(blank);
   const service = await api.get<Service>(`/services/${name}`, { insertDefaults: 'false' });
   const spec = await changedSpec(context, service.Spec);

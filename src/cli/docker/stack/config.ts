@@ -1,5 +1,5 @@
 /** `docker stack config`. What reads stack files is loaded when it is first needed: few who type commands deploy stacks. */
-import { fetched } from '../../../shell/os/lazy-import.ts';
+import { awaitImport } from '../../../shell/os/lazy-import.ts';
 import { type Command, noArgs } from '../command.ts';
 import { composeFiles, skipInterpolation } from './deploy-flags.ts';
 
@@ -10,5 +10,6 @@ export const stackConfig: Command = {
   description: 'Print what stack files come to, merged and filled in',
   args: noArgs,
   flags: [composeFiles, skipInterpolation],
-  run: async (context) => (await fetched(context.process.host, import('./stack-files.ts'))).printStackFiles(context),
+  run: async (context) =>
+    (await awaitImport(context.process.host, import('./stack-files.ts'))).printStackFiles(context),
 };

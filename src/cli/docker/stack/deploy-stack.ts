@@ -18,13 +18,13 @@ import { deployFlags } from './deploy-flags.ts';
 import { removableServices, removeObjects } from './remove-objects.ts';
 import { serviceSpecs } from './service-specs.ts';
 import { type DeployableStack, loadForDeployment } from './stack-files.ts';
-import { complaintAboutStackName, stackNetworksOf, stackServicesOf } from './stack-objects.ts';
+import { stackNetworksOf, stackServicesOf, validateStackName } from './stack-objects.ts';
 
 /** `docker stack deploy`. */
 export async function deployStack(context: CommandContext): Promise<number> {
   const [stack = ''] = context.args;
-  const complaint = complaintAboutStackName(stack);
-  if (complaint !== null) return context.fail(complaint);
+  const diagnostic = validateStackName(stack);
+  if (diagnostic !== null) return context.fail(diagnostic);
   const loaded = await loadForDeployment(context);
   if (!loaded.ok) return context.fail(loaded.message);
   const { flags } = context;
@@ -50,7 +50,7 @@ In a future release, --detach=false will become the default.
 async function deploy(
   context: CommandContext,
   stack: string,
-  { file, context: place }: DeployableStack,
+  { file, context: loadContext }: DeployableStack,
   resolve: ResolveImage,
 ): Promise<ParseResult<string[]>> {
   const { api } = context;
@@ -58,15 +58,15 @@ async function deploy(
   if (!info.Swarm?.ControlAvailable) return unparsable(notManager);
   if (context.flags.get(deployFlags.prune)) await pruneServices(context, stack, file);
   const networks = convertNetworks(stack, file);
-  const missing = await complaintAboutExternal(api, networks.external);
+  const missing = await validateExternalNetworks(api, networks.external);
   if (missing !== null) return unparsable(missing);
   const made = await createNetworks(context, stack, networks);
   if (!made.ok) return made;
-  const secrets = convertSecrets(stack, file.secrets, place);
+  const secrets = convertSecrets(stack, file.secrets, loadContext);
   if (!secrets.ok) return secrets;
   const secretsMade = await createFileObjects(context, 'secret', secrets.value);
   if (!secretsMade.ok) return secretsMade;
-  const configs = convertConfigs(stack, file.configs, place);
+  const configs = convertConfigs(stack, file.configs, loadContext);
   if (!configs.ok) return configs;
   const configsMade = await createFileObjects(context, 'config', configs.value);
   if (!configsMade.ok) return configsMade;
@@ -89,7 +89,7 @@ async function pruneServices(context: CommandContext, stack: string, { services 
   await removeObjects(context, 'service', removableServices(orphans));
 }
 
-async function complaintAboutExternal(api: DockerClient, names: readonly string[]): Promise<string | null> {
+async function validateExternalNetworks(api: DockerClient, names: readonly string[]): Promise<string | null> {
   for (const name of names.filter(isUserDefined)) {
     const declared = `network "${name}" is declared as external, but`;
     try {
@@ -108,8 +108,8 @@ async function createNetworks(
   stack: string,
   { create }: StackNetworks,
 ): Promise<ParseResult<null>> {
-  const there = new Set((await stackNetworksOf(api, stack)).map(({ Name }) => Name));
-  for (const body of create.filter(({ Name }) => !there.has(Name))) {
+  const existing = new Set((await stackNetworksOf(api, stack)).map(({ Name }) => Name));
+  for (const body of create.filter(({ Name }) => !existing.has(Name))) {
     out(`Creating network ${body.Name}\n`);
     const made = await attempt(`failed to create network ${body.Name}`, () => api.post('/networks/create', { body }));
     if (!made.ok) return made;
@@ -125,14 +125,14 @@ async function createFileObjects(
 ): Promise<ParseResult<null>> {
   for (const body of specs) {
     const name = body.Name ?? '';
-    const there = await find(api, kind, name);
-    if (there === null) out(`Creating ${kind} ${name}\n`);
+    const existing = await find(api, kind, name);
+    if (existing === null) out(`Creating ${kind} ${name}\n`);
     const done =
-      there === null
+      existing === null
         ? await attempt(`failed to create ${kind} ${name}`, () => api.post(`/${kind}s/create`, { body }))
         : await attempt(`failed to update ${kind} ${name}`, () => {
-            const query = { version: String(there.Version.Index) };
-            return api.post(`/${kind}s/${there.ID}/update`, { query, body });
+            const query = { version: String(existing.Version.Index) };
+            return api.post(`/${kind}s/${existing.ID}/update`, { query, body });
           });
     if (!done.ok) return done;
   }
@@ -154,20 +154,20 @@ async function deployServices(
   specs: ReadonlyMap<string, ServiceSpec>,
   resolve: ResolveImage,
 ): Promise<ParseResult<string[]>> {
-  const there = new Map((await stackServicesOf(context.api, stack)).map((service) => [service.Spec.Name, service]));
+  const existing = new Map((await stackServicesOf(context.api, stack)).map((service) => [service.Spec.Name, service]));
   const ids: string[] = [];
   for (const [name, spec] of specs) {
-    const service = there.get(scoped(stack, name));
+    const service = existing.get(scoped(stack, name));
     const id = service
-      ? await changeService(context, service, spec, resolve)
-      : await makeService(context, spec, resolve);
+      ? await updateStackService(context, service, spec, resolve)
+      : await createStackService(context, spec, resolve);
     if (!id.ok) return id;
     ids.push(id.value);
   }
   return parsed(ids);
 }
 
-async function makeService(
+async function createStackService(
   { api, out, flags }: CommandContext,
   spec: ServiceSpec,
   resolve: ResolveImage,
@@ -183,7 +183,7 @@ async function makeService(
 }
 
 /** An image that the file names as before stays pinned as it is, unless the registry is always asked. */
-async function changeService(
+async function updateStackService(
   { api, out, err, flags }: CommandContext,
   service: Service,
   spec: ServiceSpec,

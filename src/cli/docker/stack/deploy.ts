@@ -1,5 +1,5 @@
 /** `docker stack deploy`. What reads stack files is loaded when it is first needed. */
-import { fetched } from '../../../shell/os/lazy-import.ts';
+import { awaitImport } from '../../../shell/os/lazy-import.ts';
 import { type Command, exactArgs } from '../command.ts';
 import { deployFlags } from './deploy-flags.ts';
 import { completeStacks } from './stack-objects.ts';
@@ -12,6 +12,6 @@ export const stackDeploy: Command = {
   description: 'Make a stack, or change it to what its files say now',
   args: exactArgs(1),
   flags: Object.values(deployFlags),
-  run: async (context) => (await fetched(context.process.host, import('./deploy-stack.ts'))).deployStack(context),
+  run: async (context) => (await awaitImport(context.process.host, import('./deploy-stack.ts'))).deployStack(context),
   complete: completeStacks,
 };

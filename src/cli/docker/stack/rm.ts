@@ -4,13 +4,13 @@ import { describeError, Interrupted } from '../client.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { removableServices, removeObjects } from './remove-objects.ts';
 import {
-  complaintAboutStackName,
   completeStacks,
   stackConfigsOf,
   stackNetworksOf,
   stackSecretsOf,
   stackServicesOf,
   stackTasksOf,
+  validateStackName,
 } from './stack-objects.ts';
 
 const detach = boolFlag({
@@ -34,8 +34,8 @@ export const stackRm: Command = {
 
 async function removeStacks(context: CommandContext): Promise<number> {
   for (const stack of context.args) {
-    const complaint = complaintAboutStackName(stack);
-    if (complaint !== null) return context.fail(complaint);
+    const diagnostic = validateStackName(stack);
+    if (diagnostic !== null) return context.fail(diagnostic);
   }
   const errors: string[] = [];
   for (const stack of context.args) {

@@ -6,7 +6,7 @@ import { compareNaturally } from '../../table/natural-order.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { listFormatFlag, quietFlag } from '../format-flag.ts';
 import { serviceListing } from '../service/service-listing.ts';
-import { complaintAboutStackName, completeStacks, stackFilters } from './stack-objects.ts';
+import { completeStacks, stackFilters, validateStackName } from './stack-objects.ts';
 
 const filter = filterFlag();
 const quiet = quietFlag('Print IDs alone');
@@ -25,8 +25,8 @@ export const stackServices: Command = {
 async function listServices(context: CommandContext): Promise<number> {
   const { api, args, flags } = context;
   const [stack = ''] = args;
-  const complaint = complaintAboutStackName(stack);
-  if (complaint !== null) return context.fail(complaint);
+  const diagnostic = validateStackName(stack);
+  if (diagnostic !== null) return context.fail(diagnostic);
   const services = await api.get<Service[]>('/services', {
     filters: stackFilters(stack, flags.get(filter)),
     status: flags.get(quiet) ? undefined : 'true',

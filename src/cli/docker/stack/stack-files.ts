@@ -14,7 +14,7 @@ import {
 import { readStackFiles } from '../../compose/source-files.ts';
 import type { StackFile } from '../../compose/stack-file.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
-import { complaintAboutImage } from '../../opts/image-reference.ts';
+import { validateImage } from '../../opts/image-reference.ts';
 import type { CommandContext } from '../command.ts';
 import { composeFiles, skipInterpolation } from './deploy-flags.ts';
 
@@ -51,14 +51,14 @@ export async function loadForDeployment(context: CommandContext): Promise<ParseR
   if (ignored.length > 0) context.err(`Ignoring unsupported options: ${ignored.join(', ')}\n\n`);
   const old = deprecatedProperties(configs);
   if (old.size > 0) context.err(`Ignoring deprecated options:\n\n${propertyNotes(old)}\n\n`);
-  const complaint = complaintAboutImages(stack.value);
-  return complaint === null ? parsed({ file: stack.value, context: source.value.context }) : unparsable(complaint);
+  const diagnostic = validateImages(stack.value);
+  return diagnostic === null ? parsed({ file: stack.value, context: source.value.context }) : unparsable(diagnostic);
 }
 
-function complaintAboutImages({ services }: StackFile): string | null {
+function validateImages({ services }: StackFile): string | null {
   for (const name of [...services.keys()].sort()) {
     const { image } = services.get(name)!;
-    const problem = image === '' ? 'no image specified' : complaintAboutImage(image);
+    const problem = image === '' ? 'no image specified' : validateImage(image);
     if (problem !== null) return `invalid image reference for service ${name}: ${problem}`;
   }
   return null;

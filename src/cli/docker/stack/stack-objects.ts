@@ -56,6 +56,6 @@ export const completeStacks: CompleteWord = async ({ api }) => {
 };
 
 /** Blanks and quotes alone are no name. */
-export function complaintAboutStackName(name: string): string | null {
+export function validateStackName(name: string): string | null {
   return name.replace(/^[\s"']+/, '') === '' ? `invalid stack name: ${quote(name)}` : null;
 }

@@ -40,8 +40,8 @@ async function showOrRotate(context: CommandContext): Promise<number> {
   if (!key.ok) return refuseFile(context, caKey, key.message);
   const swarm = await api.get<Swarm>('/swarm');
   if (!flags.get(rotate)) return showWithout(context, swarm);
-  const complaint = rotationComplaint(context);
-  if (complaint !== null) return context.fail(complaint);
+  const diagnostic = validateRotation(context);
+  if (diagnostic !== null) return context.fail(diagnostic);
   const spec = mergeCaFlags(swarm.Spec, flags, cert.value);
   const config = {
     ...spec.CAConfig,
@@ -69,7 +69,7 @@ function showRoot(context: CommandContext, swarm: Swarm): number {
   return 0;
 }
 
-function rotationComplaint({ flags }: CommandContext): string | null {
+function validateRotation({ flags }: CommandContext): string | null {
   const external = flags.get(externalCa).length > 0;
   if (external && !flags.changed(caCert)) {
     return "rotating to an external CA requires the `--ca-cert` flag to specify the external CA's cert - to add an external CA with the current root CA certificate, use the `update` command instead";
@@ -105,7 +105,7 @@ function readPem({ flags, process }: CommandContext, flag: Flag<string>): ParseR
 
 /** As if the flag's value had been read with the command line, as the real client does. */
 function refuseFile(context: CommandContext, flag: Flag<string>, why: string): number {
-  const complaint = `invalid argument "${context.flags.get(flag)}" for "--${flag.name}" flag: ${why}`;
-  context.err(flagErrorText({ command: swarmCa, path: context.commandPath }, complaint));
+  const diagnostic = `invalid argument "${context.flags.get(flag)}" for "--${flag.name}" flag: ${why}`;
+  context.err(flagErrorText({ command: swarmCa, path: context.commandPath }, diagnostic));
   return 125;
 }

@@ -39,13 +39,14 @@ function draw(
   output: ProgressOutput,
 ): boolean {
   const total = nodes.length;
-  const count = (isRight: (told: Swarm['TLSInfo']) => boolean): number =>
+  const count = (isRight: (tlsInfo: Swarm['TLSInfo']) => boolean): number =>
     nodes.filter(({ Description }) => isRight(Description.TLSInfo ?? {})).length;
   const certificatesRight = count(
-    (told) =>
-      told.CertIssuerPublicKey === desired.CertIssuerPublicKey && told.CertIssuerSubject === desired.CertIssuerSubject,
+    (tlsInfo) =>
+      tlsInfo.CertIssuerPublicKey === desired.CertIssuerPublicKey &&
+      tlsInfo.CertIssuerSubject === desired.CertIssuerSubject,
   );
-  const rootsRight = count((told) => told.TrustRoot === desired.TrustRoot);
+  const rootsRight = count((tlsInfo) => tlsInfo.TrustRoot === desired.TrustRoot);
   output.line(digest, `sha256:${sha256(desired.TrustRoot ?? '')}`);
   output.line(certificates, '', { current: certificatesRight, total, units: 'nodes' });
   // As long as certificates are to be renewed no root counts as rotated.

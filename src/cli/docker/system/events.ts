@@ -36,16 +36,16 @@ export const eventsCommand: Command = {
 async function showEvents(context: CommandContext): Promise<number> {
   const { api, flags, process, fail, out } = context;
   const template = eventTemplate(flags.get(format));
-  if ('complaint' in template) return fail(`Error parsing format: ${template.complaint}`, 64);
+  if ('complaint' in template) return fail(`Error parsing format: ${template.diagnostic}`, 64);
   const query: Record<string, string | undefined> = { filters: filtersQuery(flags.get(filter)) };
   for (const [name, text] of [
     ['since', flags.get(since)],
     ['until', flags.get(until)],
   ] as const) {
     if (text === '') continue;
-    const moment = parseSince(text, process.host.clock.now());
-    if (!moment.ok) return fail(moment.message);
-    query[name] = moment.value;
+    const timestamp = parseSince(text, process.host.clock.now());
+    if (!timestamp.ok) return fail(timestamp.message);
+    query[name] = timestamp.value;
   }
   const print = (chunk: ApiChunk): void => {
     if ('json' in chunk) out(eventLine(chunk.json as EventMessage, template.template));
@@ -66,13 +66,13 @@ async function showEvents(context: CommandContext): Promise<number> {
 }
 
 /** The template of `--format`, tried on an event without content; null prints events as words. */
-function eventTemplate(text: string): { template: Template | null } | { complaint: string } {
+function eventTemplate(text: string): { template: Template | null } | { diagnostic: string } {
   if (text === '') return { template: null };
   const created = createTemplate(text === 'json' ? '{{json .}}' : text);
-  if (!created.ok) return { complaint: created.message };
+  if (!created.ok) return { diagnostic: created.message };
   const nothing = { Type: '', Action: '', Actor: { ID: '', Attributes: {} }, time: 0, timeNano: 0 };
   const trial = created.template.execute({ type: eventType, value: nothing });
-  return trial.ok ? { template: created.template } : { complaint: trial.message };
+  return trial.ok ? { template: created.template } : { diagnostic: trial.message };
 }
 
 function eventLine(event: EventMessage, template: Template | null): string {
@@ -81,7 +81,7 @@ function eventLine(event: EventMessage, template: Template | null): string {
   const pairs = Object.keys(attributes)
     .sort()
     .map((key) => `${key}=${attributes[key]}`);
-  return `${momentText(event)} ${event.Type} ${event.Action} ${id}${pairs.length === 0 ? '' : ` (${pairs.join(', ')})`}\n`;
+  return `${timestampText(event)} ${event.Type} ${event.Action} ${id}${pairs.length === 0 ? '' : ` (${pairs.join(', ')})`}\n`;
 }
 
 /** In JSON, too: a double knows the nanoseconds of our century only roughly. */
@@ -90,7 +90,7 @@ function exactNanos(json: string): string {
 }
 
 /** RFC 3339 with nine digits. The daemon's clock counts microseconds; a double holds no more of the nanoseconds. */
-function momentText({ time, timeNano }: EventMessage): string {
+function timestampText({ time, timeNano }: EventMessage): string {
   const micros = Math.round(timeNano / 1000) - time * 1_000_000;
   return `${dateOf(time)}T${clockOf(time)}.${String(micros).padStart(6, '0')}000Z`;
 }

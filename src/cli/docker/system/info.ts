@@ -22,10 +22,10 @@ export const infoCommand: Command = {
 };
 
 /** What could be learnt from the daemon. */
-interface Answer {
+interface InfoResult {
   info: Info | null;
   /** The daemon refused: its words. */
-  refusal: string | null;
+  apiError: string | null;
   /** There is no daemon to ask. */
   unreachable: string | null;
 }
@@ -44,13 +44,13 @@ async function showInfo(context: CommandContext): Promise<number> {
   if (format === '') return printInfo(context, await askServer(context));
   const template = createTemplate(format === 'json' ? '{{json .}}' : format);
   const answer = template.ok && !needsServer(template.template, format) ? nothing : await askServer(context);
-  if (answer.refusal !== null) context.err(`${answer.refusal}\n`);
+  if (answer.apiError !== null) context.err(`${answer.apiError}\n`);
   const errors = answer.unreachable === null ? [] : [answer.unreachable];
   if (!template.ok) return context.fail([...errors, `template parsing error: ${template.message}`].join('\n'), 64);
   const value = {
     ...answer.info,
     ClientInfo: clientInfo,
-    ...(answer.refusal !== null && { ServerErrors: [answer.refusal] }),
+    ...(answer.apiError !== null && { ServerErrors: [answer.apiError] }),
   };
   const result = template.template.execute({ type: infoType, value });
   context.out(`${result.text}\n`);
@@ -58,7 +58,7 @@ async function showInfo(context: CommandContext): Promise<number> {
   return errors.length === 0 ? 0 : context.fail(errors.join('\n'));
 }
 
-const nothing: Answer = { info: null, refusal: null, unreachable: null };
+const nothing: InfoResult = { info: null, apiError: null, unreachable: null };
 
 /** A template about the client alone is answered without a daemon. */
 function needsServer(template: Template, format: string): boolean {
@@ -66,23 +66,23 @@ function needsServer(template: Template, format: string): boolean {
   return !template.execute({ type: clientInfoType, value: { ClientInfo: clientInfo } }).ok;
 }
 
-async function askServer({ api }: CommandContext): Promise<Answer> {
+async function askServer({ api }: CommandContext): Promise<InfoResult> {
   try {
     return { ...nothing, info: decodeJson<Info>(serverInfo, await api.get('/info')) };
   } catch (error) {
     const line = describeError(error);
     if (line === null) throw error;
-    return error instanceof ApiError ? { ...nothing, refusal: line } : { ...nothing, unreachable: line };
+    return error instanceof ApiError ? { ...nothing, apiError: line } : { ...nothing, unreachable: line };
   }
 }
 
-function printInfo(context: CommandContext, { info, refusal, unreachable }: Answer): number {
+function printInfo(context: CommandContext, { info, apiError, unreachable }: InfoResult): number {
   context.out(
     `Client:\n Version:    ${clientVersion.Version}\n Context:    ${clientVersion.Context}\n Debug Mode: false\n\nServer:\n`,
   );
   if (info) context.out(serverInfoText(info));
   for (const warning of info?.Warnings ?? []) context.err(`${warning}\n`);
-  if (refusal !== null) context.err(`ERROR: ${refusal}\n`);
+  if (apiError !== null) context.err(`ERROR: ${apiError}\n`);
   if (unreachable !== null) return context.fail(unreachable);
-  return refusal === null ? 0 : context.fail('errors pretty printing info');
+  return apiError === null ? 0 : context.fail('errors pretty printing info');
 }

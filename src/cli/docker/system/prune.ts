@@ -60,7 +60,7 @@ async function prune(context: CommandContext): Promise<number> {
   return 0;
 }
 
-function tell({ out }: CommandContext, kind: string, names: readonly string[] | null): void {
+function printReport({ out }: CommandContext, kind: string, names: readonly string[] | null): void {
   if (names?.length) out(`Deleted ${kind}:\n${names.map((name) => `${name}\n`).join('')}\n`);
 }
 
@@ -70,14 +70,14 @@ async function pruneContainers(context: CommandContext): Promise<number> {
     '/containers/prune',
     { query },
   );
-  tell(context, 'Containers', report.ContainersDeleted);
+  printReport(context, 'Containers', report.ContainersDeleted);
   return report.SpaceReclaimed;
 }
 
 async function pruneNetworks(context: CommandContext): Promise<number> {
   const query = { filters: filtersQuery(context.flags.get(filter)) };
   const report = await context.api.post<{ NetworksDeleted: string[] | null }>('/networks/prune', { query });
-  tell(context, 'Networks', report.NetworksDeleted);
+  printReport(context, 'Networks', report.NetworksDeleted);
   return 0;
 }
 
@@ -86,6 +86,6 @@ async function pruneVolumes(context: CommandContext): Promise<number> {
   const report = await context.api.post<{ VolumesDeleted: string[] | null; SpaceReclaimed: number }>('/volumes/prune', {
     query,
   });
-  tell(context, 'Volumes', report.VolumesDeleted);
+  printReport(context, 'Volumes', report.VolumesDeleted);
   return report.SpaceReclaimed;
 }

@@ -33,10 +33,10 @@ export function arithmetic(operator: string, left: Json, right: Json): Json {
     typeof left === 'number' && typeof right === 'number'
       ? calculated(operator, left, right)
       : combined(operator, left, right);
-  return result === undefined ? refuse(left, right, passives[operator]!) : result;
+  return result === undefined ? raiseTypeError(left, right, passives[operator]!) : result;
 }
 
-function refuse(left: Json, right: Json, what: string): never {
+function raiseTypeError(left: Json, right: Json, what: string): never {
   return raise(`${describe(left)} and ${describe(right)} cannot be ${what}`);
 }
 
@@ -49,7 +49,7 @@ function calculated(operator: string, left: number, right: number): number {
     case '*':
       return left * right;
     case '/':
-      return right === 0 ? refuse(left, right, 'divided because the divisor is zero') : left / right;
+      return right === 0 ? raiseTypeError(left, right, 'divided because the divisor is zero') : left / right;
     default:
       return remainder(left, right);
   }
@@ -58,7 +58,7 @@ function calculated(operator: string, left: number, right: number): number {
 /** Of the whole parts; the sign is the first one's. */
 function remainder(left: number, right: number): number {
   const divisor = Math.abs(Math.trunc(right));
-  if (divisor === 0) return refuse(left, right, 'divided (remainder) because the divisor is zero');
+  if (divisor === 0) return raiseTypeError(left, right, 'divided (remainder) because the divisor is zero');
   return (Math.trunc(left) % divisor) + 0;
 }
 

@@ -123,16 +123,16 @@ export const controlFunctions: Readonly<Record<string, Run>> = {
       throw new JqError('break');
     }),
   'inputs/0': inputs,
-  'input_filename/0': (machine, { then }) => machine.give(machine.surroundings.fileName(), then),
-  'input_line_number/0': (machine, { then }) => machine.give(machine.surroundings.lineNumber(), then),
-  'now/0': (machine, { then }) => machine.give(machine.surroundings.now(), then),
-  'env/0': (machine, { then }) => machine.give(machine.surroundings.environment, then),
+  'input_filename/0': (machine, { then }) => machine.give(machine.jqHost.fileName(), then),
+  'input_line_number/0': (machine, { then }) => machine.give(machine.jqHost.lineNumber(), then),
+  'now/0': (machine, { then }) => machine.give(machine.jqHost.now(), then),
+  'env/0': (machine, { then }) => machine.give(machine.jqHost.environment, then),
   'debug/0': (machine, { input, then }) => {
-    machine.surroundings.tell(`${compactJson(['DEBUG:', input])}\n`);
+    machine.jqHost.writeError(`${compactJson(['DEBUG:', input])}\n`);
     machine.give(input, then);
   },
   'stderr/0': (machine, { input, then }) => {
-    machine.surroundings.tell(compactJson(input));
+    machine.jqHost.writeError(compactJson(input));
     machine.give(input, then);
   },
   'halt/0': (machine) => machine.halt({ status: 0, message: '' }),

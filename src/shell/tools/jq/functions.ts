@@ -122,7 +122,7 @@ function joined(value: Json, separator: Json): Json {
 }
 
 /** Where the wanted value is found: in a list an element or a part, in a text a part, counted in bytes. */
-function placesOf(value: Json, wanted: Json): Json {
+function indicesOf(value: Json, wanted: Json): Json {
   if (value === null) return null;
   if (typeof value === 'string' && typeof wanted === 'string') {
     const places: number[] = [];
@@ -165,7 +165,7 @@ const lists: ValueFunctions = {
       ? raise('flatten depth must not be negative')
       : flattened(valuesOf(value), typeof depth === 'number' ? depth : Number.POSITIVE_INFINITY),
   'join/1': joined,
-  'indices/1': placesOf,
+  'indices/1': indicesOf,
   'bsearch/1': searched,
   /** An object of pairs of names and values. */
   '_object/0': (pairs) => new JsonObject(pairs as unknown as [string, Json][]),
@@ -179,8 +179,8 @@ function lettersOf(value: Json): string {
   return typeof value === 'string' ? value : raise('explode input must be a string');
 }
 
-function bothTexts(a: Json, b: Json, complaint: string): [string, string] {
-  return typeof a === 'string' && typeof b === 'string' ? [a, b] : raise(complaint);
+function bothTexts(a: Json, b: Json, diagnostic: string): [string, string] {
+  return typeof a === 'string' && typeof b === 'string' ? [a, b] : raise(diagnostic);
 }
 
 function imploded(value: Json): string {
@@ -302,14 +302,14 @@ const times: ValueFunctions = {
   'gmtime/0': (value) => (typeof value === 'number' ? calendarArray(value) : raise('gmtime() requires numeric inputs')),
   'localtime/0': (value) =>
     typeof value === 'number' ? calendarArray(value) : raise('localtime() requires numeric inputs'),
-  'mktime/0': (value) => unixSeconds(listOrComplain(value, 'mktime requires array inputs'), 'mktime'),
+  'mktime/0': (value) => unixSeconds(requireList(value, 'mktime requires array inputs'), 'mktime'),
   'strftime/1': (value, format) => timeText(value, format, 'strftime/1'),
   'strflocaltime/1': (value, format) => timeText(value, format, 'strflocaltime/1'),
   'strptime/1': parsedTime,
 };
 
-function listOrComplain(value: Json, complaint: string): readonly Json[] {
-  return isArray(value) ? value : raise(complaint);
+function requireList(value: Json, diagnostic: string): readonly Json[] {
+  return isArray(value) ? value : raise(diagnostic);
 }
 
 /** By name and number of arguments. */

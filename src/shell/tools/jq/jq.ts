@@ -10,7 +10,7 @@ import { JsonObject } from './json-object.ts';
 import { JsonTextError } from './json-reader.ts';
 import { compactJson, writeJson } from './json-writer.ts';
 import { isBuiltin, library } from './library.ts';
-import { GivenUpError, Machine, type Scope, type Surroundings } from './machine.ts';
+import { type JqHost, Machine, ResourceLimitError, type Scope } from './machine.ts';
 import { JqSyntaxError, parseProgram } from './parser.ts';
 import type { Filter } from './syntax.ts';
 import { isTrue, JqError, type Json } from './values.ts';
@@ -59,10 +59,10 @@ const RUN_ERROR = 5;
 
 export const jq: Program = async (process) => {
   const given = readArguments(process.args, process.host.files, process.cwd);
-  if (typeof given === 'string') return misused(process, given, !given.startsWith('Bad JSON'));
+  if (typeof given === 'string') return usageError(process, given, !given.startsWith('Bad JSON'));
   const { flags } = given;
-  if (flags.has('h')) return tell(process, HELP);
-  if (flags.has('V')) return tell(process, 'jq-1.6\n');
+  if (flags.has('h')) return writeError(process, HELP);
+  if (flags.has('V')) return writeError(process, 'jq-1.6\n');
   // Between pipes and files a filter is not needed.
   given.program ??= process.stdin.isTerminal && process.stdout.terminal ? null : '.';
   if (given.program === null) {
@@ -70,7 +70,7 @@ export const jq: Program = async (process) => {
     return WRONG_USAGE;
   }
   const source = flags.has('f') ? process.host.files.read(resolvePath(process.cwd, given.program)) : given.program;
-  if (source === null) return misused(process, `Could not open ${given.program}: No such file or directory`, false);
+  if (source === null) return usageError(process, `Could not open ${given.program}: No such file or directory`, false);
   const globals = globalScope(process, given);
   try {
     const program = parseProgram(source, isBuiltin, namesIn(globals));
@@ -82,12 +82,12 @@ export const jq: Program = async (process) => {
   }
 };
 
-function tell(process: Process, text: string): number {
+function writeError(process: Process, text: string): number {
   process.stdout.write(text);
   return 0;
 }
 
-function misused(process: Process, problem: string, hasHint = true): number {
+function usageError(process: Process, problem: string, hasHint = true): number {
   const hint =
     'Use jq --help for help with command-line options,\nor see the jq manpage, or online docs  at https://stedolan.github.io/jq\n';
   process.stderr.write(`jq: ${problem}\n${hasHint ? hint : ''}`);
@@ -111,7 +111,7 @@ class Run {
   readonly #program: Filter;
   readonly #globals: Scope;
   readonly #inputs: JqInputs;
-  readonly #surroundings: Surroundings;
+  readonly #jqHost: JqHost;
   readonly #pace: () => Promise<void> | null;
   #last: Json | undefined;
 
@@ -128,12 +128,12 @@ class Run {
       isStreamed: flags.has('m'),
     });
     this.#inputs = inputs;
-    this.#surroundings = {
+    this.#jqHost = {
       environment: new JsonObject(process.env),
       now: () => process.host.clock.now() / 1000,
       fileName: () => inputs.fileName,
       lineNumber: () => inputs.lineNumber,
-      tell: (text) => process.stderr.write(text),
+      writeError: (text) => process.stderr.write(text),
     };
   }
 
@@ -164,7 +164,7 @@ class Run {
 
   async #runOn(value: Json): Promise<{ status: number; halted: number | null }> {
     const { stdout, stderr, signal } = this.#process;
-    const machine = new Machine(this.#program, value, this.#globals, library, this.#surroundings);
+    const machine = new Machine(this.#program, value, this.#globals, library, this.#jqHost);
     try {
       while (!signal.aborted && !stdout.closed) {
         const stop = machine.proceed(SLICE);
@@ -214,7 +214,7 @@ class Run {
 
 /** What follows the place in an error line; throws what is no error of a program. */
 function messageOf(error: unknown): string {
-  if (error instanceof GivenUpError) return `: ${error.message}`;
+  if (error instanceof ResourceLimitError) return `: ${error.message}`;
   if (!(error instanceof JqError)) throw error;
   return typeof error.value === 'string' ? `: ${error.value}` : ` (not a string): ${compactJson(error.value)}`;
 }

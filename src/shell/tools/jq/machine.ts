@@ -57,7 +57,7 @@ export interface Call {
 export type Library = (name: string) => Closure | ValueFunction | ControlFunction | undefined;
 
 /** Where in its input a value stands, while somebody asks for paths. Source: jq(1), "path(f)". */
-interface Place {
+interface TrackedPath {
   path: PathList | null;
   value: Json;
 }
@@ -81,7 +81,7 @@ function objectOf(members: Members | null): Json {
 
 /** Another way to go on. With `onError` it is taken only when something went wrong since. */
 interface Fork {
-  place: Place | null;
+  tracked: TrackedPath | null;
   resume: (() => void) | null;
   onError: ((error: JqError | Break) => void) | null;
 }
@@ -105,12 +105,12 @@ export interface Halted {
 export type Stop = 'value' | 'end' | 'input' | 'pause' | 'halted';
 
 /** What a program can ask about the world around it. */
-export interface Surroundings {
+export interface JqHost {
   environment: Json;
   now(): number;
   fileName(): Json;
   lineNumber(): number;
-  tell(text: string): void;
+  writeError(text: string): void;
 }
 
 /** The run took more than this between two values. Simplified: jq itself goes on until the memory is full. */
@@ -120,12 +120,12 @@ const CALL_STEPS = 3;
 const MAX_FORKS = 1_000_000;
 
 /** A run was given up; nothing in the program can catch that. */
-export class GivenUpError extends Error {
+export class ResourceLimitError extends Error {
   override name = 'GivenUpError';
 }
 
 export class Machine {
-  readonly surroundings: Surroundings;
+  readonly jqHost: JqHost;
   readonly #library: Library;
   /** The last value, after a stop for one. */
   output: Json = null;
@@ -133,7 +133,7 @@ export class Machine {
   #forks: Fork[] = [];
   #stop: Stop | null = null;
   #steps = 0;
-  #place: Place | null = null;
+  #tracked: TrackedPath | null = null;
   #waiting: { then: Then; atEnd: () => void } | null = null;
   // The next step: to run a filter or, without one, to hand on the value.
   #filter: Filter | null = null;
@@ -141,8 +141,8 @@ export class Machine {
   #scope: Scope | null = null;
   #then: Then = () => {};
 
-  constructor(program: Filter, input: Json, scope: Scope | null, library: Library, surroundings: Surroundings) {
-    this.surroundings = surroundings;
+  constructor(program: Filter, input: Json, scope: Scope | null, library: Library, jqHost: JqHost) {
+    this.jqHost = jqHost;
     this.#library = library;
     this.run(program, input, scope, (value) => {
       this.output = value;
@@ -215,14 +215,14 @@ export class Machine {
   /** Counts work towards the limit. */
   spend(steps: number): void {
     this.#steps += steps;
-    if (this.#steps > MAX_STEPS) throw new GivenUpError('given up after too many steps without a result');
+    if (this.#steps > MAX_STEPS) throw new ResourceLimitError('given up after too many steps without a result');
   }
 
   /** This way has ended: the newest other one is taken up. */
   backtrack(): void {
     for (let fork = this.#forks.pop(); fork; fork = this.#forks.pop()) {
       if (!fork.resume) continue;
-      this.#place = fork.place;
+      this.#tracked = fork.tracked;
       return fork.resume();
     }
     this.#stop = 'end';
@@ -230,7 +230,7 @@ export class Machine {
 
   /** Remembers another way to go on from here. */
   fork(resume: () => void): void {
-    this.#push({ place: this.#place, resume, onError: null });
+    this.#push({ tracked: this.#tracked, resume, onError: null });
   }
 
   /** How many forks there are, for `cut`. */
@@ -244,13 +244,13 @@ export class Machine {
   }
 
   #push(fork: Fork): void {
-    if (this.#forks.length >= MAX_FORKS) throw new GivenUpError('given up: nested too deeply');
+    if (this.#forks.length >= MAX_FORKS) throw new ResourceLimitError('given up: nested too deeply');
     this.#forks.push(fork);
   }
 
   /** What happens if something goes wrong from here on: also in what comes after a value, as in jq 1.6. */
   onError(handle: (error: JqError | Break) => void): void {
-    this.#push({ place: this.#place, resume: null, onError: handle });
+    this.#push({ tracked: this.#tracked, resume: null, onError: handle });
   }
 
   waitForInput(then: Then, atEnd: () => void): void {
@@ -265,39 +265,39 @@ export class Machine {
 
   /** Runs a filter whose values have no place in the input: arguments, conditions. */
   aside(filter: Filter, value: Json, scope: Scope | null, then: Then): void {
-    const place = this.#place;
-    if (!place) return this.run(filter, value, scope, then);
-    this.#place = null;
+    const tracked = this.#tracked;
+    if (!tracked) return this.run(filter, value, scope, then);
+    this.#tracked = null;
     this.run(filter, value, scope, (result) => {
-      this.#place = place;
+      this.#tracked = tracked;
       then(result);
     });
   }
 
   /** Gives the path of everything that a filter picks out. */
   paths(filter: Filter, value: Json, scope: Scope | null, then: Then): void {
-    const outer = this.#place;
-    this.#place = { path: null, value };
+    const outer = this.#tracked;
+    this.#tracked = { path: null, value };
     this.run(filter, value, scope, (result) => {
-      const place = this.#place!;
-      if (!isSame(result, place.value)) raise(`Invalid path expression with result ${shortened(result, 29)}`);
+      const tracked = this.#tracked!;
+      if (!isSame(result, tracked.value)) raise(`Invalid path expression with result ${shortened(result, 29)}`);
       const keys: Json[] = [];
-      for (let at = place.path; at; at = at.before) keys.push(at.key);
-      this.#place = outer;
+      for (let at = tracked.path; at; at = at.before) keys.push(at.key);
+      this.#tracked = outer;
       then(keys.reverse());
     });
   }
 
   /** Follows keys from a value to what is there; `attempt` says what was tried, should the value have no place. */
   follow(value: Json, keys: readonly Json[], read: () => Json, then: Then, attempt: () => string): void {
-    if (!this.#place) this.give(read(), then);
+    if (!this.#tracked) this.give(read(), then);
     else {
-      if (!isSame(value, this.#place.value))
+      if (!isSame(value, this.#tracked.value))
         raise(`Invalid path expression near attempt to ${attempt()} ${shortened(value, 29)}`);
-      let path = this.#place.path;
+      let path = this.#tracked.path;
       for (const key of keys) path = { key, before: path };
       const result = read();
-      this.#place = { path, value: result };
+      this.#tracked = { path, value: result };
       this.give(result, then);
     }
   }
@@ -308,8 +308,9 @@ export class Machine {
   #unwind(problem: unknown): void {
     let error = problem;
     for (;;) {
-      if (error instanceof RangeError) throw new GivenUpError('given up: nested too deeply');
-      if (error instanceof TooCostlyError) throw new GivenUpError('given up: the regular expression takes too long');
+      if (error instanceof RangeError) throw new ResourceLimitError('given up: nested too deeply');
+      if (error instanceof TooCostlyError)
+        throw new ResourceLimitError('given up: the regular expression takes too long');
       if (!(error instanceof JqError || error instanceof Break)) throw error;
       // An error without a message is no more than the end of this way.
       const isEnd = error instanceof JqError && error.value === null;
@@ -321,7 +322,7 @@ export class Machine {
       }
       try {
         if (!fork) return this.backtrack();
-        this.#place = fork.place;
+        this.#tracked = fork.tracked;
         return fork.onError!(error);
       } catch (next) {
         // The same one passes by whoever has no use for it; another one has come up on the way on.

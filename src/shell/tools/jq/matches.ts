@@ -90,11 +90,11 @@ export function matchesOf(value: Json, pattern: JqPattern): Json {
 }
 
 /** Tells how many characters stand before a place. Most questions go forward. */
-function characterCounter(text: string): (place: number) => number {
+function characterCounter(text: string): (offset: number) => number {
   let [at, characters] = [0, 0];
-  return (place) => {
-    if (place < at) [at, characters] = [0, 0];
-    for (; at < place; characters++) at += (text.codePointAt(at) ?? 0) > 0xffff ? 2 : 1;
+  return (offset) => {
+    if (offset < at) [at, characters] = [0, 0];
+    for (; at < offset; characters++) at += (text.codePointAt(at) ?? 0) > 0xffff ? 2 : 1;
     return characters;
   };
 }

@@ -93,7 +93,7 @@ class Parser {
 
   // --- complaints -------------------------------------------------------------------------------------------------------
 
-  #complain(message: string, at: number): void {
+  #reportError(message: string, at: number): void {
     const start = this.#source.lastIndexOf('\n', at - 1) + 1;
     const end = this.#source.indexOf('\n', start);
     const line = this.#source.slice(start, end < 0 ? undefined : end);
@@ -111,7 +111,7 @@ class Parser {
   }
 
   #syntaxError(what: string, at: number): never {
-    this.#complain(`syntax error, ${what} (Unix shell quoting issues?)`, at);
+    this.#reportError(`syntax error, ${what} (Unix shell quoting issues?)`, at);
     throw new JqSyntaxError(this.#summary());
   }
 
@@ -127,7 +127,7 @@ class Parser {
   }
 
   #use(name: string, at: number): void {
-    if (!this.#isKnown(name)) this.#complain(`${name.replace(/^\*/, '$*')} is not defined`, at);
+    if (!this.#isKnown(name)) this.#reportError(`${name.replace(/^\*/, '$*')} is not defined`, at);
   }
 
   /** Reads with names that are gone afterwards. */
@@ -301,7 +301,7 @@ class Parser {
       return this.#fail();
     } catch (error) {
       if (!(error instanceof JqSyntaxError)) throw error;
-      this.#complain(guess, start);
+      this.#reportError(guess, start);
       throw new JqSyntaxError(this.#summary());
     }
   }
@@ -546,7 +546,7 @@ class Parser {
     const quoted = `"${text.replaceAll('\n', '\\n').replaceAll('\t', '\\t')}"`;
     const parsed = parseJson(quoted);
     if (parsed.ok) return String(parsed.value);
-    this.#complain(parsed.error.message, from);
+    this.#reportError(parsed.error.message, from);
     return '';
   }
 }

@@ -15,7 +15,7 @@ function keyText(key: Json): string {
   return typeof key === 'string' ? `string "${key}"` : typeOf(key);
 }
 
-function refuse(value: Json, key: Json): never {
+function raiseTypeError(value: Json, key: Json): never {
   return raise(`Cannot index ${typeOf(value)} with ${keyText(key)}`);
 }
 
@@ -38,18 +38,18 @@ export function valueAt(value: Json, key: Json): Json {
   if (isArray(value)) {
     if (typeof key === 'number') return (Number.isInteger(key) ? value.at(key) : null) ?? null;
     if (isObject(key)) return value.slice(...sliceBounds(key, value.length));
-    if (isArray(key)) return placesOf(value, key);
+    if (isArray(key)) return indicesOf(value, key);
   }
   if (typeof value === 'string' && isObject(key)) {
     const chars = [...value];
     return chars.slice(...sliceBounds(key, chars.length)).join('');
   }
   if (value === null && (typeof key === 'string' || typeof key === 'number' || isObject(key))) return null;
-  return refuse(value, key);
+  return raiseTypeError(value, key);
 }
 
 /** Where a list stands within another one. */
-function placesOf(value: readonly Json[], wanted: readonly Json[]): number[] {
+function indicesOf(value: readonly Json[], wanted: readonly Json[]): number[] {
   if (wanted.length === 0) return [];
   const isAt = (at: number): boolean => wanted.every((each, i) => compare(value[at + i] ?? null, each) === 0);
   return [...value.keys()].filter((at) => at + wanted.length <= value.length && isAt(at));
@@ -106,7 +106,7 @@ function withValueAt(value: Json, key: Json, inner: Json, own?: OwnLists): Json 
     return [...list.slice(0, from), ...inner, ...list.slice(to)];
   }
   if (isObject(key) && !isObject(value)) return raise(`Cannot update field at object index of ${typeOf(value)}`);
-  return refuse(value, key);
+  return raiseTypeError(value, key);
 }
 
 function withElement(list: readonly Json[], index: number, inner: Json, own?: OwnLists): Json {
