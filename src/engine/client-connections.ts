@@ -5,8 +5,8 @@
 import type {
   CallOrigin,
   CallResult,
-  HostNetworkFacts,
-  InterfaceFacts,
+  HostNetworkInfo,
+  InterfaceInfo,
   NetworkCall,
   NetworkReply,
 } from '../protocol/network-call.ts';
@@ -143,12 +143,12 @@ function flowOrigin(origin: CallOrigin): FlowOrigin {
 }
 
 /** What a host knows of its own network. */
-export function hostNetworkInfo(machine: Machine): HostNetworkFacts {
+export function hostNetworkInfo(machine: Machine): HostNetworkInfo {
   const { address } = machine.hardwareState;
   const router = address.replace(/\.\d+$/, '.1');
   const bridges = machine.state.dockerd.disk.networks
     .filter(({ driver }) => driver === 'bridge')
-    .map(({ id, name, subnet, gateway, options }): InterfaceFacts => {
+    .map(({ id, name, subnet, gateway, options }): InterfaceInfo => {
       const device = options['com.docker.network.bridge.name'] ?? `br-${id.slice(0, 12)}`;
       return {
         name: name === 'bridge' ? 'docker0' : device,
@@ -170,7 +170,7 @@ export function hostNetworkInfo(machine: Machine): HostNetworkFacts {
   };
 }
 
-type HostSocket = HostNetworkFacts['listening'][number];
+type HostSocket = HostNetworkInfo['listening'][number];
 
 /** Ports of the host's own processes: SSH, and what the daemon needs for the swarm. */
 function ownSockets(machine: Machine): HostSocket[] {

@@ -8,7 +8,7 @@
 import type { ApiRequest, Peeked } from '../protocol/api.ts';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
 import type { Fault, FaultResult } from '../protocol/faults.ts';
-import type { CallOrigin, HostNetworkFacts, LoadOrder, NetworkCall, WorldReply } from '../protocol/network-call.ts';
+import type { CallOrigin, HostNetworkInfo, LoadOrder, NetworkCall, WorldReply } from '../protocol/network-call.ts';
 import type { Decisions, DirectoryEntry } from '../protocol/replay.ts';
 import type { MessageView, Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
@@ -341,7 +341,7 @@ export class Cluster {
   }
 
   /** What a host knows of its own network; looking changes nothing. */
-  hostNetwork(host: string): HostNetworkFacts {
+  hostNetwork(host: string): HostNetworkInfo {
     const machine = this.byName.get(host);
     return machine ? hostNetworkInfo(machine) : { interfaces: [], nameserver: '', listening: [] };
   }

@@ -3,7 +3,7 @@
  * the same arrays: so `===` tells what to draw again. A changed row keeps its place in the order; a new one goes to the end.
  */
 import type { NetworkView } from './network-view.ts';
-import { handOn, positionsOf } from './row-positions.ts';
+import { positionsOf, reusePositions } from './row-positions.ts';
 import {
   type NetworkDelta,
   type NetworkTable,
@@ -100,6 +100,6 @@ export function mergeRows<Row extends object, Key extends string | number>(
       merged.push(row);
     }
   }
-  handOn(place, merged);
+  reusePositions(place, merged);
   return merged;
 }

@@ -2,7 +2,7 @@
 import type { Micros } from './events.ts';
 
 /** A moment of a world with a name. */
-export interface Mark {
+export interface SavedBookmark {
   at: Micros;
   name: string;
   /** The id of its branch. Without one, it belongs to the branch that is shown. */
@@ -17,16 +17,16 @@ export interface SavedFile {
 }
 
 /** How the page looked at a world; only the page reads it. */
-export interface KeptView {
+export interface SavedView {
   lens?: string;
-  marks?: readonly Mark[];
+  marks?: readonly SavedBookmark[];
   lesson?: string;
   step?: number;
   [more: string]: unknown;
 }
 
 /** A world in the browser's store. */
-export interface KeptSummary {
+export interface AutosaveSummary {
   id: string;
   title: string;
   at: Micros;
@@ -45,6 +45,6 @@ export interface KeptSummary {
 }
 
 /** False only for a cluster that its scenario makes again. */
-export function hasWork({ inputs, files, marks, aside }: KeptSummary): boolean {
+export function hasWork({ inputs, files, marks, aside }: AutosaveSummary): boolean {
   return inputs !== 0 || files > 0 || marks > 0 || aside !== null;
 }

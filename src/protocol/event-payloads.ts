@@ -176,7 +176,7 @@ export interface ServicePayloads {
 
 /** `service` is a name. `slot` is 0 for a task of a global service. */
 type OfTask = { service: string; slot: number };
-type Because = { why: string; reasonCode: TaskReason };
+type WithReason = { why: string; reasonCode: TaskReason };
 
 /** A node that the scheduler rejected: the first filter that did so, then the others that would have. */
 export type RejectedNode = [
@@ -200,10 +200,10 @@ export type SchedulerDetail = {
 };
 
 export interface TaskPayloads {
-  'task.created': OfTask & Partial<Because> & { desired: TaskStateName; hostname?: string | null };
+  'task.created': OfTask & Partial<WithReason> & { desired: TaskStateName; hostname?: string | null };
   /** A watched swarm repeats `to` as `desired`. */
   'task.desired': OfTask &
-    Partial<Because> &
+    Partial<WithReason> &
     Change<TaskStateName> & { desired?: TaskStateName; hostname?: string | null };
   /** The committed state. `since`, from a watched swarm only, is when the task entered `from`. */
   'task.state': OfTask & {
@@ -219,7 +219,7 @@ export interface TaskPayloads {
   'task.rejected': { why: string };
   /** The restart policy allows no replacement. */
   'task.left': OfTask & { state: TaskStateName; condition: 'none' | 'on-failure' | 'any'; maxAttempts: number };
-  'task.reaped': Partial<OfTask> & Because;
+  'task.reaped': Partial<OfTask> & WithReason;
   'task.removed': OfTask & { hostname: string | null };
   'task.allocated': { service: string; addresses: readonly string[] };
   /** The state on the node, before the leader knows it. */

@@ -152,11 +152,11 @@ export interface NetworkClient {
   ): { result: Promise<CallResult>; closed: Promise<void>; close(): void };
   lookUp(name: string): Promise<LookUpResult>;
   /** What the host itself knows of its network, without asking anybody. */
-  facts(): HostNetworkFacts;
+  facts(): HostNetworkInfo;
 }
 
 /** A network interface, as `ip addr` shows it. */
-export interface InterfaceFacts {
+export interface InterfaceInfo {
   name: string;
   /** With mask length; empty: none. */
   address: string;
@@ -167,8 +167,8 @@ export interface InterfaceFacts {
 }
 
 /** What a host (or a container) knows of its own network. */
-export interface HostNetworkFacts {
-  interfaces: readonly InterfaceFacts[];
+export interface HostNetworkInfo {
+  interfaces: readonly InterfaceInfo[];
   nameserver: string;
   /** Ports on which something listens; `process` as `ss -p` names it. */
   listening: readonly { protocol: 'tcp' | 'udp'; address: string; port: number; process: string }[];

@@ -23,7 +23,7 @@ export interface FlowGoal {
 }
 
 /** The rooms of a host that a packet passes through. */
-export type Room =
+export type PacketStage =
   | 'client'
   | 'resolver'
   | 'eth0'
@@ -101,7 +101,7 @@ export interface Hop {
   readonly at: Micros;
   readonly way: 'out' | 'back';
   readonly machine: string;
-  readonly room: Room;
+  readonly room: PacketStage;
   /** What was done, in one line. */
   readonly rule: string;
   readonly ruleCode: HopRule;
@@ -187,7 +187,7 @@ export interface LoadView {
 /** So many requests of a load that ended at one place; machine and room are empty where no packet was dropped. */
 export interface LoadFailure {
   readonly machine: string;
-  readonly room: Room | '';
+  readonly room: PacketStage | '';
   readonly reason: DropReason | FlowFailureReason;
   readonly detail: string;
   readonly detailCode?: DropDetail;

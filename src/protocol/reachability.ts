@@ -19,9 +19,9 @@ export interface Reachability {
   staleLeader: string | null;
 }
 
-type Picture = Pick<Snapshot, 'machines' | 'quorum' | 'links'>;
+type ReachabilityInput = Pick<Snapshot, 'machines' | 'quorum' | 'links'>;
 
-export function reachabilityOf({ machines, quorum, links }: Picture): Reachability {
+export function reachabilityOf({ machines, quorum, links }: ReachabilityInput): Reachability {
   // While no manager runs there is no member list, but stopped managers still know their role.
   const members = new Set(
     quorum?.members.map(({ machine }) => machine) ??
@@ -44,7 +44,11 @@ export function reachabilityOf({ machines, quorum, links }: Picture): Reachabili
 }
 
 /** Returns null for a node that can talk to the managers. Without a quorum, no side of a partition counts as cut off. */
-export function outageOf(machine: MachineView, reachability: Reachability, links: Picture['links']): Outage | null {
+export function outageOf(
+  machine: MachineView,
+  reachability: Reachability,
+  links: ReachabilityInput['links'],
+): Outage | null {
   if (!machine.power) return 'power';
   if (machine.daemon === 'stopped') return 'daemon';
   if (machine.troubles?.paused) return 'paused';
@@ -82,14 +86,14 @@ export function runningContainers({ machines }: Pick<Snapshot, 'machines'>): num
   return count;
 }
 
-function isRunningManager(machine: MachineView, quorum: Picture['quorum']): boolean {
+function isRunningManager(machine: MachineView, quorum: ReachabilityInput['quorum']): boolean {
   if (machine.known === 'node') return quorum?.members.some((m) => m.machine === machine.name && m.reachable) ?? false;
   return machine.power && machine.daemon === 'running' && !machine.troubles?.paused && machine.raft !== null;
 }
 
 const cutsByLinks = new WeakMap<readonly LinkView[], ReadonlySet<string>>();
 
-function areConnected(a: MachineView, b: MachineView, links: Picture['links']): boolean {
+function areConnected(a: MachineView, b: MachineView, links: ReachabilityInput['links']): boolean {
   if (a === b) return true;
   if (!a.cable || !b.cable) return false;
   if (!links) return true;

@@ -21,7 +21,7 @@ export function positionsOf<Row extends object, Key extends string | number>(
 }
 
 /** The table that takes the place of another has every row where it was, and new ones at its end, which are in the index already. */
-export function handOn<Key extends string | number>(positions: Map<Key, number>, to: Rows): void {
+export function reusePositions<Key extends string | number>(positions: Map<Key, number>, to: Rows): void {
   known.set(to, positions);
 }
 

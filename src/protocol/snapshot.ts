@@ -277,7 +277,7 @@ export interface LinkView {
 }
 
 /** Quality of a link that nobody has touched: a switched local network. */
-export const usualLink = { cut: false, clogged: false, delayMs: 0.2, jitterMs: 0.2, loss: 0 } as const;
+export const defaultLink = { cut: false, clogged: false, delayMs: 0.2, jitterMs: 0.2, loss: 0 } as const;
 
 /** Quorum, in words and numbers. */
 export interface QuorumView {

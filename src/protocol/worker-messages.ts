@@ -1,6 +1,6 @@
 /** What goes between the page and the worker that runs the world. */
 import type { ApiRequest, ApiResponse } from './api.ts';
-import type { KeptSummary, KeptView, Mark, SavedFile } from './autosave.ts';
+import type { AutosaveSummary, SavedBookmark, SavedFile, SavedView } from './autosave.ts';
 import type { ButtonRequest, ButtonResult } from './buttons.ts';
 import type { EditorAnswer, EditorDocument, EditorQuestion } from './editor.ts';
 import type { EventId, Micros, TraceEvent } from './events.ts';
@@ -107,11 +107,11 @@ export type PageCall =
   /** Why a task is not on a machine, and what would bring it there: tried on copies of the moment that is shown. */
   | { call: 'make-fit'; task: string; machine: string }
   /** The moment that is shown, as text to be handed on. `lens` goes with it, and the `marks` up to then. */
-  | { call: 'share'; lens: string; marks?: readonly Mark[] }
+  | { call: 'share'; lens: string; marks?: readonly SavedBookmark[] }
   /** Plays such a text to its moment. `otherwise`: the world to begin with if that fails and there is none yet. */
   | { call: 'open'; moment: SessionSource; otherwise?: Start; clients?: boolean }
   /** From now on the browser keeps this world; `view`: how the page looks at it. */
-  | { call: 'keep'; view: KeptView }
+  | { call: 'keep'; view: SavedView }
   /** Worlds in the browser's store; the text of one, to be downloaded; lets one go. */
   | { call: 'kept'; ask: 'list' | { text: string } | { drop: string } };
 
@@ -119,9 +119,9 @@ export type PageCall =
 export type SessionSource = { link: string } | { file: string } | { kept: readonly string[] } | { copy: string };
 
 /** What became of worlds that the browser had kept. */
-export type KeptOutcome =
+export type AutosaveOutcome =
   /** It goes on here. */
-  | { is: 'here'; title: string; at: Micros; view: KeptView }
+  | { is: 'here'; title: string; at: Micros; view: SavedView }
   /** None of them is there; `elsewhere`: another tab has this one. */
   | { is: 'none'; elsewhere: string | null }
   /** It cannot be shown; it is kept to be downloaded. */
@@ -161,8 +161,8 @@ export type PageCallResult =
       failure: string | null;
       lens: string | null;
       hash: string;
-      marks?: readonly Mark[];
-      kept?: KeptOutcome;
+      marks?: readonly SavedBookmark[];
+      kept?: AutosaveOutcome;
       /** The files of an item that could not be opened. */
       rescued?: readonly SavedFile[];
       /** How the replay compares with what was saved. Absent if nothing was opened. */
@@ -170,7 +170,7 @@ export type PageCallResult =
     }
   /** `kept` false: this browser has no store for it; `id`: its name there, if it has one already; `besideNewer`: the usual one belongs to a newer version of the page. */
   | { call: 'keep'; kept: boolean; id: string | null; besideNewer: boolean }
-  | { call: 'kept'; list: KeptSummary[]; text: string | null };
+  | { call: 'kept'; list: AutosaveSummary[]; text: string | null };
 
 /** Page to worker. */
 export type PageMessage =
@@ -203,14 +203,14 @@ export type PageMessage =
       stepByStep?: boolean;
     }
   /** How the page looks at the world now: kept with it. */
-  | { type: 'view'; view: KeptView }
+  | { type: 'view'; view: SavedView }
   /** Whoever waits for a session to be played again waits no longer. */
   | { type: 'open-stop' }
   /** The page has drawn everything up to this message number; the worker sends the next picture after it. */
   | { type: 'drawn'; sequence: number };
 
 /** Page to worker, with a port: whoever is at its other end is shown what stands beside the world. */
-export interface BesideMessage {
+export interface ComparisonMessage {
   type: 'beside';
 }
 

@@ -2,7 +2,7 @@
 import type { Fault, FaultKind } from '../protocol/faults.ts';
 
 /** A fault from a script's words. Throws on a kind that does not exist or lacks something. */
-export function faultFrom(kind: FaultKind, host: string, rest: readonly unknown[]): Fault {
+export function parseFault(kind: FaultKind, host: string, rest: readonly unknown[]): Fault {
   switch (kind) {
     case 'power-off':
     case 'power-on':

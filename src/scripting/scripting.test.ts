@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultKind } from '../protocol/faults.ts';
-import { faultFrom } from './parse-fault.ts';
+import { parseFault } from './parse-fault.ts';
 import { splitPath } from './scripting.ts';
 
 describe('faults by script', () => {
@@ -22,11 +22,11 @@ describe('faults by script', () => {
       { kind: 'container-crash', machine: 'node1', container: 'web.1', exitCode: 1 },
     ],
   ] as const)('%s %s %j', (kind, host, rest, fault) => {
-    expect(faultFrom(kind, host, rest)).toEqual(fault);
+    expect(parseFault(kind, host, rest)).toEqual(fault);
   });
   it('says what is missing or wrong', () => {
-    expect(() => faultFrom('link-cut', 'node1', [])).toThrow('link-cut needs the other host');
-    expect(() => faultFrom('meteor' as FaultKind, 'node1', [])).toThrow('no such fault: meteor');
+    expect(() => parseFault('link-cut', 'node1', [])).toThrow('link-cut needs the other host');
+    expect(() => parseFault('meteor' as FaultKind, 'node1', [])).toThrow('no such fault: meteor');
   });
 });
 

@@ -4,7 +4,7 @@ import type { Micros } from '../protocol/events.ts';
 import type { Fault, FaultKind, FaultResult } from '../protocol/faults.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
 import type { AdvanceResult, LookTarget, PageCall, PageCallResult, RunResult } from '../protocol/worker-messages.ts';
-import { faultFrom } from './parse-fault.ts';
+import { parseFault } from './parse-fault.ts';
 
 export interface Scripting {
   /** Runs a command line on a host and waits, in virtual time, until it is done. */
@@ -63,7 +63,7 @@ export function createScripting({ call, causeFault, virtualNow, setTime, lookAt,
       });
       return response;
     },
-    fault: async (kind, host, ...rest) => causeFault(faultFrom(kind, host, rest)),
+    fault: async (kind, host, ...rest) => causeFault(parseFault(kind, host, rest)),
     async snapshot() {
       return (await call<'snapshot'>({ call: 'snapshot' })).snapshot;
     },
@@ -80,7 +80,7 @@ export function createScripting({ call, causeFault, virtualNow, setTime, lookAt,
         (await lookAt(typeof moment === 'number' ? { at: Math.round(moment * 1e6) } : moment)) / 1e6,
     },
     async traffic(perSecond, ...targets) {
-      const order = { targets: targets.map(targetFrom), path: '/', perSecond, timeoutMs: 10_000 };
+      const order = { targets: targets.map(parseTarget), path: '/', perSecond, timeoutMs: 10_000 };
       return (await call<'load-start'>({ call: 'load-start', order })).id;
     },
     async stopTraffic(id) {
@@ -90,7 +90,7 @@ export function createScripting({ call, causeFault, virtualNow, setTime, lookAt,
 }
 
 /** `node1:8080`, or `node1` for port 80. */
-function targetFrom(text: string): { host: string; port: number } {
+function parseTarget(text: string): { host: string; port: number } {
   const [host = '', port = '80'] = text.split(':');
   return { host, port: Number(port) };
 }

@@ -29,4 +29,4 @@ export interface SessionPlatform extends AutosavePlatform {
 export type CommandModule = typeof import('./commands.ts');
 
 /** What the page asked for cannot be done; it is told why, and the world goes on. */
-export class Refusal extends Error {}
+export class CallError extends Error {}

@@ -6,7 +6,7 @@ import { startNamed } from '../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../engine/checkpoint.ts';
 import { Cluster } from '../engine/cluster.ts';
 import { retrying } from '../lib/retry.ts';
-import type { BesideMessage, PageMessage, PingMessage } from '../protocol/worker-messages.ts';
+import type { ComparisonMessage, PageMessage, PingMessage } from '../protocol/worker-messages.ts';
 import { Session } from './session/session.ts';
 import { createMessageTurn } from './simulation/message-turn.ts';
 
@@ -20,7 +20,7 @@ const session = new Session({
   restoreWorld: (checkpoint) => Cluster.restore(checkpoint as Checkpoint),
   startNamed,
   loadCommands,
-  loadKeeping: () => retrying(() => import('./persistence/autosave/autosave.ts')),
+  loadAutosave: () => retrying(() => import('./persistence/autosave/autosave.ts')),
   unixTime: () => Date.now(),
 });
 
@@ -38,7 +38,7 @@ let hasPrompt = false;
 
 let hasDrawn = false;
 
-self.onmessage = (event: MessageEvent<PageMessage | BesideMessage | PingMessage>) => {
+self.onmessage = (event: MessageEvent<PageMessage | ComparisonMessage | PingMessage>) => {
   if (event.data.type === 'ping') return self.postMessage(event.data);
   if (event.data.type === 'drawn' && !hasDrawn) {
     hasDrawn = true;
@@ -47,7 +47,7 @@ self.onmessage = (event: MessageEvent<PageMessage | BesideMessage | PingMessage>
   }
   if (event.data.type !== 'beside') return page.receive(event.data);
   for (const port of event.ports) {
-    const beside = session.attachBeside((message) => port.postMessage(message));
+    const beside = session.attachToFollower((message) => port.postMessage(message));
     port.onmessage = ({ data }: MessageEvent<PageMessage>) => beside?.receive(data);
   }
 };

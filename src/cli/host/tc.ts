@@ -4,7 +4,7 @@
  * Simplified: links have one quality for both directions, so each gets half of it: a question and its answer meet what they would.
  */
 
-import { usualLink } from '../../protocol/snapshot.ts';
+import { defaultLink } from '../../protocol/snapshot.ts';
 import type { Machine, Process, Program } from '../../shell/process.ts';
 import { localMachine } from '../../shell/tools/local-machine.ts';
 import { fail } from '../../shell/tools/tool-input.ts';
@@ -18,7 +18,7 @@ interface Quality {
   reordering: number;
 }
 
-const { delayMs, jitterMs, loss } = usualLink;
+const { delayMs, jitterMs, loss } = defaultLink;
 const USUAL: Quality = { delayMs, jitterMs, loss, duplication: 0, reordering: 0 };
 
 export const tc: Program = async (process) => {

@@ -1,5 +1,5 @@
 /** `ip addr`, `ip link`, `ip route` of a host, and `ip link set eth0 down`, which is as good as pulling its cable. Layout: iproute2. */
-import type { InterfaceFacts } from '../../protocol/network-call.ts';
+import type { InterfaceInfo } from '../../protocol/network-call.ts';
 import type { Process, Program } from '../../shell/process.ts';
 import { localMachine } from '../../shell/tools/local-machine.ts';
 
@@ -26,7 +26,7 @@ export const ip: Program = async (process) => {
     process.stderr.write(`Device "${name}" does not exist.\n`);
     return 1;
   }
-  const text = (one: InterfaceFacts): string =>
+  const text = (one: InterfaceInfo): string =>
     brief ? briefText(one) : fullText(one, all.indexOf(one) + 1, isAddress);
   return reportError(process, shown.map(text).join(''));
 };
@@ -47,7 +47,7 @@ function setLink(process: Process, words: readonly string[]): number {
   return why === null ? 0 : reportError(`RTNETLINK answers: ${why}`);
 }
 
-const LOOPBACK: InterfaceFacts = {
+const LOOPBACK: InterfaceInfo = {
   name: 'lo',
   address: '127.0.0.1/8',
   mac: '00:00:00:00:00:00',
@@ -60,11 +60,11 @@ function reportError(process: Process, text: string): number {
   return 0;
 }
 
-function briefText({ name, address }: InterfaceFacts): string {
+function briefText({ name, address }: InterfaceInfo): string {
   return `${name.padEnd(16)} ${(name === 'lo' ? 'UNKNOWN' : 'UP').padEnd(14)} ${address} \n`;
 }
 
-function fullText({ name, address, mac, mtu }: InterfaceFacts, index: number, withAddress: boolean): string {
+function fullText({ name, address, mac, mtu }: InterfaceInfo, index: number, withAddress: boolean): string {
   const isLoopback = name === 'lo';
   const isBridge = !isLoopback && name !== 'eth0';
   const flags = isLoopback ? 'LOOPBACK,UP,LOWER_UP' : 'BROADCAST,MULTICAST,UP,LOWER_UP';
@@ -81,7 +81,7 @@ function fullText({ name, address, mac, mtu }: InterfaceFacts, index: number, wi
   return `${lines.join('\n')}\n`;
 }
 
-function routes(interfaces: readonly InterfaceFacts[]): string {
+function routes(interfaces: readonly InterfaceInfo[]): string {
   const lines = interfaces
     .filter(({ gateway }) => gateway !== null)
     .map(({ gateway, name }) => `default via ${gateway} dev ${name} `);

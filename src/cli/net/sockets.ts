@@ -1,8 +1,8 @@
 /** `ss` and `netstat`: which ports of the host are open. Simplified: only listening sockets. Layout: iproute2, net-tools. */
-import type { HostNetworkFacts } from '../../protocol/network-call.ts';
+import type { HostNetworkInfo } from '../../protocol/network-call.ts';
 import type { Process, Program } from '../../shell/process.ts';
 
-type Socket = HostNetworkFacts['listening'][number];
+type Socket = HostNetworkInfo['listening'][number];
 
 export const ss: Program = async (process) => {
   const shown = wanted(process);

@@ -2,7 +2,7 @@
  * Command-line clients of the network (`curl`, `ping`, `nslookup` ...) as state machines with plain-data state, so that the same
  * program runs in a host's shell and in a simulated container. Whoever runs one gives it a `ClientIo` and tells it what has come.
  */
-import type { CallResult, HostNetworkFacts, LookUpResult, NetworkCall } from '../../protocol/network-call.ts';
+import type { CallResult, HostNetworkInfo, LookUpResult, NetworkCall } from '../../protocol/network-call.ts';
 
 /** What a client can do. Valid only during the call. */
 export interface ClientIo {
@@ -11,7 +11,7 @@ export interface ClientIo {
   /** Milliseconds since the Unix epoch. */
   readonly nowMs: number;
   readonly hostname: string;
-  readonly facts: HostNetworkFacts;
+  readonly facts: HostNetworkInfo;
   /** All of standard input; empty if nothing was given. */
   readonly stdin: string;
   /** Is standard output a terminal? */

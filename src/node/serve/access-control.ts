@@ -6,9 +6,9 @@ import { timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import { parseTarget, percentDecoded } from './request-target.ts';
 
-export interface Gate {
+export interface AccessControl {
   /** Why the request is turned away; null: it may come in. `url` is the request's path and query. */
-  refusal(headers: IncomingHttpHeaders, url: string): { status: number; message: string } | null;
+  denial(headers: IncomingHttpHeaders, url: string): { status: number; message: string } | null;
 }
 
 /** By this header a docker client gives the token (`HttpHeaders` in its `config.json`). */
@@ -17,9 +17,9 @@ export const TOKEN_HEADER = 'X-Swarmscope-Token';
 export const TOKEN_COOKIE = 'swarmscope-token';
 
 /** `token` null: only loopback is listened on. */
-export function createGate(token: string | null): Gate {
+export function createAccessControl(token: string | null): AccessControl {
   return {
-    refusal(headers, url) {
+    denial(headers, url) {
       if (!isOwnOrigin(headers)) return { status: 403, message: 'requests of other web pages are not answered' };
       if (token === null)
         return isLoopbackName(hostNameOf(headers.host))

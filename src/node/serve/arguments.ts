@@ -40,29 +40,29 @@ export function readArguments(argv: readonly string[], randomToken: () => string
   for (let i = 0; i < argv.length; i++) {
     const match = /^--([a-z-]+)(?:=(.*))?$/s.exec(argv[i]!);
     const name = match?.[1] ?? '';
-    if (!KNOWN.includes(name)) return wrong(`unknown argument: ${argv[i]}`);
+    if (!KNOWN.includes(name)) return invalid(`unknown argument: ${argv[i]}`);
     const value = match?.[2] ?? argv[++i];
-    if (value === undefined) return wrong(`--${name} needs a value`);
+    if (value === undefined) return invalid(`--${name} needs a value`);
     given.set(name, value);
   }
   const start = startOf(given);
-  if (typeof start === 'string') return wrong(start);
+  if (typeof start === 'string') return invalid(start);
   const basePort = wholeNumber(given.get('base-port') ?? '23750');
   if (basePort === null || basePort < 1 || basePort + start.hosts.length > 65_535)
-    return wrong(`--base-port must leave room for ${start.hosts.length} ports up to 65535`);
+    return invalid(`--base-port must leave room for ${start.hosts.length} ports up to 65535`);
   const speed = Number(given.get('speed') ?? 1);
-  if (!(speed >= MIN_SPEED && speed <= MAX_SPEED)) return wrong(`--speed must be ${MIN_SPEED} to ${MAX_SPEED}`);
+  if (!(speed >= MIN_SPEED && speed <= MAX_SPEED)) return invalid(`--speed must be ${MIN_SPEED} to ${MAX_SPEED}`);
   const host = given.get('host') ?? '127.0.0.1';
-  if (host !== 'localhost' && isIP(host) === 0) return wrong(`--host must be an IP address: ${host}`);
+  if (host !== 'localhost' && isIP(host) === 0) return invalid(`--host must be an IP address: ${host}`);
   const token = given.get('token') ?? null;
-  if (token === '') return wrong('--token must not be empty');
+  if (token === '') return invalid('--token must not be empty');
   return {
     ok: true,
     options: { start, basePort, speed, host, token: token ?? (isLoopbackName(host) ? null : randomToken()) },
   };
 }
 
-function wrong(message: string): ReadOptions {
+function invalid(message: string): ReadOptions {
   return { ok: false, message: `${message}\n\n${USAGE}` };
 }
 

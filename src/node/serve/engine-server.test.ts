@@ -5,7 +5,7 @@ import { type AddressInfo, connect, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { ApiChunk, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import { ConnectionError, StreamError } from '../../protocol/api.ts';
-import { createGate } from './access-control.ts';
+import { createAccessControl } from './access-control.ts';
 import { createEngineServer } from './engine-server.ts';
 
 const HEADERS = { 'Content-Type': 'application/json', 'Api-Version': '1.50' };
@@ -70,7 +70,7 @@ beforeEach(async () => {
       },
     },
     versions: { least: '1.24', most: '1.50' },
-    gate: createGate(null),
+    access: createAccessControl(null),
   });
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');

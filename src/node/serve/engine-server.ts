@@ -8,7 +8,7 @@ import type { Duplex } from 'node:stream';
 import { ARCHIVE_TYPE, isArchive } from '../../lib/archive.ts';
 import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import { ConnectionError, StreamError } from '../../protocol/api.ts';
-import type { Gate } from './access-control.ts';
+import type { AccessControl } from './access-control.ts';
 import { type ApiVersions, type RawRequest, readRequest } from './read-request.ts';
 import { encodeChunk, encodeFailure, type Framing, framingOf } from './stream-frames.ts';
 import { encodeTar } from './tar.ts';
@@ -20,7 +20,7 @@ export interface EngineServerOptions {
   /** The daemon. */
   client: Pick<ApiClient, 'stream'>;
   versions: ApiVersions;
-  gate: Gate;
+  access: AccessControl;
 }
 
 /** The server of one host; not listening yet. */
@@ -42,8 +42,8 @@ export function createEngineServer(options: EngineServerOptions): Server {
 }
 
 async function serve(options: EngineServerOptions, request: IncomingMessage, response: ServerResponse): Promise<void> {
-  const refusal = options.gate.refusal(request.headers, request.url ?? '/');
-  if (refusal) return answer(response, errorResponse(refusal.status, refusal.message));
+  const denial = options.access.denial(request.headers, request.url ?? '/');
+  if (denial) return answer(response, errorResponse(denial.status, denial.message));
   const body = await wholeBody(request);
   if (!body) return answer(response, errorResponse(413, 'request body is too large'));
   const reading = readRequest(request, body, options.versions);
@@ -145,8 +145,8 @@ async function hijack(
   head: Buffer,
 ): Promise<void> {
   socket.on('error', () => socket.destroy());
-  const refusal = options.gate.refusal(request.headers, request.url ?? '/');
-  if (refusal) return endWith(socket, errorResponse(refusal.status, refusal.message));
+  const denial = options.access.denial(request.headers, request.url ?? '/');
+  if (denial) return endWith(socket, errorResponse(denial.status, denial.message));
   const input = new SocketInput(socket, head);
   // The parser stops at the head: the body comes on the socket, before what the client writes.
   const length = Number(request.headers['content-length'] ?? 0);

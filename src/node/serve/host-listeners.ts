@@ -7,7 +7,7 @@ import type { ApiClient } from '../../protocol/api.ts';
 import type { MachineView } from '../../protocol/snapshot.ts';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { Session } from '../../worker/session/session.ts';
-import type { Gate } from './access-control.ts';
+import type { AccessControl } from './access-control.ts';
 import { createEngineServer } from './engine-server.ts';
 import type { ApiVersions } from './read-request.ts';
 
@@ -15,7 +15,7 @@ const MAX_PORT = 65_535;
 
 export interface HostListenersOptions {
   session: Session;
-  gate: Gate;
+  access: AccessControl;
   versions: ApiVersions;
   address: string;
   basePort: number;
@@ -33,7 +33,7 @@ export class HostListeners {
   constructor(options: HostListenersOptions) {
     this.#options = options;
     const page = options.session.attach((message) => {
-      this.#hear(message);
+      this.#receive(message);
       if (message.type === 'delta') page.receive({ type: 'drawn', sequence: message.sequence });
     });
     this.#closePage = page.close;
@@ -45,7 +45,7 @@ export class HostListeners {
     for (const host of [...this.#open.keys()]) this.#shut(host);
   }
 
-  #hear(message: WorkerMessage): void {
+  #receive(message: WorkerMessage): void {
     if (message.type === 'world') {
       for (const host of [...this.#open.keys()]) this.#shut(host);
       this.#hosts = message.start.hosts.map(({ name }) => name);
@@ -68,11 +68,11 @@ export class HostListeners {
   }
 
   #listen(host: string): void {
-    const { session, gate, versions, address, basePort, onFailure } = this.#options;
+    const { session, access, versions, address, basePort, onFailure } = this.#options;
     const client: Pick<ApiClient, 'stream'> = {
       stream: (request, onChunk) => session.openStream(host, request, onChunk),
     };
-    const server = createEngineServer({ client, versions, gate });
+    const server = createEngineServer({ client, versions, access });
     this.#open.set(host, server);
     // Later hosts start at a page's request, and no request may end the server.
     const fail = this.#isStarting

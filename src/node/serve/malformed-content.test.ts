@@ -127,7 +127,7 @@ function replaced(value: unknown, [key, ...rest]: Path, by: unknown): unknown {
 const WRONG = [undefined, null, true, -1, 0, 0.5, 1e300, '', '/', 'nobody', 'constructor', [], [null], {}, { a: null }];
 
 const mutations = messages.flatMap((message) =>
-  pathsIn(message).flatMap((path) => WRONG.map((wrong) => JSON.stringify(replaced(message, path, wrong)))),
+  pathsIn(message).flatMap((path) => WRONG.map((invalid) => JSON.stringify(replaced(message, path, invalid)))),
 );
 
 /** Sends a message to a new cluster, lets time pass, and returns the crashes that another page heard of. */

@@ -10,7 +10,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vite
 import { WebSocket } from 'ws';
 import { startNamed } from '../../content/scenarios/scenarios.ts';
 import { API_VERSION, MIN_API_VERSION } from '../../engine/dockerd/version.ts';
-import { createGate, TOKEN_HEADER } from './access-control.ts';
+import { createAccessControl, TOKEN_HEADER } from './access-control.ts';
 import { createEngineServer } from './engine-server.ts';
 import { HostListeners } from './host-listeners.ts';
 import { createPageServer } from './page-server.ts';
@@ -28,15 +28,15 @@ const UPGRADE = [
 ];
 
 const versions = { least: MIN_API_VERSION, most: API_VERSION };
-const gate = createGate(TOKEN);
+const access = createAccessControl(TOKEN);
 const session = createSession();
 const dist = mkdtempSync(join(tmpdir(), 'dist-'));
 const servers = {
-  page: createPageServer({ session, gate, dist }),
+  page: createPageServer({ session, access, dist }),
   engine: createEngineServer({
     client: { stream: (request, onChunk) => session.openStream('node1', request, onChunk) },
     versions,
-    gate,
+    access,
   }),
 };
 const crashes: string[] = [];
@@ -214,7 +214,7 @@ test('a busy port of a host that starts later is reported, and does not end the 
     onFailure.mockImplementation(resolve);
   });
   const basePort = portOf(busy) - 1;
-  const listeners = new HostListeners({ session: other, gate, versions, address: '127.0.0.1', basePort, onFailure });
+  const listeners = new HostListeners({ session: other, access, versions, address: '127.0.0.1', basePort, onFailure });
   const start = startNamed('1+2')!;
   await other.load({ ...start, hosts: start.hosts.slice(0, 1), workers: 0, services: [] }, true);
   expect(await logged).toMatch(/^serve: node1 has no Engine API: .*EADDRINUSE/);

@@ -12,7 +12,7 @@ import { Hono } from 'hono';
 import { type WebSocket, WebSocketServer } from 'ws';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { PageLink } from '../../worker/session/session.ts';
-import { type Gate, TOKEN_COOKIE } from './access-control.ts';
+import { type AccessControl, TOKEN_COOKIE } from './access-control.ts';
 import { readMessage } from './read-message.ts';
 import { parseTarget, percentDecoded } from './request-target.ts';
 
@@ -43,19 +43,19 @@ export interface PageSource {
 
 export interface PageServerOptions {
   session: PageSource;
-  gate: Gate;
+  access: AccessControl;
   /** Folder of the built page. */
   dist: string;
 }
 
 /** The page's server; not listening yet. */
-export function createPageServer({ session, gate, dist }: PageServerOptions): Server {
+export function createPageServer({ session, access, dist }: PageServerOptions): Server {
   const app = new Hono<{ Bindings: HttpBindings }>();
   app.use(async (context, next) => {
     const { incoming } = context.env;
-    const refusal = gate.refusal(incoming.headers, incoming.url ?? '/');
-    if (refusal?.status === 401 && /^\/([a-z]{2}\/)?$/.test(context.req.path)) return context.html(LOGIN, 401);
-    if (refusal) return context.text(`${refusal.message}\n`, refusal.status as 401 | 403);
+    const denial = access.denial(incoming.headers, incoming.url ?? '/');
+    if (denial?.status === 401 && /^\/([a-z]{2}\/)?$/.test(context.req.path)) return context.html(LOGIN, 401);
+    if (denial) return context.text(`${denial.message}\n`, denial.status as 401 | 403);
     await next();
   });
   app.get('/:language{[a-z][a-z]}', (context) => {
@@ -88,7 +88,7 @@ export function createPageServer({ session, gate, dist }: PageServerOptions): Se
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     // After an upgrade request Node.js no longer handles the errors of a socket, such as a reset.
     socket.on('error', () => socket.destroy());
-    const status = gate.refusal(request.headers, request.url ?? '/')?.status ?? upgradeRefusal(request.url);
+    const status = access.denial(request.headers, request.url ?? '/')?.status ?? upgradeError(request.url);
     if (status === null)
       sockets.handleUpgrade(request, socket, head, (page) => guarded(page, () => connectPage(session, page)));
     else socket.end(`HTTP/1.1 ${status} -\r\nConnection: close\r\n\r\n`, () => socket.destroy());
@@ -97,7 +97,7 @@ export function createPageServer({ session, gate, dist }: PageServerOptions): Se
 }
 
 /** The status that refuses an upgrade to this target; null: it is the page's WebSocket. */
-function upgradeRefusal(target: string | undefined): number | null {
+function upgradeError(target: string | undefined): number | null {
   const url = parseTarget(target);
   if (!url) return 400;
   return url.pathname === SESSION_PATH ? null : 404;

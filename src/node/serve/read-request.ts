@@ -34,7 +34,7 @@ export function readRequest({ method, url, headers }: RawRequest, body: Buffer, 
   const address = parseTarget(url);
   if (!address) return { ok: false, status: 400, message: 'malformed request path' };
   const [path, version] = withoutVersion(address.pathname);
-  const complaint = version === null ? null : versionComplaint(version, versions);
+  const complaint = version === null ? null : versionError(version, versions);
   if (complaint !== null) return { ok: false, status: 400, message: complaint };
   const parsed = parseBody(path, headers['content-type'], body);
   if (!parsed.ok) return { ok: false, status: 400, message: parsed.message };
@@ -57,7 +57,7 @@ function withoutVersion(path: string): [path: string, version: string | null] {
   return match ? [match[2]!, match[1]!] : [path, null];
 }
 
-function versionComplaint(version: string, { least, most }: ApiVersions): string | null {
+function versionError(version: string, { least, most }: ApiVersions): string | null {
   if (compareVersions(version, least) < 0)
     return `client version ${version} is too old. Minimum supported API version is ${least}, please upgrade your client to a newer version`;
   if (compareVersions(version, most) > 0)
@@ -88,12 +88,12 @@ function parseBody(path: string, contentType: string | undefined, body: Buffer):
   try {
     return { ok: true, value: JSON.parse(text) };
   } catch {
-    return { ok: false, message: whyNoJson(text) };
+    return { ok: false, message: jsonError(text) };
   }
 }
 
 /** `moby: daemon/server/httputils/httputils.go ReadJSON` */
-function whyNoJson(text: string): string {
+function jsonError(text: string): string {
   const error = text.trim() === '' ? 'got EOF while reading request body' : syntaxError(text);
   return error === null ? 'unexpected content after JSON' : `invalid JSON: ${error}`;
 }

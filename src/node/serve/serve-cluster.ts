@@ -5,7 +5,7 @@ import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { API_VERSION, MIN_API_VERSION } from '../../engine/dockerd/version.ts';
 import { Session } from '../../worker/session/session.ts';
-import { createGate } from './access-control.ts';
+import { createAccessControl } from './access-control.ts';
 import type { ServeOptions } from './arguments.ts';
 import { HostListeners } from './host-listeners.ts';
 import { createPageServer } from './page-server.ts';
@@ -25,8 +25,8 @@ export async function serveCluster(options: ServeOptions, dist: string): Promise
   const clock = session.attach(() => undefined);
   clock.receive({ type: 'time', speed });
   clock.close();
-  const gate = createGate(token);
-  const page = createPageServer({ session, gate, dist });
+  const access = createAccessControl(token);
+  const page = createPageServer({ session, access, dist });
   await new Promise<void>((resolve, reject) => {
     page.once('error', reject);
     page.listen(basePort, host, resolve);
@@ -34,7 +34,7 @@ export async function serveCluster(options: ServeOptions, dist: string): Promise
   let listeners: HostListeners | undefined;
   const failed = new Promise<never>((_, reject) => {
     const versions = { least: MIN_API_VERSION, most: API_VERSION };
-    listeners = new HostListeners({ session, gate, versions, address: host, basePort, onFailure: reject });
+    listeners = new HostListeners({ session, access, versions, address: host, basePort, onFailure: reject });
   });
   return {
     session,

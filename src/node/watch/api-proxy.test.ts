@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ApiChunk, ApiRequest, ApiResponse } from '../../protocol/api.ts';
-import { judge, openDoor } from './api-proxy.ts';
-import type { Daemon } from './daemon-client.ts';
+import { classifyRequest, createApiProxy } from './api-proxy.ts';
+import type { DaemonClient } from './daemon-client.ts';
 import { MASK } from './mask-credentials.ts';
 
 const asked = (method: ApiRequest['method'], path: string, body?: unknown): ApiRequest => ({ method, path, body });
@@ -29,14 +29,14 @@ describe('what may be asked', () => {
     ['GET', '/v1.41/nodes', 'refused'],
     ['POST', '/nodes', 'refused'],
   ] as const)('%s %s: %s', (method, path, verdict) => {
-    expect(judge(asked(method, path))).toBe(verdict);
+    expect(classifyRequest(asked(method, path))).toBe(verdict);
   });
 });
 
 const web = { ID: 'web', Version: { Index: 3 }, Spec: { Name: 'web', Env: ['DB_PASSWORD=hunter2', 'A=1'] } };
 
 /** A daemon that remembers what reached it. */
-function testDaemon(pieces: readonly Buffer[] = []): Daemon & { reached: ApiRequest[] } {
+function testDaemon(pieces: readonly Buffer[] = []): DaemonClient & { reached: ApiRequest[] } {
   const reached: ApiRequest[] = [];
   return {
     reached,
@@ -57,7 +57,9 @@ function testDaemon(pieces: readonly Buffer[] = []): Daemon & { reached: ApiRequ
 
 describe('the door', () => {
   it('hides credentials', async () => {
-    const { body } = await openDoor({ daemon: testDaemon(), confirm: null }).request(asked('GET', '/services/web'));
+    const { body } = await createApiProxy({ daemon: testDaemon(), confirm: null }).request(
+      asked('GET', '/services/web'),
+    );
     expect(body).toMatchObject({ Spec: { Env: [`DB_PASSWORD=${MASK}`, 'A=1'] } });
   });
 
@@ -67,13 +69,13 @@ describe('the door', () => {
     ['asks, and is told yes', async () => true, 200, 1],
   ])('%s', async (_, confirm, status, reached) => {
     const daemon = testDaemon();
-    const answer = await openDoor({ daemon, confirm }).request(asked('DELETE', '/services/web'));
+    const answer = await createApiProxy({ daemon, confirm }).request(asked('DELETE', '/services/web'));
     expect([answer.status, daemon.reached.length]).toEqual([status, reached]);
   });
 
   it('lets nothing else through, whoever agrees', async () => {
     const daemon = testDaemon();
-    const answer = await openDoor({ daemon, confirm: async () => true }).request(
+    const answer = await createApiProxy({ daemon, confirm: async () => true }).request(
       asked('POST', '/containers/create', {}),
     );
     expect([answer.status, daemon.reached]).toEqual([403, []]);
@@ -81,23 +83,23 @@ describe('the door', () => {
 
   it('gives an update the values that were hidden from who made it', async () => {
     const daemon = testDaemon();
-    const door = openDoor({ daemon, confirm: async () => true });
+    const proxy = createApiProxy({ daemon, confirm: async () => true });
     const spec = { Name: 'web', Env: [`DB_PASSWORD=${MASK}`, 'A=2'] };
-    await door.request(asked('POST', '/services/web/update', spec));
+    await proxy.request(asked('POST', '/services/web/update', spec));
     expect(daemon.reached[0]?.body).toEqual({ Name: 'web', Env: ['DB_PASSWORD=hunter2', 'A=2'] });
   });
 
   it('refuses hidden values that were never there', async () => {
     const daemon = testDaemon();
-    const door = openDoor({ daemon, confirm: async () => true });
-    const answer = await door.request(asked('POST', '/services/create', { Env: [`X_TOKEN=${MASK}`] }));
+    const proxy = createApiProxy({ daemon, confirm: async () => true });
+    const answer = await proxy.request(asked('POST', '/services/create', { Env: [`X_TOKEN=${MASK}`] }));
     expect([answer.status, daemon.reached]).toEqual([400, []]);
   });
 
   it('sends no headers on: they may carry a registry’s password', async () => {
     const daemon = testDaemon();
     const headers = { 'X-Registry-Auth': 'aHVudGVyMg==' };
-    await openDoor({ daemon, confirm: null }).request({ ...asked('GET', '/nodes'), headers });
+    await createApiProxy({ daemon, confirm: null }).request({ ...asked('GET', '/nodes'), headers });
     expect(daemon.reached[0]?.headers).toBeUndefined();
   });
 
@@ -107,7 +109,7 @@ describe('the door', () => {
     const chunks: ApiChunk[] = [];
     const query = { follow: '1', stdout: '1' };
     const request = { ...asked('GET', '/services/web/logs'), query };
-    await openDoor({ daemon, confirm: null }).stream(request, (chunk) => chunks.push(chunk)).done;
+    await createApiProxy({ daemon, confirm: null }).stream(request, (chunk) => chunks.push(chunk)).done;
     expect(daemon.reached[0]?.query).toEqual(query);
     expect(chunks).toEqual([{ stream: 'stdout', text: `at postgres://me:${MASK}@db\n` }]);
   });
@@ -117,13 +119,16 @@ describe('the door', () => {
     const daemon = testDaemon([Buffer.from([1, 0, 0, 0, 0, 0, 0, text.length]), Buffer.from(text)]);
     const chunks: ApiChunk[] = [];
     const request = asked('GET', '/services/web/logs');
-    await openDoor({ daemon, confirm: null }).stream(request, (chunk) => chunks.push(chunk)).done;
+    await createApiProxy({ daemon, confirm: null }).stream(request, (chunk) => chunks.push(chunk)).done;
     expect(chunks).toEqual([{ stream: 'stdout', text: `connecting as me with ${MASK}\n` }]);
   });
 
   it('opens no stream but those', async () => {
     const daemon = testDaemon();
-    const stream = openDoor({ daemon, confirm: async () => true }).stream(asked('GET', '/containers/c/logs'), () => {});
+    const stream = createApiProxy({ daemon, confirm: async () => true }).stream(
+      asked('GET', '/containers/c/logs'),
+      () => {},
+    );
     expect([(await stream.response).status, daemon.reached]).toEqual([403, []]);
   });
 });

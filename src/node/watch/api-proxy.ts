@@ -4,7 +4,7 @@
  */
 import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import { ConnectionError } from '../../protocol/api.ts';
-import { type Daemon, DaemonFailure } from './daemon-client.ts';
+import { type DaemonClient, DaemonError } from './daemon-client.ts';
 import { hiddenValues, MASK, mask, maskLine, unmask } from './mask-credentials.ts';
 import { jsonLines, outputPieces } from './stream-chunks.ts';
 
@@ -22,34 +22,34 @@ const writes: readonly [ApiRequest['method'], RegExp][] = [
 ];
 
 /** What becomes of a request. */
-export type Verdict = 'read' | 'write' | 'refused';
+export type RequestClass = 'read' | 'write' | 'refused';
 
-export function judge({ method, path }: ApiRequest): Verdict {
+export function classifyRequest({ method, path }: ApiRequest): RequestClass {
   if (path.includes('..') || path.includes('//')) return 'refused';
   if ((method === 'GET' || method === 'HEAD') && reads.some((one) => one.test(path))) return 'read';
   return writes.some(([verb, one]) => verb === method && one.test(path)) ? 'write' : 'refused';
 }
 
-export interface DoorOptions {
-  daemon: Daemon;
+export interface ApiProxyOptions {
+  daemon: DaemonClient;
   /** Asks a person; null: nothing may be changed. */
   confirm: ((change: ApiRequest) => Promise<boolean>) | null;
 }
 
 /** The door for a shell's commands or a panel's request. */
-export function openDoor({ daemon, confirm }: DoorOptions): ApiClient {
+export function createApiProxy({ daemon, confirm }: ApiProxyOptions): ApiClient {
   const request = async (asked: ApiRequest): Promise<ApiResponse> => {
-    const verdict = judge(asked);
-    if (verdict === 'refused') return refusal(403, `not through this page: ${asked.method} ${asked.path}`);
+    const verdict = classifyRequest(asked);
+    if (verdict === 'refused') return errorResponse(403, `not through this page: ${asked.method} ${asked.path}`);
     try {
       if (verdict === 'read') {
         const { status, headers, body } = await daemon.request(withoutHeaders(asked));
         return { status, headers, body: mask(body) };
       }
-      if (!confirm) return refusal(403, 'this page only watches (it was started without --allow-write)');
-      if (!(await confirm(asked))) return refusal(403, 'not done');
+      if (!confirm) return errorResponse(403, 'this page only watches (it was started without --allow-write)');
+      if (!(await confirm(asked))) return errorResponse(403, 'not done');
       const whole = await restored(daemon, asked);
-      if (whole === null) return refusal(400, `a hidden value (${MASK}) cannot be sent back: set it anew`);
+      if (whole === null) return errorResponse(400, `a hidden value (${MASK}) cannot be sent back: set it anew`);
       return await daemon.request(whole);
     } catch (error) {
       return disconnected(error);
@@ -59,7 +59,9 @@ export function openDoor({ daemon, confirm }: DoorOptions): ApiClient {
     request,
     stream(asked, onChunk) {
       const refused =
-        judge(asked) === 'read' ? null : refusal(403, `not through this page: ${asked.method} ${asked.path}`);
+        classifyRequest(asked) === 'read'
+          ? null
+          : errorResponse(403, `not through this page: ${asked.method} ${asked.path}`);
       if (refused)
         return { response: Promise.resolve(refused), done: Promise.resolve(), cancel: nothing, send: nothing };
       let isCancelled = false;
@@ -89,7 +91,7 @@ const nothing = (): void => undefined;
 
 /** What the command line knows as a daemon that cannot be reached. */
 function disconnected(error: unknown): never {
-  throw error instanceof DaemonFailure ? new ConnectionError(error.message) : error;
+  throw error instanceof DaemonError ? new ConnectionError(error.message) : error;
 }
 
 /** Lines of a container's output, each looked at by itself. */
@@ -98,19 +100,19 @@ function maskOutput(chunk: ApiChunk, known: readonly string[]): ApiChunk {
 }
 
 /** What is hidden of the service or task whose logs are asked for. */
-async function credentialsOf(daemon: Daemon, path: string): Promise<readonly string[]> {
+async function credentialsOf(daemon: DaemonClient, path: string): Promise<readonly string[]> {
   const object = /^(.*)\/logs$/.exec(path)?.[1];
   if (object === undefined) return [];
   try {
     return hiddenValues(await daemon.get(object));
   } catch (error) {
     // Asked for its logs the daemon says itself that there is no such thing.
-    if (error instanceof DaemonFailure && error.status !== null) return [];
+    if (error instanceof DaemonError && error.status !== null) return [];
     throw error;
   }
 }
 
-const refusal = (status: number, message: string): ApiResponse => ({
+const errorResponse = (status: number, message: string): ApiResponse => ({
   status,
   headers: { 'content-type': 'application/json' },
   body: { message },
@@ -120,7 +122,7 @@ const refusal = (status: number, message: string): ApiResponse => ({
 const withoutHeaders = ({ headers: _, ...request }: ApiRequest): ApiRequest => request;
 
 /** An update as it was meant: with the values that were hidden from the page. */
-async function restored(daemon: Daemon, asked: ApiRequest): Promise<ApiRequest | null> {
+async function restored(daemon: DaemonClient, asked: ApiRequest): Promise<ApiRequest | null> {
   const { headers: _, ...request } = asked;
   const path = /^(\/(?:services|nodes)\/[^/]+)\/update$/.exec(asked.path)?.[1];
   if (path === undefined) return JSON.stringify(asked.body ?? null).includes(MASK) ? null : request;

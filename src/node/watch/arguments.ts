@@ -41,22 +41,22 @@ export function readArguments(argv: readonly string[], randomToken: () => string
     }
     const match = /^--([a-z-]+)(?:=(.*))?$/s.exec(argv[i]!);
     const name = match?.[1] ?? '';
-    if (!VALUED.includes(name)) return wrong(`unknown argument: ${argv[i]}`);
+    if (!VALUED.includes(name)) return invalid(`unknown argument: ${argv[i]}`);
     const value = match?.[2] ?? argv[++i];
-    if (value === undefined || value === '') return wrong(`--${name} needs a value`);
+    if (value === undefined || value === '') return invalid(`--${name} needs a value`);
     given.set(name, value);
   }
   const address = given.get('docker') ?? 'unix:///var/run/docker.sock';
   const endpoint = parseEndpoint(address, given.get('tls') ?? null);
-  if (typeof endpoint === 'string') return wrong(endpoint);
+  if (typeof endpoint === 'string') return invalid(endpoint);
   const port = given.get('port') ?? '8080';
-  if (!/^\d{1,5}$/.test(port) || Number(port) < 1 || Number(port) > 65_535) return wrong(`--port must be 1 to 65535`);
+  if (!/^\d{1,5}$/.test(port) || Number(port) < 1 || Number(port) > 65_535) return invalid(`--port must be 1 to 65535`);
   const host = given.get('host') ?? '127.0.0.1';
-  if (host !== 'localhost' && isIP(host) === 0) return wrong(`--host must be an IP address: ${host}`);
+  if (host !== 'localhost' && isIP(host) === 0) return invalid(`--host must be an IP address: ${host}`);
   const token = given.get('token') ?? (isLoopbackName(host) ? null : randomToken());
   return { ok: true, options: { endpoint, address, port: Number(port), host, token, allowWrite } };
 }
 
-function wrong(message: string): ReadArguments {
+function invalid(message: string): ReadArguments {
   return { ok: false, message: `${message}\n\n${USAGE}` };
 }

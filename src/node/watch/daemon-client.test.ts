@@ -1,12 +1,12 @@
 import http from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
-import { connectDaemon, type Daemon, DaemonFailure } from './daemon-client.ts';
+import { connectDaemon, type DaemonClient, DaemonError } from './daemon-client.ts';
 
 let server: http.Server;
 
 /** A daemon that answers every request so. */
-async function answering(answer: (response: http.ServerResponse) => void): Promise<Daemon> {
+async function answering(answer: (response: http.ServerResponse) => void): Promise<DaemonClient> {
   server = http.createServer((_, response) => answer(response));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   return connectDaemon({ kind: 'tcp', host: '127.0.0.1', port: (server.address() as AddressInfo).port, tls: null });
@@ -56,7 +56,7 @@ describe('a daemon’s answers', () => {
     const daemon = await answering(() => {});
     await new Promise((resolve) => server.close(resolve));
     const stream = daemon.stream({ method: 'GET', path: '/events' }, () => {});
-    await expect(stream.response).rejects.toBeInstanceOf(DaemonFailure);
-    await expect(daemon.get('/nodes')).rejects.toBeInstanceOf(DaemonFailure);
+    await expect(stream.response).rejects.toBeInstanceOf(DaemonError);
+    await expect(daemon.get('/nodes')).rejects.toBeInstanceOf(DaemonError);
   });
 });

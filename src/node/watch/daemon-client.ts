@@ -14,7 +14,7 @@ export type Endpoint =
   | { kind: 'unix'; path: string }
   | { kind: 'tcp'; host: string; port: number; tls: { folder: string } | null };
 
-export interface Daemon {
+export interface DaemonClient {
   /** The parsed body of a GET. Rejects with `DaemonFailure`. */
   get(path: string, query?: Readonly<Record<string, string>>): Promise<unknown>;
   /** Any request, for commands. Rejects with `DaemonFailure` when no answer comes. */
@@ -38,7 +38,7 @@ export interface DaemonStream {
 }
 
 /** The daemon did not answer, or not with what was asked for. `status` is null when no answer came. */
-export class DaemonFailure extends Error {
+export class DaemonError extends Error {
   override name = 'DaemonFailure';
   readonly status: number | null;
 
@@ -64,7 +64,7 @@ export function parseEndpoint(address: string, tlsFolder: string | null): Endpoi
   return { kind: 'tcp', host, port: Number(tcp[2]), tls: tlsFolder === null ? null : { folder: tlsFolder } };
 }
 
-export function connectDaemon(endpoint: Endpoint): Daemon {
+export function connectDaemon(endpoint: Endpoint): DaemonClient {
   const tls = endpoint.kind === 'tcp' ? endpoint.tls : null;
   const { request: open, Agent } = tls ? https : http;
   const agent = new Agent({ keepAlive: true, maxSockets: CONNECTIONS });
@@ -93,13 +93,13 @@ export function connectDaemon(endpoint: Endpoint): Daemon {
         },
         timeout: ANSWER_MS,
       });
-      sent.once('error', (error) => reject(new DaemonFailure(error.message)));
+      sent.once('error', (error) => reject(new DaemonError(error.message)));
       sent.once('timeout', () => sent.destroy(new Error(`no answer for ${ANSWER_MS / 1000} s`)));
       sent.once('response', (answer) => {
         const isText = /json/.test(answer.headers['content-type'] ?? '');
         readAll(answer, isText ? 'utf8' : 'latin1').then(
           (text) => resolve(responseOf(answer, text)),
-          (error: Error) => reject(new DaemonFailure(error.message)),
+          (error: Error) => reject(new DaemonError(error.message)),
         );
       });
       sent.end(bytes ?? undefined);
@@ -110,7 +110,7 @@ export function connectDaemon(endpoint: Endpoint): Daemon {
     const sent = send(method, path, query, { agent: false, headers: host });
     let isClosed = false;
     const answered = new Promise<http.IncomingMessage>((resolve, reject) => {
-      sent.on('error', (error) => reject(new DaemonFailure(error.message)));
+      sent.on('error', (error) => reject(new DaemonError(error.message)));
       sent.once('response', resolve);
     });
     sent.end();
@@ -138,15 +138,15 @@ export function connectDaemon(endpoint: Endpoint): Daemon {
     request,
     async get(path, query = {}) {
       const { status, body } = await request({ method: 'GET', path, query });
-      if (status !== 200) throw new DaemonFailure(messageOf(body) || `${path}: ${status}`, status);
-      if (typeof body !== 'object') throw new DaemonFailure(`${path}: the answer is no JSON`, status);
+      if (status !== 200) throw new DaemonError(messageOf(body) || `${path}: ${status}`, status);
+      if (typeof body !== 'object') throw new DaemonError(`${path}: the answer is no JSON`, status);
       return body;
     },
     stream,
     events(query, onEvent) {
       const { response, done, close } = stream({ method: 'GET', path: '/events', query }, jsonLines(onEvent));
       const ended = response
-        .then(({ status }) => (status === 200 ? done : Promise.reject(new DaemonFailure(`/events: ${status}`, status))))
+        .then(({ status }) => (status === 200 ? done : Promise.reject(new DaemonError(`/events: ${status}`, status))))
         .then(
           () => 'the stream of events ended',
           (error: Error) => error.message,

@@ -1,16 +1,16 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ApiResponse } from '../../protocol/api.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
-import { type Daemon, DaemonFailure } from './daemon-client.ts';
-import { Follower, type Wall } from './follower.ts';
-import { SwarmPicture } from './swarm-state.ts';
+import { type DaemonClient, DaemonError } from './daemon-client.ts';
+import { Follower, type WallClock } from './follower.ts';
+import { SwarmState } from './swarm-state.ts';
 
 const NODE1 = 'n1aaaaaaaaaaaaaaaaaaaaaaa';
 const NODE2 = 'n2bbbbbbbbbbbbbbbbbbbbbbb';
 const WEB = 'swebaaaaaaaaaaaaaaaaaaaaa';
 
 /** Time of the test: timers run when it is moved. */
-class TestWall implements Wall {
+class TestWall implements WallClock {
   #now = 1_000_000;
   #timers: { at: number; callback: () => void }[] = [];
   now = () => this.#now;
@@ -42,7 +42,7 @@ async function settled(): Promise<void> {
 }
 
 /** A daemon whose objects the test changes. */
-class TestDaemon implements Daemon {
+class TestDaemon implements DaemonClient {
   nodes = new Map<string, object>();
   services = new Map<string, object>();
   tasks = new Map<string, { ServiceID: string }>();
@@ -59,7 +59,7 @@ class TestDaemon implements Daemon {
   }
   async get(path: string, query: Readonly<Record<string, string>> = {}): Promise<unknown> {
     this.asked.push(path);
-    if (!this.isUp) throw new DaemonFailure('connect ECONNREFUSED');
+    if (!this.isUp) throw new DaemonError('connect ECONNREFUSED');
     if (path === '/info') return { Swarm: { NodeID: NODE2 } };
     if (path === '/networks') return this.networks;
     const [, kind, id] = path.split('/');
@@ -68,13 +68,13 @@ class TestDaemon implements Daemon {
     ];
     if (id !== undefined) {
       const found = table.get(id);
-      if (!found) throw new DaemonFailure('not found', 404);
+      if (!found) throw new DaemonError('not found', 404);
       return found;
     }
     const unknown = (JSON.parse(query.filters ?? '{}') as { service?: string[] }).service?.find(
       (service) => !this.services.has(service),
     );
-    if (unknown !== undefined) throw new DaemonFailure(`service ${unknown} not found`, 404);
+    if (unknown !== undefined) throw new DaemonError(`service ${unknown} not found`, 404);
     const services = query.filters ? (JSON.parse(query.filters) as { service: string[] }).service : null;
     return [...table.values()].filter(
       (one) => !services || services.includes((one as { ServiceID: string }).ServiceID),
@@ -131,7 +131,7 @@ const serviceEvent = { Type: 'service', Action: 'update', Actor: { ID: WEB } };
 describe('following a swarm', () => {
   let daemon: TestDaemon;
   let wall: TestWall;
-  let picture: SwarmPicture;
+  let swarm: SwarmState;
   let follower: Follower;
 
   beforeEach(async () => {
@@ -141,19 +141,18 @@ describe('following a swarm', () => {
     daemon.services.set(WEB, service(1));
     daemon.tasks.set('t1', task('t1', 1, 'running'));
     wall = new TestWall();
-    picture = new SwarmPicture(wall.now());
-    follower = new Follower(daemon, picture, wall);
+    swarm = new SwarmState(wall.now());
+    follower = new Follower(daemon, swarm, wall);
     await follower.start();
   });
-  const services = () =>
-    picture.snapshot().services.map(({ name, running, desired }) => `${name} ${running}/${desired}`);
-  const tasks = () => picture.snapshot().tasks.map(({ id, state, machine }) => `${id} ${state} on ${machine}`);
-  const told = () => picture.takeEvents().map(({ kind, objects }) => `${kind} ${objects[0] ?? ''}`);
+  const services = () => swarm.snapshot().services.map(({ name, running, desired }) => `${name} ${running}/${desired}`);
+  const tasks = () => swarm.snapshot().tasks.map(({ id, state, machine }) => `${id} ${state} on ${machine}`);
+  const told = () => swarm.takeEvents().map(({ kind, objects }) => `${kind} ${objects[0] ?? ''}`);
 
   it('reads everything once, and tells nothing of what was there', () => {
-    expect(picture.snapshot().nodes.map(({ machine }) => machine)).toEqual(['m1', 'm2']);
-    expect(picture.snapshot().quorum).toMatchObject({ leader: 'm1', needed: 2 });
-    expect(picture.here).toBe('m2');
+    expect(swarm.snapshot().nodes.map(({ machine }) => machine)).toEqual(['m1', 'm2']);
+    expect(swarm.snapshot().quorum).toMatchObject({ leader: 'm1', needed: 2 });
+    expect(swarm.here).toBe('m2');
     expect([services(), tasks()]).toEqual([['web 1/1'], ['t1 running on m1']]);
     expect(told()).toEqual(['watch.began ']);
   });
@@ -171,7 +170,7 @@ describe('following a swarm', () => {
     daemon.tell({ Type: 'network', Action: 'create', scope: 'swarm', Actor: { ID: 'f1' } });
     daemon.tell(serviceEvent);
     await wall.pass(100);
-    expect(picture.takeDelta()).toMatchObject({
+    expect(swarm.takeDelta()).toMatchObject({
       networks: [{ id: 'f1', name: 'frontend', subnet: '10.0.1.0/24', ingress: false }],
       services: [{ networks: [{ id: 'f1', aliases: ['www'] }], mounts: [{ type: 'volume', source: 'data' }] }],
     });
@@ -185,7 +184,7 @@ describe('following a swarm', () => {
   });
 
   it('follows a scaling to its end', async () => {
-    picture.takeEvents();
+    swarm.takeEvents();
     daemon.services.set(WEB, service(2));
     daemon.tell(serviceEvent);
     await wall.pass(100);
@@ -204,11 +203,11 @@ describe('following a swarm', () => {
   });
 
   it('reports the current image as a string with every update', async () => {
-    picture.takeEvents();
+    swarm.takeEvents();
     daemon.services.set(WEB, service(2));
     daemon.tell(serviceEvent);
     await wall.pass(100);
-    const [updated] = picture.takeEvents();
+    const [updated] = swarm.takeEvents();
     expect(updated.data).toEqual({
       name: 'web',
       image: expect.stringContaining('nginx'),
@@ -226,12 +225,12 @@ describe('following a swarm', () => {
     await wall.pass(500);
     daemon.tasks.set('t9', task('t9', 1, 'running'));
     await wall.pass(1000);
-    const events = picture.takeEvents();
+    const events = swarm.takeEvents();
     const failed = events.find(({ kind, data }) => kind === 'task.state' && data?.state === 'failed');
     const created = events.find(({ kind, objects }) => kind === 'task.created' && objects[0] === 'task:t9');
     expect(failed).toBeDefined();
     expect(created?.cause).toBe(failed?.id);
-    expect(picture.snapshot().tasks.find(({ id }) => id === 't1')?.successor).toBe('t9');
+    expect(swarm.snapshot().tasks.find(({ id }) => id === 't1')?.successor).toBe('t9');
   });
 
   it('names the last of several tasks as the cause of the next one', async () => {
@@ -245,7 +244,7 @@ describe('following a swarm', () => {
     });
     daemon.tasks.set('t2', task('t2', 1, 'ready', 'ready'));
     await wall.pass(5000);
-    const events = picture.takeEvents();
+    const events = swarm.takeEvents();
     const failed = events.find(({ kind, data }) => kind === 'task.state' && data?.state === 'failed');
     const created = events.find(({ kind, objects }) => kind === 'task.created' && objects[0] === 'task:t2');
     expect([created?.cause, failed?.objects[0]]).toEqual([failed?.id, 'task:t1']);
@@ -258,7 +257,7 @@ describe('following a swarm', () => {
       daemon.tasks.set('t1', dated(at));
       daemon.tell(serviceEvent);
       await wall.pass(1000);
-      since.push(picture.snapshot().tasks[0]?.since);
+      since.push(swarm.snapshot().tasks[0]?.since);
     }
     expect(since[1]).toBe(since[0]);
   });
@@ -266,17 +265,17 @@ describe('following a swarm', () => {
   it('tells why a task waits: of one that is found so, and of one whose reason comes later', async () => {
     const waiting = (id: string, Err?: string) => ({ ...task(id, 1, 'pending'), Status: { State: 'pending', Err } });
     daemon.tasks.set('t1', waiting('t1', 'no suitable node'));
-    const other = new SwarmPicture(wall.now());
+    const other = new SwarmState(wall.now());
     await new Follower(daemon, other, wall).start();
     const reasons = (events: TraceEvent[]) => events.map(({ kind, data }) => `${kind} ${data?.err ?? ''}`);
     expect(reasons(other.takeEvents())).toEqual(['watch.began ', 'task.state no suitable node']);
-    picture.takeEvents();
+    swarm.takeEvents();
     for (const err of [undefined, 'no suitable node', 'no suitable node']) {
       daemon.tasks.set('t1', waiting('t1', err));
       daemon.tell(serviceEvent);
       await wall.pass(1000);
     }
-    expect(reasons(picture.takeEvents())).toEqual(['task.state ', 'task.state no suitable node']);
+    expect(reasons(swarm.takeEvents())).toEqual(['task.state ', 'task.state no suitable node']);
   });
 
   it('tells a task that is not started again from one that is on its way', async () => {
@@ -284,7 +283,7 @@ describe('following a swarm', () => {
       daemon.tasks = new Map(those.map((one) => [one.ID, one]));
       daemon.tell(serviceEvent);
       await wall.pass(1000);
-      return picture.snapshot().services[0]?.left;
+      return swarm.snapshot().services[0]?.left;
     };
     const failed = task('t1', 1, 'failed', 'shutdown');
     expect(await counts(failed, task('t2', 1, 'ready', 'ready'))).toBeUndefined();
@@ -328,14 +327,14 @@ describe('following a swarm', () => {
     await wall.pass(100);
     daemon.nodes.set(NODE2, node(NODE2, 'm2'));
     await wall.pass(1000);
-    expect(picture.snapshot().quorum?.members.map(({ reachable }) => reachable)).toEqual([true, true]);
+    expect(swarm.snapshot().quorum?.members.map(({ reachable }) => reachable)).toEqual([true, true]);
   });
 
   it('keeps the last picture while the daemon is away, and is right again when it is back', async () => {
-    picture.takeEvents();
+    swarm.takeEvents();
     daemon.die();
     await wall.pass(100);
-    expect(picture.snapshot().stale?.reason).toBe('the stream of events ended');
+    expect(swarm.snapshot().stale?.reason).toBe('the stream of events ended');
     expect(tasks()).toEqual(['t1 running on m1']);
     daemon.asked.length = 0;
     await wall.pass(120_000);
@@ -344,7 +343,7 @@ describe('following a swarm', () => {
     daemon.tasks.delete('t1');
     daemon.tasks.set('t7', task('t7', 1, 'running', 'running', NODE2));
     await wall.pass(31_000);
-    expect(picture.snapshot().stale).toBeNull();
+    expect(swarm.snapshot().stale).toBeNull();
     expect([services(), tasks()]).toEqual([['web 1/1'], ['t7 running on m2']]);
     expect(told()).toEqual([
       'watch.lost ',
@@ -360,15 +359,15 @@ describe('following a swarm', () => {
     daemon.die();
     daemon.isUp = true;
     await wall.pass(31_000);
-    expect(picture.snapshot().stale).toBeNull();
+    expect(swarm.snapshot().stale).toBeNull();
     daemon.nodes.set(NODE2, node(NODE2, 'm2', 'ready'));
     daemon.tell({ Type: 'node', Action: 'update', Actor: { ID: NODE2 } });
     await wall.pass(100);
-    expect(picture.snapshot().nodes.map(({ state }) => state)).toEqual(['ready', 'ready']);
+    expect(swarm.snapshot().nodes.map(({ state }) => state)).toEqual(['ready', 'ready']);
   });
 
   it('does not believe at once that all tasks are gone: a leader that stops says so', async () => {
-    picture.takeEvents();
+    swarm.takeEvents();
     const tasksThen = daemon.tasks;
     daemon.tasks = new Map();
     daemon.tell(serviceEvent);
@@ -392,7 +391,7 @@ describe('following a swarm', () => {
   });
 
   it('takes a removed service for no failure of the daemon, though its tasks are asked for first', async () => {
-    picture.takeEvents();
+    swarm.takeEvents();
     daemon.services.clear();
     daemon.tasks.clear();
     daemon.tell({ Type: 'container', Actor: { ID: 'c', Attributes: { 'com.docker.swarm.service.id': WEB } } });
@@ -420,7 +419,7 @@ describe('following a swarm', () => {
       ServiceID: string;
     });
     await follower.start();
-    const { nodes } = picture.snapshot();
+    const { nodes } = swarm.snapshot();
     expect(nodes).toHaveLength(3);
     expect(nodes[2]?.machine.length).toBeLessThan(500);
   });

@@ -5,12 +5,12 @@
  */
 
 import { fieldsOf, idOf, inner, text } from '../../protocol/untrusted.ts';
-import { type Daemon, DaemonFailure } from './daemon-client.ts';
+import { type DaemonClient, DaemonError } from './daemon-client.ts';
 import { readNetworks, readNode, readService, readTask, versionOf } from './swarm-rows.ts';
-import type { SwarmPicture } from './swarm-state.ts';
+import type { SwarmState } from './swarm-state.ts';
 
 /** The wall. */
-export interface Wall {
+export interface WallClock {
   /** Unix milliseconds. */
   now(): number;
   /** Calls back after so many milliseconds; returns the way to forget it. */
@@ -36,9 +36,9 @@ const FIRST_PAUSE_MS = 500;
 const LONGEST_PAUSE_MS = 30_000;
 
 export class Follower {
-  readonly #daemon: Daemon;
-  readonly #picture: SwarmPicture;
-  readonly #wall: Wall;
+  readonly #daemon: DaemonClient;
+  readonly #swarm: SwarmState;
+  readonly #wall: WallClock;
   /** Told whenever the picture may have changed. */
   onChange: () => void = () => {};
   /** When the tasks of each service are to be read again (Unix ms); 0: now. */
@@ -59,16 +59,16 @@ export class Follower {
   #stream: { close(): void } | null = null;
   #forgetTimer: () => void = () => {};
   /** Services that are read often. */
-  readonly #restless = new Set<string>();
+  readonly #changing = new Set<string>();
   #networksDue = false;
   #wakes = false;
   /** Everything has been read on this connection; before that and after its end there is no work but the next one. */
   #isConnected = false;
   #isOver = false;
 
-  constructor(daemon: Daemon, picture: SwarmPicture, wall: Wall) {
+  constructor(daemon: DaemonClient, swarm: SwarmState, wall: WallClock) {
     this.#daemon = daemon;
-    this.#picture = picture;
+    this.#swarm = swarm;
     this.#wall = wall;
   }
 
@@ -94,14 +94,14 @@ export class Follower {
       const stream = this.#daemon.events(
         { filters: JSON.stringify({ type: ['node', 'service', 'container', 'network'] }) },
         (event) => {
-          if (connection === this.#connection) this.#hear(event);
+          if (connection === this.#connection) this.#receiveEvent(event);
         },
       );
       this.#stream = stream;
       void stream.ended.then((reason) => this.#lost(connection, reason));
       await this.#readAll(connection);
     } catch (error) {
-      if (!(error instanceof DaemonFailure)) throw error;
+      if (!(error instanceof DaemonError)) throw error;
       this.#lost(connection, error.message);
     }
   }
@@ -115,14 +115,14 @@ export class Follower {
       this.#daemon.get('/networks'),
     ]);
     if (connection !== this.#connection) return;
-    const picture = this.#picture;
-    picture.setTime(this.#wall.now());
-    picture.setHere(idOf(inner(fieldsOf(info), 'Swarm'), 'NodeID'));
-    picture.setNodes(rowsOf(nodes, readNode));
+    const swarm = this.#swarm;
+    swarm.setTime(this.#wall.now());
+    swarm.setHere(idOf(inner(fieldsOf(info), 'Swarm'), 'NodeID'));
+    swarm.setNodes(rowsOf(nodes, readNode));
     this.#planManagers();
-    picture.setNetworks(readNetworks(networks));
-    picture.setServices(rowsOf(services, readService));
-    const byService = new Map<string, unknown[]>(picture.serviceIds().map((id) => [id, []]));
+    swarm.setNetworks(readNetworks(networks));
+    swarm.setServices(rowsOf(services, readService));
+    const byService = new Map<string, unknown[]>(swarm.serviceIds().map((id) => [id, []]));
     byService.set('', []);
     for (const task of Array.isArray(tasks) ? tasks : []) {
       const service = idOf(fieldsOf(task), 'ServiceID') ?? '';
@@ -130,26 +130,26 @@ export class Follower {
       byService.get(service)?.push(task);
     }
     for (const [id, those] of byService) this.#take(id, those);
-    picture.setStale(null);
-    picture.firstReadingDone();
+    swarm.setStale(null);
+    swarm.firstReadingDone();
     this.#pause = FIRST_PAUSE_MS;
     this.#isConnected = true;
     this.onChange();
     this.#work();
   }
 
-  #hear(event: unknown): void {
+  #receiveEvent(event: unknown): void {
     const fields = fieldsOf(event);
     const actor = inner(fields, 'Actor');
     const id = idOf(actor);
     const kind = text(fields, 'Type');
     if (kind === 'service' && id !== null) {
       this.#services.add(id);
-      this.#hasten(id, 0);
+      this.#pollSoon(id, 0);
     } else if (kind === 'node' && id !== null) {
       this.#nodes.add(id);
       // Its tasks may be given up, or moved, at once.
-      for (const service of this.#picture.serviceIds()) this.#hasten(service, 200);
+      for (const service of this.#swarm.serviceIds()) this.#pollSoon(service, 200);
     } else if (kind === 'network') {
       // Every container that starts or stops connects or disconnects; only the swarm's own events change the list.
       if (text(fields, 'scope') !== 'swarm') return;
@@ -157,13 +157,13 @@ export class Follower {
     } else if (kind === 'container') {
       const service = idOf(inner(actor, 'Attributes'), 'com.docker.swarm.service.id');
       if (service === null) return;
-      this.#hasten(service, 20);
+      this.#pollSoon(service, 20);
     }
     this.#wake();
   }
 
   /** The tasks of a service are read in `ms` at the latest. */
-  #hasten(service: string, ms: number): void {
+  #pollSoon(service: string, ms: number): void {
     const soon = this.#wall.now() + ms;
     this.#watchful.set(service, soon + WATCHFUL_MS);
     if ((this.#due.get(service) ?? Number.POSITIVE_INFINITY) > soon) this.#due.set(service, soon);
@@ -225,7 +225,7 @@ export class Follower {
     this.#working.add(name);
     ask()
       .catch((error: unknown) => {
-        if (!(error instanceof DaemonFailure)) throw error;
+        if (!(error instanceof DaemonError)) throw error;
         this.#lost(connection, error.message);
       })
       .finally(() => {
@@ -240,84 +240,84 @@ export class Follower {
   async #readNode(connection: number, id: string): Promise<void> {
     const value = await this.#getOrGone(`/nodes/${id}`);
     if (connection !== this.#connection) return;
-    this.#picture.setTime(this.#wall.now());
+    this.#swarm.setTime(this.#wall.now());
     const row = value === null ? null : readNode(value);
-    if (row) this.#picture.putNode(row);
-    else this.#picture.removeNode(id);
+    if (row) this.#swarm.putNode(row);
+    else this.#swarm.removeNode(id);
     this.#planManagers();
   }
 
   async #readManagers(connection: number): Promise<void> {
-    const nodes = await this.#daemon.get('/nodes', { filters: JSON.stringify({ id: this.#picture.managerIds() }) });
+    const nodes = await this.#daemon.get('/nodes', { filters: JSON.stringify({ id: this.#swarm.managerIds() }) });
     if (connection !== this.#connection) return;
-    this.#picture.setTime(this.#wall.now());
-    for (const row of rowsOf(nodes, readNode)) this.#picture.putNode(row);
+    this.#swarm.setTime(this.#wall.now());
+    for (const row of rowsOf(nodes, readNode)) this.#swarm.putNode(row);
     this.#planManagers();
   }
 
   async #readNetworks(connection: number): Promise<void> {
     const networks = await this.#daemon.get('/networks');
     if (connection !== this.#connection) return;
-    this.#picture.setTime(this.#wall.now());
-    this.#picture.setNetworks(readNetworks(networks));
+    this.#swarm.setTime(this.#wall.now());
+    this.#swarm.setNetworks(readNetworks(networks));
   }
 
   #planManagers(): void {
-    const pause = this.#picture.areManagersRestless() ? RESTLESS_MANAGERS_MS : QUIET_MS;
+    const pause = this.#swarm.areManagersChanging() ? RESTLESS_MANAGERS_MS : QUIET_MS;
     this.#managersDue = this.#wall.now() + pause;
   }
 
   async #readService(connection: number, id: string): Promise<void> {
     const value = await this.#getOrGone(`/services/${id}`);
     if (connection !== this.#connection) return;
-    this.#picture.setTime(this.#wall.now());
+    this.#swarm.setTime(this.#wall.now());
     const row = value === null ? null : readService(value);
-    if (row) this.#picture.putService(row);
+    if (row) this.#swarm.putService(row);
     else {
-      this.#picture.removeService(id);
+      this.#swarm.removeService(id);
       this.#due.delete(id);
       this.#watchful.delete(id);
       this.#doubted.delete(id);
-      this.#restless.delete(id);
+      this.#changing.delete(id);
     }
   }
 
   async #readTasks(connection: number, id: string): Promise<void> {
     const tasks = await this.#getOrGone('/tasks', { filters: JSON.stringify({ service: [id] }) });
     if (connection !== this.#connection) return;
-    this.#picture.setTime(this.#wall.now());
+    this.#swarm.setTime(this.#wall.now());
     // The service has just been removed: reading it says so, and takes its tasks along.
     if (tasks === null) return void this.#services.add(id);
     const those = Array.isArray(tasks) ? tasks : [];
     if (this.#isDoubtful(id, those)) return void this.#due.set(id, this.#wall.now() + DOUBT_MS);
     this.#take(id, those);
     // Whether an update goes on is the service's to say, and no event tells how it ends.
-    if (this.#picture.isRestless(id)) this.#services.add(id);
+    if (this.#swarm.isChanging(id)) this.#services.add(id);
   }
 
   /** A leader that is being stopped says for a moment that there are no tasks at all: that is believed when it is said again. */
   #isDoubtful(id: string, tasks: readonly unknown[]): boolean {
     const wasDoubted = this.#doubted.delete(id);
-    if (tasks.length > 0 || wasDoubted || !this.#picture.hasTasks(id)) return false;
+    if (tasks.length > 0 || wasDoubted || !this.#swarm.hasTasks(id)) return false;
     this.#doubted.add(id);
     return true;
   }
 
   /** The tasks of a service are as these say; when they are to be read again depends on whether anything moves. */
   #take(id: string, values: readonly unknown[]): void {
-    const { epochMs } = this.#picture;
+    const { epochMs } = this.#swarm;
     const read = (value: unknown) => {
-      const known = this.#picture.taskRow(id, idOf(fieldsOf(value)) ?? '');
+      const known = this.#swarm.taskRow(id, idOf(fieldsOf(value)) ?? '');
       // Of the tasks of a service few have changed.
       return known && known.version !== '' && known.version === versionOf(value) ? known : readTask(value, epochMs);
     };
-    this.#picture.setTasks(id, rowsOf(values, read));
+    this.#swarm.setTasks(id, rowsOf(values, read));
     if (id === '') return;
     const now = this.#wall.now();
-    const moves = this.#picture.isRestless(id) || (this.#watchful.get(id) ?? 0) > now;
-    if (moves) this.#restless.add(id);
-    else this.#restless.delete(id);
-    const pause = Math.max(RESTLESS_MS, (this.#restless.size * 1000) / READS_PER_SECOND);
+    const moves = this.#swarm.isChanging(id) || (this.#watchful.get(id) ?? 0) > now;
+    if (moves) this.#changing.add(id);
+    else this.#changing.delete(id);
+    const pause = Math.max(RESTLESS_MS, (this.#changing.size * 1000) / READS_PER_SECOND);
     this.#due.set(id, now + (moves ? Math.min(pause, QUIET_MS) : QUIET_MS));
   }
 
@@ -326,7 +326,7 @@ export class Follower {
     try {
       return await this.#daemon.get(path, query);
     } catch (error) {
-      if (error instanceof DaemonFailure && error.status === 404) return null;
+      if (error instanceof DaemonError && error.status === 404) return null;
       throw error;
     }
   }
@@ -337,8 +337,8 @@ export class Follower {
     this.#isConnected = false;
     this.#stream?.close();
     this.#forgetTimer();
-    this.#picture.setTime(this.#wall.now());
-    this.#picture.setStale(reason);
+    this.#swarm.setTime(this.#wall.now());
+    this.#swarm.setStale(reason);
     this.onChange();
     this.#forgetTimer = this.#wall.later(() => void this.#connect(), this.#pause);
     this.#pause = Math.min(LONGEST_PAUSE_MS, this.#pause * 2);

@@ -18,7 +18,7 @@ async function main(): Promise<void> {
   // `run.mjs` is told the file as it stands in the project.
   const dist = builtPage(join(process.argv[1] ?? '', '../../..'));
   const running = await watchSwarm(read.options, dist);
-  const { nodes, services, tasks, stale } = running.picture.snapshot();
+  const { nodes, services, tasks, stale } = running.swarm.snapshot();
   print(read.options);
   if (stale) console.log(`  ${stale.reason}; the page shows the swarm as soon as the daemon answers.\n`);
   else {

@@ -14,7 +14,7 @@ interface Step {
   rows: number;
 }
 
-export class SwarmRecord {
+export class SnapshotHistory {
   #oldest: Snapshot;
   /** When the newest picture is from. */
   #now: Micros;
@@ -52,8 +52,8 @@ export class SwarmRecord {
   at(moment: Micros): Snapshot {
     const upTo = this.#steps.findIndex(({ delta }) => delta.now > moment);
     const steps = upTo < 0 ? this.#steps : this.#steps.slice(0, upTo);
-    const picture = fold(this.#oldest, steps);
-    return { ...picture, now: Math.min(Math.max(moment, this.#oldest.now), this.#now) };
+    const swarm = fold(this.#oldest, steps);
+    return { ...swarm, now: Math.min(Math.max(moment, this.#oldest.now), this.#now) };
   }
 
   /** Events as a page asks for them: from an id on, or the newest; of all, or of one object. */

@@ -70,7 +70,7 @@ class TableChanges<Row> {
   }
 }
 
-export class SwarmPicture {
+export class SwarmState {
   readonly epochMs: number;
   readonly #nodes = new Map<string, KnownNode>();
   /** Which node has a host name for its own. */
@@ -117,20 +117,20 @@ export class SwarmPicture {
       return;
     }
     this.#stale = reason === null ? null : { since: this.#now, reason };
-    if (reason === null) this.#tell('watch.returned', [], 0, {});
-    else this.#tell('watch.lost', [], 0, { reason });
+    if (reason === null) this.#emit('watch.returned', [], 0, {});
+    else this.#emit('watch.lost', [], 0, { reason });
   }
 
   /** Everything has been read once; from now on changes are told as events. */
   firstReadingDone(): void {
     if (!this.#isFirst) return;
     this.#isFirst = false;
-    this.#tell('watch.began', [], 0, { nodes: this.#nodes.size, services: this.#services.size });
+    this.#emit('watch.began', [], 0, { nodes: this.#nodes.size, services: this.#services.size });
     // What is in trouble already says why: nothing else would until it changes.
     for (const tasks of this.#tasks.values())
       for (const known of tasks.values())
         if (known.view.err !== '' && !ended.has(known.view.desiredState)) {
-          this.#tellState(known, known.view.state);
+          this.#emitState(known, known.view.state);
           known.view = { ...known.view, lastEvent: known.lastEvent };
           this.#changes.tasks.put(known.row.id, known.view);
         }
@@ -163,7 +163,7 @@ export class SwarmPicture {
     if (known && known.machine.name !== name) this.#changes.machines.remove(known.machine.name);
     this.#changes.machines.put(name, next.machine);
     this.#quorumChanged = true;
-    this.#tellNode(known, next);
+    this.#emitNode(known, next);
     if (known?.machine.name !== name) this.#renameTasks(row.id, name);
   }
 
@@ -175,7 +175,7 @@ export class SwarmPicture {
     this.#changes.machines.remove(known.machine.name);
     if (this.#names.get(known.row.hostname) === id) this.#names.delete(known.row.hostname);
     this.#quorumChanged = true;
-    this.#tell('node.removed', nodeRefs(known), 0, { hostname: known.machine.name });
+    this.#emit('node.removed', nodeRefs(known), 0, { hostname: known.machine.name });
     this.#renameTasks(id, null);
   }
 
@@ -185,7 +185,7 @@ export class SwarmPicture {
   }
 
   /** Do the managers not say of each other yet what the states of their nodes let expect? */
-  areManagersRestless(): boolean {
+  areManagersChanging(): boolean {
     const managers = this.#managers().map(({ node }) => node);
     return (
       !managers.some(({ manager }) => manager?.leader) ||
@@ -218,7 +218,7 @@ export class SwarmPicture {
     const next: KnownService = { row, view, hueIndex, lastEvent: known?.lastEvent ?? 0 };
     this.#services.set(row.id, next);
     this.#changes.services.put(row.id, view);
-    this.#tellService(known, next);
+    this.#emitService(known, next);
     if (known && known.view.name !== view.name) this.#putTasks(row.id, [...this.#tasksOf(row.id).values()].map(rowOf));
   }
 
@@ -227,7 +227,7 @@ export class SwarmPicture {
     if (!known) return;
     this.#services.delete(id);
     this.#changes.services.remove(id);
-    known.lastEvent = this.#tell('service.removed', [`service:${id}`], 0, { name: known.view.name });
+    known.lastEvent = this.#emit('service.removed', [`service:${id}`], 0, { name: known.view.name });
     this.setTasks(id, []);
   }
 
@@ -254,7 +254,7 @@ export class SwarmPicture {
       tasks.delete(id);
       this.#changes.tasks.remove(id);
       const { serviceName, slot, machine } = known.view;
-      this.#tell('task.removed', taskRefs(known.view), known.lastEvent, {
+      this.#emit('task.removed', taskRefs(known.view), known.lastEvent, {
         service: serviceName,
         slot,
         hostname: machine,
@@ -266,7 +266,7 @@ export class SwarmPicture {
   }
 
   /** Does something of the service still move: a task is not yet what it is wanted to be, or an update goes on? */
-  isRestless(serviceId: string): boolean {
+  isChanging(serviceId: string): boolean {
     const known = this.#services.get(serviceId);
     const state = known?.view.updateStatus?.state;
     if (known && !known.row.job && known.view.running < known.view.desired) return true;
@@ -375,7 +375,7 @@ export class SwarmPicture {
       const next: KnownTask = { row, view, lastEvent: known?.lastEvent ?? 0 };
       tasks.set(row.id, next);
       this.#changes.tasks.put(row.id, view);
-      this.#tellTask(known, next, tasks, service);
+      this.#emitTask(known, next, tasks, service);
       next.view.lastEvent = next.lastEvent;
     }
   }
@@ -442,41 +442,41 @@ export class SwarmPicture {
 
   // --- events ---------------------------------------------------------------------------------------------------------------
 
-  #tell<Kind extends EventKind>(kind: Kind, objects: ObjectRef[], cause: EventId, data: EventPayloads[Kind]): EventId {
+  #emit<Kind extends EventKind>(kind: Kind, objects: ObjectRef[], cause: EventId, data: EventPayloads[Kind]): EventId {
     if (this.#isFirst && !kind.startsWith('watch.')) return 0;
     this.#lastId += 1;
     this.#events.push({ id: this.#lastId, at: this.#now, kind, cause, objects, data } as TraceEvent);
     return this.#lastId;
   }
 
-  #tellNode(old: KnownNode | undefined, next: KnownNode): void {
+  #emitNode(old: KnownNode | undefined, next: KnownNode): void {
     const { node } = next;
     const refs = nodeRefs(next);
     const hostname = next.machine.name;
     if (!old) {
-      this.#tell('node.joined', refs, 0, { hostname, role: node.role });
+      this.#emit('node.joined', refs, 0, { hostname, role: node.role });
       return;
     }
     const was = old.node;
     if (was.state !== node.state)
-      this.#tell('node.state', refs, 0, { hostname, state: node.state, from: was.state, message: node.message });
+      this.#emit('node.state', refs, 0, { hostname, state: node.state, from: was.state, message: node.message });
     if (was.availability !== node.availability)
-      this.#tell('node.availability', refs, 0, { hostname, availability: node.availability, from: was.availability });
+      this.#emit('node.availability', refs, 0, { hostname, availability: node.availability, from: was.availability });
     if (was.role !== node.role)
-      this.#tell('node.role', refs, 0, { hostname, role: node.role, from: was.role, to: node.role });
-    if (!was.manager?.leader && node.manager?.leader) this.#tell('manager.leader.started', refs, 0, { hostname });
+      this.#emit('node.role', refs, 0, { hostname, role: node.role, from: was.role, to: node.role });
+    if (!was.manager?.leader && node.manager?.leader) this.#emit('manager.leader.started', refs, 0, { hostname });
   }
 
-  #tellService(old: KnownService | undefined, next: KnownService): void {
+  #emitService(old: KnownService | undefined, next: KnownService): void {
     const refs: ObjectRef[] = [`service:${next.row.id}`];
     const { name, image, updateStatus } = next.view;
     const status = updateStatus?.state;
     const was = old?.view.updateStatus?.state;
-    if (!old) next.lastEvent = this.#tell('service.created', refs, 0, { name, image, mode: next.view.mode });
+    if (!old) next.lastEvent = this.#emit('service.created', refs, 0, { name, image, mode: next.view.mode });
     else if (old.row.spec !== next.row.spec)
-      next.lastEvent = this.#tell('service.updated', refs, 0, { name, ...specChanges(old.view, next.view) });
+      next.lastEvent = this.#emit('service.updated', refs, 0, { name, ...specChanges(old.view, next.view) });
     if (updateStatus && status !== was)
-      next.lastEvent = this.#tell('service.update-status', refs, next.lastEvent, {
+      next.lastEvent = this.#emit('service.update-status', refs, next.lastEvent, {
         service: name,
         state: updateStatus.state as UpdateStateName,
         message: updateStatus.message,
@@ -484,7 +484,7 @@ export class SwarmPicture {
       });
   }
 
-  #tellTask(
+  #emitTask(
     old: KnownTask | undefined,
     next: KnownTask,
     tasks: ReadonlyMap<string, KnownTask>,
@@ -496,11 +496,11 @@ export class SwarmPicture {
     if (!old) {
       const before = [...tasks.values()].filter(({ view: other }) => other.successor === view.id);
       const cause = Math.max(0, service?.lastEvent ?? 0, ...before.map(({ lastEvent }) => lastEvent));
-      next.lastEvent = this.#tell('task.created', refs, cause, { ...facts, desired: view.desiredState });
+      next.lastEvent = this.#emit('task.created', refs, cause, { ...facts, desired: view.desiredState });
     }
     if (old && old.view.desiredState !== view.desiredState) {
       const cause = Math.max(service?.lastEvent ?? 0, next.lastEvent);
-      next.lastEvent = this.#tell('task.desired', refs, cause, {
+      next.lastEvent = this.#emit('task.desired', refs, cause, {
         ...facts,
         desired: view.desiredState,
         to: view.desiredState,
@@ -510,11 +510,11 @@ export class SwarmPicture {
     const from = old?.view.state ?? 'new';
     // Why a task waits is found out after it has begun to.
     const isExplained = view.err !== '' && view.err !== old?.view.err;
-    if (view.state !== from || isExplained) this.#tellState(next, from, old?.view.since);
+    if (view.state !== from || isExplained) this.#emitState(next, from, old?.view.since);
   }
 
   /** `since`: when it had come to the state before. */
-  #tellState(known: KnownTask, from: TaskStateName, since?: Micros): void {
+  #emitState(known: KnownTask, from: TaskStateName, since?: Micros): void {
     const { serviceName: service, slot, machine: hostname, state, message, err, exitCode } = known.view;
     const data = {
       service,
@@ -527,7 +527,7 @@ export class SwarmPicture {
       err,
       exitCode,
     };
-    known.lastEvent = this.#tell('task.state', taskRefs(known.view), known.lastEvent, data);
+    known.lastEvent = this.#emit('task.state', taskRefs(known.view), known.lastEvent, data);
   }
 }
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
-import type { Daemon } from './daemon-client.ts';
+import type { DaemonClient } from './daemon-client.ts';
 import { readNode, readService, readTask } from './swarm-rows.ts';
-import { SwarmPicture } from './swarm-state.ts';
+import { SwarmState } from './swarm-state.ts';
 import { WatchSession } from './watch-session.ts';
 
-const daemon: Daemon = {
+const daemon: DaemonClient = {
   request: async () => ({ status: 200, headers: {}, body: [] }),
   get: async () => [],
   stream: () => {
@@ -40,18 +40,18 @@ const node = (state: string) =>
 function watched(allowWrite = false) {
   now = 1000;
   timers = [];
-  const picture = new SwarmPicture(now);
-  picture.setNodes([node('ready')]);
-  picture.setHere('n1');
-  picture.setServices([readService({ ID: 's1', Spec: { Name: 'web', Mode: { Replicated: { Replicas: 1 } } } })!]);
-  picture.firstReadingDone();
-  const session = new WatchSession({ picture, daemon, wall, allowWrite, title: 'unix:///sock' });
+  const swarm = new SwarmState(now);
+  swarm.setNodes([node('ready')]);
+  swarm.setHere('n1');
+  swarm.setServices([readService({ ID: 's1', Spec: { Name: 'web', Mode: { Replicated: { Replicas: 1 } } } })!]);
+  swarm.firstReadingDone();
+  const session = new WatchSession({ swarm, daemon, wall, allowWrite, title: 'unix:///sock' });
   const said: WorkerMessage[] = [];
   const page = session.attach((message) => said.push(message));
   const change = (ms: number, state: string) => {
     pass(ms);
-    picture.setTime(now);
-    picture.setTasks('s1', [
+    swarm.setTime(now);
+    swarm.setTasks('s1', [
       readTask(
         { ID: 't1', ServiceID: 's1', Slot: 1, NodeID: 'n1', Status: { State: state }, DesiredState: 'running' },
         1000,
@@ -64,7 +64,7 @@ function watched(allowWrite = false) {
   };
   const lastTime = () => said.findLast((one) => one.type === 'delta')?.time;
   const lastDelta = () => said.findLast((one) => one.type === 'delta')?.delta;
-  return { page, said, change, session, picture, lastTime, lastDelta };
+  return { page, said, change, session, swarm, lastTime, lastDelta };
 }
 
 describe('a page that watches', () => {
@@ -87,13 +87,13 @@ describe('a page that watches', () => {
   });
 
   it('that draws nothing is told now and then all the same: what waits for it stays little', () => {
-    const { session, picture } = watched();
+    const { session, swarm } = watched();
     const told: string[] = [];
     session.attach((message) => {
       if (message.type === 'delta') told.push(message.delta.nodes?.at(-1)?.state ?? '');
     });
     for (let turn = 0; turn < 1000; turn++) {
-      picture.putNode(node(turn % 2 ? 'ready' : 'down'));
+      swarm.putNode(node(turn % 2 ? 'ready' : 'down'));
       session.changed();
       pass(60);
     }

@@ -17,11 +17,11 @@ import type {
 } from '../../protocol/worker-messages.ts';
 import { TerminalSession } from '../../shell/terminal-session.ts';
 import { diffSnapshots, isOnlyLater } from '../../worker/playback/snapshot-delta.ts';
-import { openDoor } from './api-proxy.ts';
-import type { Daemon } from './daemon-client.ts';
-import type { Wall } from './follower.ts';
-import { mergeDeltas, SwarmRecord } from './snapshot-history.ts';
-import type { SwarmPicture } from './swarm-state.ts';
+import { createApiProxy } from './api-proxy.ts';
+import type { DaemonClient } from './daemon-client.ts';
+import type { WallClock } from './follower.ts';
+import { mergeDeltas, SnapshotHistory } from './snapshot-history.ts';
+import type { SwarmState } from './swarm-state.ts';
 import { completers, watchShell } from './watch-shell.ts';
 
 /** A page gets a picture at most so often. */
@@ -34,9 +34,9 @@ const MOST_WAITING = 300;
 const CLOCK_MS = 1000;
 
 export interface WatchOptions {
-  picture: SwarmPicture;
-  daemon: Daemon;
-  wall: Wall;
+  swarm: SwarmState;
+  daemon: DaemonClient;
+  wall: WallClock;
   /** The page may change the swarm, each time after a question. */
   allowWrite: boolean;
   /** What is watched, in words: the address of its daemon. */
@@ -52,7 +52,7 @@ export interface WatchLink {
 export class WatchSession {
   readonly #options: WatchOptions;
   readonly #pages = new Set<WatchPage>();
-  #record: SwarmRecord | null = null;
+  #record: SnapshotHistory | null = null;
   #lastAdded = Number.NEGATIVE_INFINITY;
   #timerIsSet = false;
 
@@ -75,7 +75,7 @@ export class WatchSession {
   run(): () => void {
     let stop = () => {};
     const again = () => {
-      this.#options.picture.setTime(this.#options.wall.now());
+      this.#options.swarm.setTime(this.#options.wall.now());
       this.#publish();
       stop = this.#options.wall.later(again, CLOCK_MS);
     };
@@ -99,27 +99,27 @@ export class WatchSession {
   }
 
   /** Everything that was seen. */
-  get record(): SwarmRecord {
+  get record(): SnapshotHistory {
     if (!this.#record) {
-      this.#options.picture.takeDelta();
-      this.#record = new SwarmRecord(this.#options.picture.snapshot());
+      this.#options.swarm.takeDelta();
+      this.#record = new SnapshotHistory(this.#options.swarm.snapshot());
     }
     return this.#record;
   }
 
   #publish(): void {
-    const { picture, wall } = this.#options;
+    const { swarm, wall } = this.#options;
     this.#lastAdded = wall.now();
     const { record } = this;
-    const events = picture.takeEvents();
-    const delta = picture.takeDelta();
+    const events = swarm.takeEvents();
+    const delta = swarm.takeDelta();
     record.add(delta, events);
     for (const page of this.#pages) page.note(delta, events);
   }
 
   #start(): Start {
     const { title, allowWrite } = this.#options;
-    const terminal = terminalHost(this.#options.picture);
+    const terminal = terminalHost(this.#options.swarm);
     return {
       name: 'watched',
       title,
@@ -135,11 +135,11 @@ export class WatchSession {
 }
 
 /** Commands go to the daemon that is watched: the terminal is that of its machine. */
-const terminalHost = (picture: SwarmPicture): string => picture.here ?? 'manager';
+const terminalHost = (swarm: SwarmState): string => swarm.here ?? 'manager';
 
 class WatchPage {
   readonly #options: WatchOptions;
-  readonly #recordOf: () => SwarmRecord;
+  readonly #recordOf: () => SnapshotHistory;
   readonly #post: (message: WorkerMessage) => void;
   #terminal: TerminalSession | null = null;
   #terminalName = '';
@@ -150,14 +150,14 @@ class WatchPage {
   #past: Snapshot | null = null;
   #lastSent: Micros = 0;
   /** The moment that is looked at; null: the newest. */
-  #moment: Micros | null = null;
+  #shownAt: Micros | null = null;
   #sequence = 0;
   #drawn = 0;
   #events: TraceEvent[] = [];
   /** Somebody is asked whether the swarm may be changed; the next key says so. */
   #question: ((answer: boolean) => void) | null = null;
 
-  constructor(options: WatchOptions, recordOf: () => SwarmRecord, post: (message: WorkerMessage) => void) {
+  constructor(options: WatchOptions, recordOf: () => SnapshotHistory, post: (message: WorkerMessage) => void) {
     this.#options = options;
     this.#recordOf = recordOf;
     this.#post = post;
@@ -165,7 +165,7 @@ class WatchPage {
 
   begin(start: Start): void {
     this.#terminalName = start.watched?.terminal ?? '';
-    this.#post({ type: 'world', snapshot: this.#options.picture.snapshot(), time: this.#time(), start });
+    this.#post({ type: 'world', snapshot: this.#options.swarm.snapshot(), time: this.#time(), start });
     const { now } = this.#recordOf();
     this.#events = this.#recordOf().events({ limit: MAX_EVENTS });
     this.note({ now, eventCount: this.#events.at(-1)?.id ?? 0 }, []);
@@ -195,7 +195,7 @@ class WatchPage {
         this.#send();
         return;
       case 'time':
-        if (message.playing !== undefined) this.#look(message.playing ? null : (this.#moment ?? this.#recordOf().now));
+        if (message.playing !== undefined) this.#look(message.playing ? null : (this.#shownAt ?? this.#recordOf().now));
         return;
       case 'terminal-open':
       case 'terminal-resize':
@@ -228,7 +228,7 @@ class WatchPage {
   async #call(call: PageCall): Promise<PageCallResult | null> {
     switch (call.call) {
       case 'snapshot':
-        return { call: 'snapshot', snapshot: this.#picture() };
+        return { call: 'snapshot', snapshot: this.#swarm() };
       case 'events':
         return { call: 'events', events: this.#recordOf().events(call) };
       case 'look':
@@ -237,8 +237,8 @@ class WatchPage {
         return call.conditions.length === 0 ? { call: 'stop-at' } : null;
       case 'request': {
         // A panel that shows an object as JSON: reading only, whatever was allowed.
-        const door = openDoor({ daemon: this.#options.daemon, confirm: null });
-        return { call: 'request', response: await door.request(call.request) };
+        const proxy = createApiProxy({ daemon: this.#options.daemon, confirm: null });
+        return { call: 'request', response: await proxy.request(call.request) };
       }
       default:
         return null;
@@ -247,7 +247,7 @@ class WatchPage {
 
   #lookAt(target: Extract<PageCall, { call: 'look' }>['target']): Micros {
     const record = this.#recordOf();
-    const moment = this.#moment ?? record.now;
+    const moment = this.#shownAt ?? record.now;
     const events = record.events({ limit: Number.POSITIVE_INFINITY });
     if (target === 'now') this.#look(null);
     else if (target === 'back' || target === 'command')
@@ -255,23 +255,23 @@ class WatchPage {
     else if ('at' in target) this.#look(target.at);
     else if ('event' in target) this.#look(record.event(target.event)?.at ?? moment);
     else this.#look((record.event(target.before)?.at ?? moment) - 1);
-    return this.#moment ?? record.now;
+    return this.#shownAt ?? record.now;
   }
 
   #look(moment: Micros | null): void {
     const record = this.#recordOf();
-    if (this.#waiting.length > 0) this.#tell(mergeDeltas(this.#waiting));
+    if (this.#waiting.length > 0) this.#notify(mergeDeltas(this.#waiting));
     this.#waiting = [];
-    const before = this.#picture();
+    const before = this.#swarm();
     const isPast = moment !== null && moment < record.now;
-    this.#moment = isPast ? Math.max(moment, record.from) : null;
-    this.#past = this.#moment === null ? null : record.at(this.#moment);
-    this.#tell(diffSnapshots(before, this.#picture()));
+    this.#shownAt = isPast ? Math.max(moment, record.from) : null;
+    this.#past = this.#shownAt === null ? null : record.at(this.#shownAt);
+    this.#notify(diffSnapshots(before, this.#swarm()));
   }
 
   /** What the page is to show. */
-  #picture(): Snapshot {
-    return this.#past ?? this.#options.picture.snapshot();
+  #swarm(): Snapshot {
+    return this.#past ?? this.#options.swarm.snapshot();
   }
 
   /** Sends what has changed for this page, if it has drawn what it has. */
@@ -280,11 +280,11 @@ class WatchPage {
     if ((this.#drawn < this.#sequence && mayWait) || this.#waiting.length === 0) return;
     const delta = this.#waiting.length === 1 ? this.#waiting[0]! : mergeDeltas(this.#waiting);
     if (this.#events.length === 0 && isOnlyLater(delta) && delta.now - this.#lastSent < CLOCK_MS * 900) return;
-    this.#tell(delta);
+    this.#notify(delta);
     this.#waiting = [];
   }
 
-  #tell(delta: SnapshotDelta): void {
+  #notify(delta: SnapshotDelta): void {
     this.#sequence += 1;
     this.#lastSent = delta.now;
     const events = this.#events;
@@ -294,9 +294,9 @@ class WatchPage {
 
   #time(): TimeState {
     const newest = this.#recordOf().now;
-    const isLive = this.#moment === null;
+    const isLive = this.#shownAt === null;
     return {
-      now: this.#moment ?? newest,
+      now: this.#shownAt ?? newest,
       playing: isLive,
       speed: 1,
       rate: 1,
@@ -319,7 +319,11 @@ class WatchPage {
         write(`\r\nThis changes a real swarm: ${this.#wordsFor(change)}. Go on? [y/N] `);
         this.#question = resolve;
       });
-    const shell = watchShell(this.#terminalName, openDoor({ daemon, confirm: allowWrite ? confirm : null }), wall);
+    const shell = watchShell(
+      this.#terminalName,
+      createApiProxy({ daemon, confirm: allowWrite ? confirm : null }),
+      wall,
+    );
     this.#terminal = new TerminalSession(shell, completers, write, this.#size.columns, this.#size.rows);
     return this.#terminal;
   }
@@ -327,7 +331,7 @@ class WatchPage {
   /** `update service web`. */
   #wordsFor({ method, path, body }: ApiRequest): string {
     const [, kind = '', ref = ''] = path.split('/');
-    const { services, nodes } = this.#options.picture.snapshot();
+    const { services, nodes } = this.#options.swarm.snapshot();
     const [known] = kind === 'services' ? services.filter(({ id }) => id === ref) : [];
     const name = known?.name ?? nodes.find(({ id }) => id === ref)?.machine ?? ref;
     const object = kind.slice(0, -1);

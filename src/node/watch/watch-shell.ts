@@ -7,7 +7,7 @@ import type { NetworkClient } from '../../protocol/network-call.ts';
 import { createHostFiles, MemoryFiles } from '../../shell/os/memory-files.ts';
 import type { Completer, Program } from '../../shell/process.ts';
 import { Shell } from '../../shell/shell.ts';
-import type { Wall } from './follower.ts';
+import type { WallClock } from './follower.ts';
 
 const programs: ReadonlyMap<string, Program> = new Map([['docker', docker], ...editors]);
 
@@ -15,7 +15,7 @@ const programs: ReadonlyMap<string, Program> = new Map([['docker', docker], ...e
 export const completers: ReadonlyMap<string, Completer> = new Map([['docker', completeDocker]]);
 
 /** `name`: the host whose prompt it shows. */
-export function watchShell(name: string, api: ApiClient, wall: Wall): Shell {
+export function watchShell(name: string, api: ApiClient, wall: WallClock): Shell {
   const clock = {
     now: () => wall.now(),
     sleep: (ms: number, signal?: CancelSignal) =>

@@ -1,22 +1,22 @@
 /** A watched swarm as one piece: the daemon, the picture that is kept of it, and the server of the page. */
 import type { Server } from 'node:http';
-import { createGate } from '../serve/access-control.ts';
+import { createAccessControl } from '../serve/access-control.ts';
 import { createPageServer } from '../serve/page-server.ts';
 import type { WatchArguments } from './arguments.ts';
 import { connectDaemon } from './daemon-client.ts';
-import { Follower, type Wall } from './follower.ts';
-import { SwarmPicture } from './swarm-state.ts';
+import { Follower, type WallClock } from './follower.ts';
+import { SwarmState } from './swarm-state.ts';
 import { WatchSession } from './watch-session.ts';
 
 export interface WatchedSwarm {
-  picture: SwarmPicture;
+  swarm: SwarmState;
   session: WatchSession;
   server: Server;
   close(): void;
 }
 
 /** The wall's clock and its timers. */
-export const wall: Wall = {
+export const wall: WallClock = {
   now: () => Date.now(),
   later(callback, ms) {
     const timer = setTimeout(callback, ms);
@@ -30,19 +30,19 @@ export async function watchSwarm(
   dist: string,
 ): Promise<WatchedSwarm> {
   const daemon = connectDaemon(options.endpoint);
-  const picture = new SwarmPicture(wall.now());
-  const follower = new Follower(daemon, picture, wall);
+  const swarm = new SwarmState(wall.now());
+  const follower = new Follower(daemon, swarm, wall);
   await follower.start();
-  const session = new WatchSession({ picture, daemon, wall, allowWrite: options.allowWrite, title: options.address });
+  const session = new WatchSession({ swarm, daemon, wall, allowWrite: options.allowWrite, title: options.address });
   follower.onChange = () => session.changed();
   const stopClock = session.run();
-  const server = createPageServer({ session, gate: createGate(options.token), dist });
+  const server = createPageServer({ session, access: createAccessControl(options.token), dist });
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject);
     server.listen(options.port, options.host, resolve);
   });
   return {
-    picture,
+    swarm,
     session,
     server,
     close() {

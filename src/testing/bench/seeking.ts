@@ -34,7 +34,7 @@ function looks(what: string, length: number, everyMinutes: number, aim: number):
       }),
     );
   }
-  const kept = [travel.branch.history.size];
+  const kept = [travel.branch.checkpoints.size];
   return [
     { what: `a moment of ${what}`, unit: 'ms', values: found, better: 'less', aim },
     { what: `moments kept of ${what}`, unit: '', values: kept, better: 'none' },
@@ -64,7 +64,7 @@ function lived(length: number, everyMinutes: number): { travel: TimeTravel; worl
     for (let step = 0; step < 12; step++) {
       world.advance(world.now + 5 * SECOND);
       world.takeReplies();
-      travel.keep(() => 0);
+      travel.saveCheckpoint(() => 0);
     }
   }
   return { travel, world };

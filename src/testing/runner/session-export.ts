@@ -4,20 +4,20 @@
  */
 import { Cluster } from '../../engine/cluster.ts';
 import { Replayer } from '../../worker/history/recording.ts';
-import { encodeLink, positionOf, type SharedMoment } from '../../worker/persistence/saved-session.ts';
+import { encodeLink, positionOf, type SavedSession } from '../../worker/persistence/saved-session.ts';
 import { ENGINE_ASSERTION, type SimulationResult } from '../simulation/simulation.ts';
 
 /** Chat and mail programs truncate longer URLs. */
 const LONGEST_LINK = 16_000;
 
 /** Returns the session up to the violation or, if an engine assertion failed, up to the last input. */
-export function momentOf({ violation, start, inputs, end, lastInput }: SimulationResult): SharedMoment {
+export function momentOf({ violation, start, inputs, end, lastInput }: SimulationResult): SavedSession {
   const place = violation?.invariant === ENGINE_ASSERTION ? lastInput : end;
   return { swarmscope: 1, start, inputs: [...inputs], ...place };
 }
 
 /** Returns the URL fragment for a session, or null if it is too long. */
-export async function linkOf(moment: SharedMoment): Promise<string | null> {
+export async function linkOf(moment: SavedSession): Promise<string | null> {
   const link = await encodeLink(moment);
   return link.length <= LONGEST_LINK ? `#s=${link}` : null;
 }
@@ -26,7 +26,7 @@ export async function linkOf(moment: SharedMoment): Promise<string | null> {
  * Returns true if the page replays the session to the same state. It does not if the profile changed something that is
  * not an input, such as entry batching.
  */
-export function canBeOpened(moment: SharedMoment): boolean {
+export function canBeOpened(moment: SavedSession): boolean {
   const world = Cluster.create(moment.start);
   new Replayer(world, moment.inputs).playToPosition(positionOf(moment));
   return world.eventHash === moment.hash;

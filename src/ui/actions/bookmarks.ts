@@ -1,7 +1,7 @@
 /** Named timestamps on any branch. They are dropped when another cluster is loaded. */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
-import type { Mark } from '../../protocol/autosave.ts';
+import type { SavedBookmark } from '../../protocol/autosave.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { timeText } from '../narration/time-text.ts';
 import { type Lens, useWorld } from '../state/cluster-store.ts';
@@ -50,14 +50,14 @@ export function addBookmark(name?: string): number {
 }
 
 /** Imports the bookmarks of a shared or autosaved session. */
-export function takeBookmarks(marks: readonly Mark[]): void {
+export function takeBookmarks(marks: readonly SavedBookmark[]): void {
   const { branch: shown, worldNumber } = useWorld.getState();
   const list = marks.map(({ at, name, branch = shown }) => ({ id: ++last, name, at, branch, lens: null }));
   useBookmarks.setState({ list: list.sort((a, b) => a.at - b.at), worldNumber });
 }
 
 /** Returns the bookmarks of all branches, for sharing and autosave. */
-export function marksNow(): Mark[] {
+export function marksNow(): SavedBookmark[] {
   const all = bookmarksOf(useBookmarks.getState(), useWorld.getState().worldNumber);
   return all.map(({ at, name, branch }) => ({ at, name, branch }));
 }

@@ -1,6 +1,6 @@
 /** Effects on the links between nodes: cutting a pair, partitioning the network, and changing a link's quality. */
 import { t } from '@lingui/core/macro';
-import { type LinkView, type Snapshot, usualLink } from '../../protocol/snapshot.ts';
+import { defaultLink, type LinkView, type Snapshot } from '../../protocol/snapshot.ts';
 import type { Effect } from './effects.ts';
 
 export type Quality = Pick<LinkView, 'delayMs' | 'jitterMs' | 'loss'>;
@@ -71,5 +71,5 @@ export function linkBetween(links: readonly LinkView[], from: string, to: string
 /** Returns a link's quality; with `to` null, that of the link to the first other node. */
 export function qualityOf(snapshot: Snapshot, from: string, to: string | null): Quality {
   const other = to ?? snapshot.machines.find(({ name }) => name !== from)?.name ?? '';
-  return linkBetween(snapshot.links ?? [], from, other) ?? usualLink;
+  return linkBetween(snapshot.links ?? [], from, other) ?? defaultLink;
 }

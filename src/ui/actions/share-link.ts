@@ -1,5 +1,5 @@
 /** Opens sessions from the address, a link or a file, and creates a link to the moment that is shown. */
-import type { KeptOutcome, SessionSource } from '../../protocol/worker-messages.ts';
+import type { AutosaveOutcome, SessionSource } from '../../protocol/worker-messages.ts';
 import { useWorld } from '../state/cluster-store.ts';
 import { usePanels } from '../state/panels.ts';
 import { addressWith, sessionInAddress } from '../state/requested-session.ts';
@@ -28,7 +28,7 @@ export function startSharing(): void {
 }
 
 /** Resumes the autosaved cluster, or falls back to what the address asks for. */
-function noteKept(kept: KeptOutcome): void {
+function noteKept(kept: AutosaveOutcome): void {
   usePanels.getState().set({ kept });
   if (kept.is === 'here') takeBookmarks(kept.view.marks ?? []);
   if (kept.is === 'here' || useWorld.getState().worldNumber > 1) return;

@@ -2,7 +2,7 @@
  * Has the worker keep this tab's world, and tells it how the page looks at it. Fetched after the first picture; what is read at the very
  * beginning is in `this-tab.ts`.
  */
-import type { KeptView } from '../../protocol/autosave.ts';
+import type { SavedView } from '../../protocol/autosave.ts';
 import { marksNow, useBookmarks } from '../actions/bookmarks.ts';
 import { keptSetting } from '../features/sharing/autosave/clusters-to-restore.ts';
 import { useWorld } from '../state/cluster-store.ts';
@@ -46,14 +46,14 @@ export async function startKeeping(): Promise<void> {
   };
 }
 
-let lessonNow: () => KeptView = () => ({});
+let lessonNow: () => SavedView = () => ({});
 
-function viewNow(): KeptView {
+function viewNow(): SavedView {
   return { lens: useWorld.getState().lens, marks: marksNow(), ...lessonNow() };
 }
 
 /** The lesson that was being taken goes on at its step. */
-async function takeUpLesson({ lesson, step }: KeptView): Promise<void> {
+async function takeUpLesson({ lesson, step }: SavedView): Promise<void> {
   if (typeof lesson !== 'string') return;
   const { lessonWithId, resumeLesson } = await import('../features/lessons/lesson-state.ts');
   const found = lessonWithId(lesson);

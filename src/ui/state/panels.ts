@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import type { SavedFile } from '../../protocol/autosave.ts';
 import type { EventLane } from '../../protocol/events.ts';
 import type { ReplayDifference } from '../../protocol/replay.ts';
-import type { KeptOutcome, OpeningWorld } from '../../protocol/worker-messages.ts';
+import type { AutosaveOutcome, OpeningWorld } from '../../protocol/worker-messages.ts';
 
 export type NarratorLevel = 'beginner' | 'user' | 'engineer';
 
@@ -14,7 +14,7 @@ export type OpenDialog = 'help' | 'starts' | 'palette' | 'share' | 'cast' | 'les
 
 /** A notice about autosaved sessions. */
 export type KeptNotice =
-  | KeptOutcome
+  | AutosaveOutcome
   | { is: 'failed'; why: string; isFull?: boolean }
   | { is: 'beside newer' }
   | { is: 'new version' };

@@ -8,7 +8,7 @@ import type { Fault, FaultResult } from '../../protocol/faults.ts';
 import { type FirstWorld, unpackEvents } from '../../protocol/first-world.ts';
 import type { Start } from '../../protocol/start.ts';
 import type {
-  BesideMessage,
+  ComparisonMessage,
   PageCall,
   PageCallResult,
   PageMessage,
@@ -71,7 +71,7 @@ export function ownWorker(): Worker | null {
 /** Whoever is at the other end of this port is shown what stands beside the world. */
 export function openBeside(port: MessagePort): void {
   if (!(link instanceof Worker)) throw new Error('a served cluster stands alone');
-  const message: BesideMessage = { type: 'beside' };
+  const message: ComparisonMessage = { type: 'beside' };
   link.postMessage(message, [port]);
 }
 

@@ -4,7 +4,7 @@ import { Cluster } from '../../engine/cluster.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { World } from '../simulation/world.ts';
-import { History } from './checkpoints.ts';
+import { Checkpoints } from './checkpoints.ts';
 import { TimeTravel } from './time-travel.ts';
 
 const start: Start = {
@@ -47,7 +47,7 @@ class Course {
     for (let i = 0; i < seconds; i++) {
       world.advance(world.now + SECOND);
       world.takeReplies();
-      this.travel.keep(() => 0);
+      this.travel.saveCheckpoint(() => 0);
       this.pictures.set(world.now, picture(world));
     }
     return this;
@@ -171,10 +171,10 @@ describe('branches', () => {
 describe('a history', () => {
   test('keeps a day within its bound, the last minutes densely', () => {
     const world = { now: 0, executed: 0, lastEventId: 0, checkpoint: () => ({ weight: 3000 }) };
-    const history = new History();
+    const history = new Checkpoints();
     for (let second = 0; second < 86_400; second += 5) {
       world.now = second * SECOND;
-      history.keep(world as unknown as World, 0, () => 0);
+      history.saveCheckpoint(world as unknown as World, 0, () => 0);
     }
     expect(history.size).toBeLessThanOrEqual(200);
     for (const [ago, within] of [
@@ -190,7 +190,7 @@ describe('a history', () => {
 
   test('takes a small share of the wall time', () => {
     const world = { now: 0, executed: 0, lastEventId: 0, checkpoint: () => ({ weight: 1 }) };
-    const history = new History();
+    const history = new Checkpoints();
     let wall = 0;
     world.checkpoint = () => {
       wall += 100;
@@ -201,7 +201,7 @@ describe('a history', () => {
       world.now += 10 * SECOND;
       wall += 10;
       const before = wall;
-      history.keep(world as unknown as World, 0, () => wall);
+      history.saveCheckpoint(world as unknown as World, 0, () => wall);
       spent += wall - before;
     }
     expect(spent / wall).toBeLessThan(0.04);

@@ -7,7 +7,7 @@ import type { EventId, Micros } from '../../protocol/events.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { BranchView } from '../../protocol/worker-messages.ts';
 import type { AdvanceOptions, World, WorldCheckpoint } from '../simulation/world.ts';
-import { History, type Kept } from './checkpoints.ts';
+import { Checkpoints, type StoredCheckpoint } from './checkpoints.ts';
 import { type Position, type RecordedInput, Replayer, SessionRecording } from './recording.ts';
 
 /** One course of the world. */
@@ -18,7 +18,7 @@ export interface Branch {
   /** At its newest moment. */
   readonly world: World;
   readonly recording: SessionRecording;
-  readonly history: History;
+  readonly checkpoints: Checkpoints;
 }
 
 /** Which moment. `before`: the last one at which this event had not happened yet. */
@@ -57,14 +57,14 @@ export class TimeTravel {
     }
     if (!start) throw new Error('a course of the world needs its start');
     const recording = new SessionRecording(start, inputs);
-    const history = new History();
-    history.keep(world, 0, () => 0);
-    this.#current = { id: 1, from: null, world, recording, history };
+    const history = new Checkpoints();
+    history.saveCheckpoint(world, 0, () => 0);
+    this.#current = { id: 1, from: null, world, recording, checkpoints: history };
     this.#branches = [this.#current];
   }
 
   /** The same branches, seen from another one of them; null if there is none with this number. */
-  beside(id: number): TimeTravel | null {
+  forComparison(id: number): TimeTravel | null {
     const branch = this.#branches.find((one) => one.id === id);
     if (!branch) return null;
     return new TimeTravel(null, branch.world, this.#restore, [], { branches: this.#branches, branch });
@@ -107,14 +107,14 @@ export class TimeTravel {
   }
 
   /** Keeps the newest moment, if it is time to. */
-  keep(wallNow: () => number): void {
-    const { history, recording, world } = this.#current;
-    if (recording.complete) history.keep(world, recording.inputs.length, wallNow);
+  saveCheckpoint(wallNow: () => number): void {
+    const { checkpoints: history, recording, world } = this.#current;
+    if (recording.complete) history.saveCheckpoint(world, recording.inputs.length, wallNow);
   }
 
   /** Shows a moment. What is not earlier than the newest is the newest. */
   look(target: Target): void {
-    const { world, history } = this.#current;
+    const { world, checkpoints: history } = this.#current;
     if ('at' in target) {
       if (target.at >= world.now) return this.lookNow();
       return this.#from(history.before(target.at), target.at).playTo(Math.max(target.at, history.first.at));
@@ -146,7 +146,7 @@ export class TimeTravel {
   fork(): Branch {
     const past = this.#past;
     if (!past) return this.#current;
-    const branch = this.#grow(this.#current, past.replayer);
+    const branch = this.#addBranch(this.#current, past.replayer);
     const { world, recording } = branch;
     world.abandonClients();
     recording.note(world, { kind: 'abandon' });
@@ -162,7 +162,7 @@ export class TimeTravel {
    * Begins a saved branch again, and shows it. Without `executed`, the place is found by time. `inputs`: what a `Replayer` puts into
    * the branch next.
    */
-  regrow(
+  restoreBranch(
     parentId: number,
     { at, inputs: count, executed }: Omit<Position, 'executed'> & { executed?: number },
     inputs: readonly RecordedInput[] = [],
@@ -172,21 +172,21 @@ export class TimeTravel {
     const recorded = parent.recording.inputs;
     // By time, the last input may have come later than saved.
     const time = Math.max(at, recorded[count - 1]?.at ?? 0);
-    const kept = parent.history
+    const kept = parent.checkpoints
       .upTo({ at, inputs: count, executed: executed ?? Number.POSITIVE_INFINITY })
       .before(time);
     const replayer = new Replayer(this.#restore(kept.checkpoint), recorded, kept.inputs);
     replayer.playToPosition({ at: time, inputs: count, executed: executed ?? 0 });
-    return this.#grow(parent, replayer, inputs);
+    return this.#addBranch(parent, replayer, inputs);
   }
 
-  #grow(parent: Branch, { world, position }: Replayer, inputs: readonly RecordedInput[] = []): Branch {
+  #addBranch(parent: Branch, { world, position }: Replayer, inputs: readonly RecordedInput[] = []): Branch {
     const branch: Branch = {
       id: this.#branches.length + 1,
       from: { ...position, branch: parent.id, lastEvent: world.lastEventId },
       world,
       recording: parent.recording.fork(position.inputs, inputs),
-      history: parent.history.upTo(position),
+      checkpoints: parent.checkpoints.upTo(position),
     };
     this.#branches.push(branch);
     this.#current = branch;
@@ -230,7 +230,7 @@ export class TimeTravel {
   }
 
   /** A world to play on from: the one that is shown, if it is on the way to `at`, else a kept one. */
-  #from(kept: Kept, at: Micros | null): Replayer {
+  #from(kept: StoredCheckpoint, at: Micros | null): Replayer {
     const shown = this.#past?.replayer;
     if (shown && at !== null && shown.world.now <= at && shown.world.now >= kept.at) return shown;
     const replayer = new Replayer(this.#restore(kept.checkpoint), this.#current.recording.inputs, kept.inputs);
@@ -240,7 +240,7 @@ export class TimeTravel {
 
   /** Where the world stood right before an event: several events may come of one thing. */
   #lastBefore(event: EventId): Position {
-    const { world, history, recording } = this.#current;
+    const { world, checkpoints: history, recording } = this.#current;
     const kept = history.beforeEvent(event);
     const replayer = new Replayer(this.#restore(kept.checkpoint), recording.inputs, kept.inputs);
     let { position } = replayer;

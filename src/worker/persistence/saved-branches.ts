@@ -3,10 +3,10 @@ import type { Start } from '../../protocol/start.ts';
 import type { RecordedInput } from '../history/recording.ts';
 import type { TimeTravel } from '../history/time-travel.ts';
 import { outcomeOf } from './outcome.ts';
-import type { SavedBranch, SharedMoment } from './saved-session.ts';
+import type { SavedBranch, SavedSession } from './saved-session.ts';
 
 /** The moment that is shown. The caller adds what does not depend on the replay: lens, bookmarks and files. */
-export function saveMoment(start: Start, travel: TimeTravel): SharedMoment {
+export function saveSession(start: Start, travel: TimeTravel): SavedSession {
   const { shown, position, branch } = travel;
   const { at, executed } = position;
   const inputs = branch.recording.inputs.slice(0, position.inputs);
@@ -27,7 +27,7 @@ export function saveMoment(start: Start, travel: TimeTravel): SharedMoment {
 export function saveBranches(
   travel: TimeTravel,
   inputs: readonly RecordedInput[],
-): Pick<SharedMoment, 'branches' | 'branch'> {
+): Pick<SavedSession, 'branches' | 'branch'> {
   if (travel.branches.length === 1) return {};
   const branches = travel.branches.map(({ id, from, world, recording }): SavedBranch => {
     const own = recording.inputs;
@@ -48,8 +48,8 @@ export function saveBranches(
 }
 
 /** The branches of a session, each with all its inputs. A session without `branches` has one. */
-export function branchesOf(moment: SharedMoment): SavedBranch[] {
-  const { inputs, at, executed, hash, outcome, branches } = moment;
+export function branchesOf(session: SavedSession): SavedBranch[] {
+  const { inputs, at, executed, hash, outcome, branches } = session;
   if (!branches) return [{ id: 1, from: null, shared: 0, inputs, at, executed, hash, ...(outcome && { outcome }) }];
   return branches.map((one) => ({ ...one, shared: 0, inputs: [...inputs.slice(0, one.shared), ...one.inputs] }));
 }

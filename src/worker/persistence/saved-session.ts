@@ -5,7 +5,7 @@
  * What comes from outside is read with mistrust: sizes are bounded, and whatever is not as expected is refused in words.
  */
 import { t } from '@lingui/core/macro';
-import type { Mark } from '../../protocol/autosave.ts';
+import type { SavedBookmark } from '../../protocol/autosave.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { type Decisions, MAX_DECISIONS, MAX_DRAW_POSITION, type Outcome } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
@@ -23,7 +23,7 @@ export interface SavedRun {
   /** Since format 2. */
   outcome?: Outcome;
   /** Bookmarks. */
-  marks?: readonly Mark[];
+  marks?: readonly SavedBookmark[];
 }
 
 /** A branch up to its newest moment. Its inputs are the first `shared` inputs of the session, followed by its own. */
@@ -35,7 +35,7 @@ export interface SavedBranch extends SavedRun {
 }
 
 /** A session up to the moment that was shown. */
-export interface SharedMoment extends SavedRun {
+export interface SavedSession extends SavedRun {
   /** The format. */
   swarmscope: 1 | 2;
   start: Start;
@@ -50,7 +50,7 @@ export interface SharedMoment extends SavedRun {
 }
 
 /** A text that holds no session, in words for whoever opened it. */
-export class BadSession extends Error {
+export class InvalidSessionError extends Error {
   /** The `files` of a damaged session, unchecked. */
   files: unknown;
 }
@@ -73,9 +73,9 @@ const MAX_REPLICAS = 20_000;
 const MAX_TIME: Micros = 7 * 24 * 3600 * 1_000_000;
 
 /** What goes behind `#s=`. */
-export async function encodeLink(moment: SharedMoment): Promise<string> {
+export async function encodeLink(session: SavedSession): Promise<string> {
   const bytes = new TextEncoder().encode(
-    JSON.stringify({ ...forLink(moment), branches: moment.branches?.map(forLink) }),
+    JSON.stringify({ ...forLink(session), branches: session.branches?.map(forLink) }),
   );
   const packed = await allOf(streamOf(bytes).pipeThrough(new CompressionStream('deflate-raw')), MAX_UNPACKED);
   return form + base64url(packed);
@@ -86,12 +86,12 @@ function forLink(run: SavedRun): object {
 }
 
 /** Reads what stood behind `#s=`. Throws `BadSession`. */
-export async function decodeLink(link: string): Promise<SharedMoment> {
-  if (link.length > MAX_TEXT) throw new BadSession(t`This link is too long to be read.`);
+export async function decodeLink(link: string): Promise<SavedSession> {
+  if (link.length > MAX_TEXT) throw new InvalidSessionError(t`This link is too long to be read.`);
   const isFirst = link.startsWith(firstForm);
   if (!isFirst && !link.startsWith(form)) {
     const isOther = /^\d+\./.test(link);
-    throw new BadSession(
+    throw new InvalidSessionError(
       isOther
         ? t`This link was made by another version of Swarmscope, in a format that this version does not know.`
         : t`This link contains no session: it was truncated or changed.`,
@@ -103,23 +103,23 @@ export async function decodeLink(link: string): Promise<SharedMoment> {
     const unpacked = streamOf(bytes).pipeThrough(new DecompressionStream('deflate-raw'));
     text = new TextDecoder('utf-8', { fatal: true }).decode(await allOf(unpacked, MAX_UNPACKED));
   } catch (error) {
-    if (error instanceof BadSession) throw error;
+    if (error instanceof InvalidSessionError) throw error;
     // Whatever the decoders say, the reader is told the same: the letters are not those that were sent.
-    throw new BadSession(t`This link is broken: it was truncated or changed.`);
+    throw new InvalidSessionError(t`This link is broken: it was truncated or changed.`);
   }
-  return isFirst ? readMoment(text) : momentOf(fromLink(parsed(text)));
+  return isFirst ? readSessionFile(text) : momentOf(fromLink(parsed(text)));
 }
 
 function fromLink(value: unknown): unknown {
-  const moment = fromColumns(value);
-  const { branches } = moment;
-  if (!Array.isArray(branches) || branches.length > MAX_BRANCHES) return moment;
-  return { ...moment, branches: branches.map(fromColumns) };
+  const session = fromColumns(value);
+  const { branches } = session;
+  if (!Array.isArray(branches) || branches.length > MAX_BRANCHES) return session;
+  return { ...session, branches: branches.map(fromColumns) };
 }
 
 /** Reads a session file. Throws `BadSession`. */
-export function readMoment(text: string): SharedMoment {
-  if (text.length > MAX_UNPACKED) throw new BadSession(t`This session is too long to be read.`);
+export function readSessionFile(text: string): SavedSession {
+  if (text.length > MAX_UNPACKED) throw new InvalidSessionError(t`This session is too long to be read.`);
   return momentOf(parsed(text));
 }
 
@@ -127,44 +127,45 @@ function parsed(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new BadSession(t`This is not a session file: it cannot be read as JSON.`);
+    throw new InvalidSessionError(t`This is not a session file: it cannot be read as JSON.`);
   }
 }
 
-function momentOf(value: unknown): SharedMoment {
+function momentOf(value: unknown): SavedSession {
   try {
     return checkedMoment(value);
   } catch (error) {
-    if (error instanceof BadSession && isRecord(value)) error.files = value.files;
+    if (error instanceof InvalidSessionError && isRecord(value)) error.files = value.files;
     throw error;
   }
 }
 
-function checkedMoment(value: unknown): SharedMoment {
-  if (!isRecord(value) || !('swarmscope' in value)) throw new BadSession(t`This is not a Swarmscope session file.`);
+function checkedMoment(value: unknown): SavedSession {
+  if (!isRecord(value) || !('swarmscope' in value))
+    throw new InvalidSessionError(t`This is not a Swarmscope session file.`);
   if (value.swarmscope !== 1 && value.swarmscope !== 2)
-    throw new BadSession(
+    throw new InvalidSessionError(
       t`This session was made by another version of Swarmscope, in a format that this version does not know.`,
     );
   if (!isStart(value.start) || !isRun(value)) throw incomplete();
   checkInputs(value.inputs, value.at);
   if (value.branches !== undefined) checkBranches(value.branches, value.branch, value.inputs);
   else if (value.branch !== undefined) throw incomplete();
-  return value as unknown as SharedMoment;
+  return value as unknown as SavedSession;
 }
 
-function incomplete(): BadSession {
-  return new BadSession(t`This session is incomplete: parts of it are missing.`);
+function incomplete(): InvalidSessionError {
+  return new InvalidSessionError(t`This session is incomplete: parts of it are missing.`);
 }
 
 function checkInputs(inputs: readonly unknown[], end: Micros): void {
-  if (inputs.length > MAX_INPUTS) throw new BadSession(t`This session has more than ${MAX_INPUTS} inputs.`);
+  if (inputs.length > MAX_INPUTS) throw new InvalidSessionError(t`This session has more than ${MAX_INPUTS} inputs.`);
   if (inputs.filter(addsLoad).length > MAX_LOADS)
-    throw new BadSession(t`This session starts more than ${MAX_LOADS} load generators.`);
+    throw new InvalidSessionError(t`This session starts more than ${MAX_LOADS} load generators.`);
   let before = 0;
   for (const input of inputs) {
     if (!isInput(input) || input.at < before || input.at > end)
-      throw new BadSession(t`This session is broken: one of its inputs is invalid.`);
+      throw new InvalidSessionError(t`This session is broken: one of its inputs is invalid.`);
     before = input.at;
   }
 }
@@ -239,17 +240,17 @@ function inColumns(inputs: readonly RecordedInput[]): Columns {
 /** The session with its inputs one by one; what is in them is looked at afterwards. */
 function fromColumns(value: unknown): Record<string, unknown> {
   const columns = isRecord(value) ? value.inputs : null;
-  const broken = new BadSession(t`This session is broken: its inputs cannot be read.`);
+  const broken = new InvalidSessionError(t`This session is broken: its inputs cannot be read.`);
   if (!isRecord(value) || !isRecord(columns)) throw broken;
   const { what, of, at, after, id } = columns;
   const lists = [what, of, at, after, id];
   if (!lists.every(Array.isArray)) throw broken;
   const [whats, places, ats, afters, ids] = lists as [unknown[], number[], number[], number[], (number | null)[]];
-  if (places.length > MAX_INPUTS) throw new BadSession(t`This session has more than ${MAX_INPUTS} inputs.`);
+  if (places.length > MAX_INPUTS) throw new InvalidSessionError(t`This session has more than ${MAX_INPUTS} inputs.`);
   // A large input may be named often.
   const sizes = whats.map((one) => JSON.stringify(one).length);
   if (places.reduce((sum, place) => sum + (sizes[place] ?? 0), 0) > MAX_UNPACKED)
-    throw new BadSession(t`This session is too long to be read.`);
+    throw new InvalidSessionError(t`This session is too long to be read.`);
   let last = { at: 0, after: 0, id: 0 };
   const inputs = places.map((place, index) => {
     const one = whats[place];
@@ -305,7 +306,7 @@ function isCount(value: unknown, most: number): value is number {
   return isNumber(value, most) && Number.isInteger(value);
 }
 
-function areMarks(value: unknown): value is Mark[] {
+function areMarks(value: unknown): value is SavedBookmark[] {
   if (!Array.isArray(value) || value.length > MAX_MARKS) return false;
   return value.every((mark) => isRecord(mark) && isNumber(mark.at, MAX_TIME) && isText(mark.name, 200));
 }
@@ -409,7 +410,7 @@ async function allOf(stream: ReadableStream<Uint8Array>, most: number): Promise<
     length += value.length;
     if (length > most) {
       await reader.cancel();
-      throw new BadSession(t`This session is too long to be read.`);
+      throw new InvalidSessionError(t`This session is too long to be read.`);
     }
     parts.push(value);
   }

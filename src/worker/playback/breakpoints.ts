@@ -1,25 +1,27 @@
 /** Where time stops: conditions in words (`stop-conditions.ts`), and the one that has been met just now. */
 import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../protocol/events.ts';
-import { Refusal } from '../platform.ts';
+import { CallError } from '../platform.ts';
 import type { AdvanceOptions } from '../simulation/world.ts';
 import { parseStopCondition, type StopCondition, stopConditionForms } from './stop-conditions.ts';
 
-export interface Stopped {
+export interface BreakpointHit {
   condition: string;
   event: TraceEvent;
 }
 
-export class Stops {
+export class Breakpoints {
   #conditions: { condition: string; fits: StopCondition }[] = [];
-  #stopped: Stopped | null = null;
+  #stopped: BreakpointHit | null = null;
 
   /** Time stops at these from now on, and at no others; throws `Refusal` for words that are no condition. */
   set(texts: readonly string[]): void {
     this.#conditions = texts.map((condition) => {
       const fits = parseStopCondition(condition);
       if (!fits)
-        throw new Refusal(t`"${condition}" is not a stop condition; valid forms are: ${stopConditionForms.join(', ')}`);
+        throw new CallError(
+          t`"${condition}" is not a stop condition; valid forms are: ${stopConditionForms.join(', ')}`,
+        );
       return { condition, fits };
     });
   }
@@ -39,7 +41,7 @@ export class Stops {
   }
 
   /** The condition that has been met since the last look; null: none. */
-  take(): Stopped | null {
+  take(): BreakpointHit | null {
     const stopped = this.#stopped;
     this.#stopped = null;
     return stopped;

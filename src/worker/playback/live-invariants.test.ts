@@ -4,7 +4,7 @@ import { startNamed } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { MachineView, RaftView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
-import { LiveChecks } from './live-invariants.ts';
+import { LiveInvariants } from './live-invariants.ts';
 
 const names = ['node1', 'node2', 'node3'];
 const entry = (index: number, term: number, note = 'web 3 → 5') => ({ index, term, note });
@@ -55,7 +55,7 @@ function picture(change: Partial<Snapshot> = {}): Snapshot {
 
 /** What the checks say of one picture after the other: those that do not hold. */
 function said(...pictures: Snapshot[]): string[] {
-  const checks = new LiveChecks();
+  const checks = new LiveInvariants();
   const last = pictures.map((one) => checks.look(one)).at(-1)!;
   return last.filter(({ state }) => state !== 'holds').map(({ id, state, told }) => `${id} ${state}: ${told}`);
 }
@@ -63,14 +63,14 @@ function said(...pictures: Snapshot[]): string[] {
 describe('live checks', () => {
   it('hold of a swarm in which all is well, and stay the same object', () => {
     expect(said(picture())).toEqual([]);
-    const checks = new LiveChecks();
+    const checks = new LiveInvariants();
     checks.look(picture());
     expect(checks.look(picture())).toBe(checks.look(picture()));
   });
 
   it('have nothing to look at where there is no swarm', () => {
     const empty = picture({ machines: [], services: [], tasks: [], quorum: null, network: undefined as never });
-    expect(new Set(new LiveChecks().look(empty).map(({ state }) => state))).toEqual(new Set(['idle']));
+    expect(new Set(new LiveInvariants().look(empty).map(({ state }) => state))).toEqual(new Set(['idle']));
   });
 
   const leader = (name: string, term: number, change: Partial<RaftView> = {}) =>
@@ -178,7 +178,7 @@ describe('live checks', () => {
 
   it('never break in a swarm that suffers', () => {
     const cluster = Cluster.create({ ...startNamed('10x40')!, seed: 7 });
-    const checks = new LiveChecks();
+    const checks = new LiveInvariants();
     let dice = 12345;
     const roll = (sides: number) => {
       dice = (Math.imul(dice, 1103515245) + 12345) >>> 0;

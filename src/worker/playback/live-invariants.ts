@@ -18,11 +18,11 @@ interface Finding {
 interface Check {
   id: string;
   words: string;
-  look(picture: Picture): Finding | null;
+  look(input: CheckInput): Finding | null;
 }
 
 /** A picture with what several checks need of it. */
-interface Picture {
+interface CheckInput {
   snapshot: Snapshot;
   managers: readonly Manager[];
   /** Do the tables of nodes and tasks come from a leader, the same as in the picture before? */
@@ -42,7 +42,7 @@ const TERMS_KEPT = 200;
 const holds = (told: string): Finding => ({ state: 'holds', told });
 const broken = (told: string): Finding => ({ state: 'broken', told });
 
-export class LiveChecks {
+export class LiveInvariants {
   #last: readonly CheckView[] = [];
   /** Raft id and term of the leader in the previous snapshot. */
   #leader: string | null = null;
@@ -68,14 +68,14 @@ export class LiveChecks {
   look(snapshot: Snapshot): readonly CheckView[] {
     const leading = snapshot.machines.find(({ name }) => name === snapshot.quorum?.leader)?.raft;
     const leader = leading ? `${leading.raftId} ${leading.term}` : null;
-    const picture: Picture = {
+    const input: CheckInput = {
       snapshot,
       managers: snapshot.machines.flatMap(({ name, power, raft }) => (raft && power ? [{ name, raft }] : [])),
       isLed: leader !== null && leader === this.#leader,
     };
     this.#leader = leader;
     const views = this.#checks.map(({ id, words, look }): CheckView => {
-      const found = look(picture) ?? { state: 'idle', told: t`nothing to check` };
+      const found = look(input) ?? { state: 'idle', told: t`nothing to check` };
       return { id, words, ...found };
     });
     const isSame = views.every(({ state, told }, index) => {
@@ -124,7 +124,7 @@ function oneLeaderPerTerm(): Check {
 }
 
 /** Raft 5.3, log matching, as far as the newest entries of both are in the picture. */
-function logsMatch({ managers }: Picture): Finding | null {
+function logsMatch({ managers }: CheckInput): Finding | null {
   if (managers.length === 0) return null;
   let compared = 0;
   for (const [a, b] of pairsOf(managers)) {
@@ -230,7 +230,7 @@ function taskStatesGoForward(): Check {
 }
 
 /** swarmkit: manager/orchestrator/replicated. An update that starts the new task first has two for a while. */
-function oneTaskPerSlot({ snapshot, isLed }: Picture): Finding | null {
+function oneTaskPerSlot({ snapshot, isLed }: CheckInput): Finding | null {
   const { services, tasks } = snapshot;
   const replicated = new Map(
     services.filter(({ mode }) => mode === 'replicated').map((service) => [service.id, service]),
@@ -256,7 +256,7 @@ function oneTaskPerSlot({ snapshot, isLed }: Picture): Finding | null {
 }
 
 /** swarmkit: manager/allocator. A task that is wanted has its addresses to itself. */
-function addressesDiffer({ snapshot }: Picture): Finding | null {
+function addressesDiffer({ snapshot }: CheckInput): Finding | null {
   const endpoints = snapshot.network?.endpoints ?? [];
   if (endpoints.length === 0) return null;
   const wanted = new Set(snapshot.tasks.filter(({ desiredState }) => desiredState === 'running').map(({ id }) => id));

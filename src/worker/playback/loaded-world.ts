@@ -7,8 +7,8 @@ import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { TimeTravel } from '../history/time-travel.ts';
-import type { KeptShells } from '../persistence/autosave/autosave-entry.ts';
-import { Refusal, type SessionPlatform } from '../platform.ts';
+import type { SavedShells } from '../persistence/autosave/autosave-entry.ts';
+import { CallError, type SessionPlatform } from '../platform.ts';
 import type { World } from '../simulation/world.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
 import type { Buttons } from '../terminals/buttons.ts';
@@ -16,7 +16,7 @@ import type { CommandRunner, TypedCommand } from '../terminals/command-runner.ts
 import type { HostTerminal } from '../terminals/host-terminal.ts';
 import { OpenEditors } from '../terminals/open-editors.ts';
 import type { TerminalSessions } from '../terminals/terminal-sessions.ts';
-import { LiveChecks } from './live-invariants.ts';
+import { LiveInvariants } from './live-invariants.ts';
 import type { Inputs } from './page-network.ts';
 
 /** By the wall: after so long people want to know how far it is. */
@@ -54,11 +54,11 @@ export class LoadedWorld {
   terminals: TerminalSessions | null = null;
   buttons: Buttons | null = null;
   /** Files and screens of a world that has come back, until there are shells to take them. */
-  returnedShells: KeptShells | null;
+  restoredShells: SavedShells | null;
   /** Was time running when an earlier moment was asked for? */
   wasPlaying = true;
   /** What must hold; begins anew where time has been moved. */
-  checks = new LiveChecks();
+  checks = new LiveInvariants();
   readonly #platform: SessionPlatform;
   readonly #listener: WorldListener;
   #loading: Promise<CommandRunner> | null = null;
@@ -74,13 +74,13 @@ export class LoadedWorld {
     listener: WorldListener,
     start: Start,
     travel?: TimeTravel,
-    shells: KeptShells | null = null,
+    shells: SavedShells | null = null,
   ) {
     this.#platform = platform;
     this.#listener = listener;
     this.start = start;
     this.travel = travel ?? new TimeTravel(start, this.#form(start), (checkpoint) => platform.restoreWorld(checkpoint));
-    this.returnedShells = shells;
+    this.restoredShells = shells;
     this.inputs = {
       before: () => listener.beforeInput(this),
       note: (input) => this.travel.branch.recording.note(this.travel.branch.world, input),
@@ -111,24 +111,24 @@ export class LoadedWorld {
   }
 
   /** The newest moment, whatever is shown. */
-  get #picture(): Snapshot {
+  get #snapshot(): Snapshot {
     return this.driver.world.snapshot();
   }
 
   /** Saved work may come with a branch that has machines of its own. */
   #hostsOfAllBranches(): Snapshot['machines'][number][] {
     const { travel } = this;
-    const others = travel.views().flatMap(({ id }) => travel.beside(id)?.branch.world.snapshot().machines ?? []);
-    return [...new Map([...others, ...this.#picture.machines].map((machine) => [machine.name, machine])).values()];
+    const others = travel.views().flatMap(({ id }) => travel.forComparison(id)?.branch.world.snapshot().machines ?? []);
+    return [...new Map([...others, ...this.#snapshot.machines].map((machine) => [machine.name, machine])).values()];
   }
 
   /** The disks that saved work has to carry. */
-  get files(): KeptShells['files'] {
-    return this.terminals?.files() ?? this.returnedShells?.files ?? {};
+  get files(): SavedShells['files'] {
+    return this.terminals?.files() ?? this.restoredShells?.files ?? {};
   }
 
   hasHost(host: string): boolean {
-    return this.#picture.machines.some(({ name }) => name === host);
+    return this.#snapshot.machines.some(({ name }) => name === host);
   }
 
   /** What runs command lines; fetched once. */
@@ -147,10 +147,10 @@ export class LoadedWorld {
       this.driver,
       this.#hostsOfAllBranches(),
       this.start.files,
-      this.returnedShells?.files,
+      this.restoredShells?.files,
     );
     const terminals = new TerminalSessions(runner, {
-      hasPower: (host) => this.#picture.machines.find(({ name }) => name === host)?.power ?? false,
+      hasPower: (host) => this.#snapshot.machines.find(({ name }) => name === host)?.power ?? false,
       onOutput: () => listener.wake(),
       onCommand: (host, command) => listener.onCommand(host, command),
       edit: (host, text, signal) => this.editors.open(host, text, signal),
@@ -160,8 +160,8 @@ export class LoadedWorld {
     runner.onFault = () => terminals.powerMayHaveChanged();
     this.terminals = terminals;
     this.buttons = new Buttons(runner, terminals, (host, command) => listener.post({ type: 'ran', host, command }));
-    if (this.returnedShells) terminals.restore(this.returnedShells.screens);
-    this.returnedShells = null;
+    if (this.restoredShells) terminals.restore(this.restoredShells.screens);
+    this.restoredShells = null;
     if (!this.isGone) {
       for (const message of this.#early.splice(0)) this.handleTerminal(message);
       this.driver.touch();
@@ -190,7 +190,7 @@ export class LoadedWorld {
   /** What a world that is gone can no longer answer is refused. */
   whileHere<T>(answer: Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
-      const gone = (): void => reject(new Refusal(t`another cluster has been loaded`));
+      const gone = (): void => reject(new CallError(t`another cluster has been loaded`));
       this.#onGone.add(gone);
       const settled = answer.finally(() => this.#onGone.delete(gone));
       settled.then((value) => (this.isGone ? gone() : resolve(value)), reject);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { FlowView, Hop, NetworkView } from '../../protocol/network-view.ts';
 import type { MessageView, QuorumView } from '../../protocol/snapshot.ts';
-import { limitIn, limitOf, type Mood, Pacer } from './pacer.ts';
+import { limitIn, limitOf, type PaceReason, Pacer } from './pacer.ts';
 
 const quorum: QuorumView = {
   members: ['node1', 'node2', 'node3'].map((machine) => ({ machine, reachable: true, leader: false })),
@@ -36,7 +36,7 @@ const message = (kind: string, dropped = false): MessageView => ({
 });
 
 describe('the mood', () => {
-  test.each<[string, QuorumView | null, MessageView[], Mood]>([
+  test.each<[string, QuorumView | null, MessageView[], PaceReason]>([
     ['without a swarm', null, [], 'calm'],
     ['with a leader', quorum, [message('raft.append')], 'calm'],
     ['with a leader, late votes do not matter', quorum, [message('raft.vote-reply')], 'calm'],
@@ -93,7 +93,7 @@ describe('the mood with a watched packet', () => {
     traces: [],
   });
 
-  test.each<[string, FlowView[], number, Mood]>([
+  test.each<[string, FlowView[], number, PaceReason]>([
     ['that has only been sent', [flow('resolving', [])], 1000, 'packet in a room'],
     ['in a room', [flow('out', [hop('nat', 1000)])], 1010, 'packet in a room'],
     ['on a wire', [flow('out', [hop('wire', 1000)])], 1300, 'packet on a wire'],
@@ -117,7 +117,7 @@ describe('the mood with a watched packet', () => {
 });
 
 describe('the rate', () => {
-  test.each<[number, boolean, Mood, number, string | null]>([
+  test.each<[number, boolean, PaceReason, number, string | null]>([
     [1, true, 'calm', 1, null],
     [100, true, 'calm', 100, null],
     [100, true, 'leaderless', 1, 'no leader'],

@@ -12,7 +12,7 @@ import type { Pacing } from '../stories/story.ts';
 import { SKIP_FACTOR, StoryPace } from '../stories/story-pace.ts';
 
 /** The activity in the swarm that limits the rate. */
-export type Mood =
+export type PaceReason =
   | 'calm'
   | 'leaderless'
   | 'voting'
@@ -28,7 +28,7 @@ export const MAX_SPEED = 1000;
  * The highest rate for each mood. A packet takes 10 us between two stages of a node and about 300 us on a wire, which become a fifth and
  * half of a second. The rate for votes follows from how long they travel; this is its upper bound.
  */
-const slowRates: Readonly<Record<Mood, number>> = {
+const slowRates: Readonly<Record<PaceReason, number>> = {
   calm: MAX_SPEED,
   leaderless: 1,
   voting: 0.5,
@@ -39,7 +39,7 @@ const slowRates: Readonly<Record<Mood, number>> = {
 };
 
 /** Completes "Slow motion: ...". */
-const reasons: Readonly<Record<Mood, string | null>> = {
+const reasons: Readonly<Record<PaceReason, string | null>> = {
   calm: null,
   leaderless: t`no leader`,
   voting: t`election`,
@@ -50,7 +50,7 @@ const reasons: Readonly<Record<Mood, string | null>> = {
 };
 
 /** The switch that governs each mood. */
-const changeOf: Readonly<Record<Exclude<Mood, 'calm'>, PaceChange>> = {
+const changeOf: Readonly<Record<Exclude<PaceReason, 'calm'>, PaceChange>> = {
   leaderless: 'elections',
   voting: 'elections',
   deciding: 'scheduling',
@@ -82,18 +82,18 @@ const NOTABLE_LAG = 0.8;
 
 /** A mood and the highest rate that it allows. */
 export interface Limit {
-  mood: Mood;
+  mood: PaceReason;
   rate: number;
 }
 
-export const limitOf = (mood: Mood): Limit => ({ mood, rate: slowRates[mood] });
+export const limitOf = (mood: PaceReason): Limit => ({ mood, rate: slowRates[mood] });
 
 /** Reads the limit from a snapshot. Without a quorum no election can succeed, so there is nothing to slow down for. */
 export function limitIn(
   snapshot: Pick<Snapshot, 'now' | 'machines' | 'quorum' | 'links' | 'messages' | 'network'>,
   watchPackets: boolean,
 ): Limit {
-  const packet = watchPackets ? packetMood(snapshot) : 'calm';
+  const packet = watchPackets ? packetReason(snapshot) : 'calm';
   if (packet !== 'calm') return limitOf(packet);
   const reach = reachabilityOf(snapshot);
   if (reach.leader !== null || !reach.hasQuorum) return limitOf('calm');
@@ -109,16 +109,16 @@ const LONG_WIRE_TIME: Micros = 200_000;
 /** More packets than this are not followed one by one. */
 const CROWD = 6;
 
-function packetMood({ now, network }: Pick<Snapshot, 'now' | 'network'>): Mood {
+function packetReason({ now, network }: Pick<Snapshot, 'now' | 'network'>): PaceReason {
   const moving =
     network?.flows.filter(({ state }) => state === 'resolving' || state === 'out' || state === 'back') ?? [];
   if (moving.length === 0 || moving.length > CROWD) return 'calm';
-  const moods = new Set(moving.map((flow) => moodOfFlow(flow, now)));
-  const slowest: readonly Mood[] = ['packet in a room', 'packet on a wire', 'packet on a long wire'];
+  const moods = new Set(moving.map((flow) => reasonOfFlow(flow, now)));
+  const slowest: readonly PaceReason[] = ['packet in a room', 'packet on a wire', 'packet on a long wire'];
   return slowest.find((mood) => moods.has(mood)) ?? 'calm';
 }
 
-function moodOfFlow({ hops, openedAt }: FlowView, now: Micros): Mood {
+function reasonOfFlow({ hops, openedAt }: FlowView, now: Micros): PaceReason {
   const last = hops.at(-1);
   const age = now - (last?.at ?? openedAt);
   if (last?.room !== 'wire' || last.result !== 'passed') return age <= ROOM_TIME ? 'packet in a room' : 'calm';
@@ -146,7 +146,7 @@ export class Pacer {
   #typedAt = Number.NEGATIVE_INFINITY;
   #waiting: string | null = null;
   /** The share of the wanted time that recent ticks really played. */
-  #kept = 1;
+  #retained = 1;
 
   get speed(): number {
     return this.#speed;
@@ -161,7 +161,7 @@ export class Pacer {
     return this.#decide().rate;
   }
 
-  get mood(): Mood {
+  get mood(): PaceReason {
     return this.#limit.mood;
   }
 
@@ -287,14 +287,14 @@ export class Pacer {
   /** Notes that only `doneMs` of `wantedMs` wall time could be played. */
   finish(wantedMs: number, doneMs: number): void {
     this.#story.played(doneMs);
-    if (wantedMs > 0 && this.playing) this.#kept = this.#kept * 0.9 + (doneMs / wantedMs) * 0.1;
+    if (wantedMs > 0 && this.playing) this.#retained = this.#retained * 0.9 + (doneMs / wantedMs) * 0.1;
   }
 
   /** `newest` is the newest moment of the branch while an earlier one is shown. */
   state(now: Micros, newest: Micros | null = null): TimeState {
     const { playing, speed, autoSlow, pace } = this;
     const state = { now, newest, playing, speed, autoSlow, pace, ...this.#decide() };
-    if (state.rate !== speed || !playing || this.#kept >= NOTABLE_LAG) return state;
-    return { ...state, rate: Number((speed * this.#kept).toPrecision(2)), slowed: t`CPU limit` };
+    if (state.rate !== speed || !playing || this.#retained >= NOTABLE_LAG) return state;
+    return { ...state, rate: Number((speed * this.#retained).toPrecision(2)), slowed: t`CPU limit` };
   }
 }

@@ -128,7 +128,7 @@ test('what the page does in the network is recorded: played again it gives the s
   await pass(0.5);
   const id = network.startLoad({ targets: [{ host: 'node2', port: 80 }], path: '/', perSecond: 20, timeoutMs: 1000 });
   await pass(1.3);
-  network.hangUp(2);
+  network.closeChannel(2);
   network.stopLoad(id!);
   await pass(1);
   const again = Cluster.create(start);

@@ -34,20 +34,20 @@ export class PageNetwork {
 
   /** Asks from outside the cluster. Null: the page gave it up before there was an answer. */
   browse(channel: number, connect: ConnectCall): Promise<CallResult | null> {
-    this.hangUp(channel);
+    this.closeChannel(channel);
     const { result, closed, close } = this.#driver
       .network('outside')
       .connect(connect, (body) => this.#post({ type: 'channel-pushed', channel, body }));
     const givenUp = new Promise<null>((resolve) => {
-      const hangUp = (): void => {
+      const closeChannel = (): void => {
         this.#channels.delete(channel);
         close();
         resolve(null);
       };
-      this.#channels.set(channel, hangUp);
+      this.#channels.set(channel, closeChannel);
       void closed.then(() => {
         // What the page itself has given up is no longer listed.
-        if (this.#channels.get(channel) !== hangUp) return;
+        if (this.#channels.get(channel) !== closeChannel) return;
         this.#channels.delete(channel);
         if (connect.hold) this.#post({ type: 'channel-closed', channel });
       });
@@ -56,13 +56,13 @@ export class PageNetwork {
   }
 
   /** The page gives up waiting, or has no use for a connection any more. */
-  hangUp(channel: number): void {
+  closeChannel(channel: number): void {
     this.#channels.get(channel)?.();
   }
 
   /** The page is gone. */
-  hangUpAll(): void {
-    for (const hangUp of [...this.#channels.values()]) hangUp();
+  closeAllChannels(): void {
+    for (const closeChannel of [...this.#channels.values()]) closeChannel();
   }
 
   /** Begins to send requests; returns the generator's number. Null: it cannot be done as asked. */

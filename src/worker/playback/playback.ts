@@ -7,13 +7,13 @@ import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { CheckView, Snapshot } from '../../protocol/snapshot.ts';
 import type { AdvanceResult, LookTarget, TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { TimeTravel } from '../history/time-travel.ts';
-import { Refusal, type SessionPlatform } from '../platform.ts';
+import { CallError, type SessionPlatform } from '../platform.ts';
 import type { AdvanceOptions, World } from '../simulation/world.ts';
 import { concernsStories } from '../stories/story-log.ts';
-import { STORY_INTERVAL, Storyteller } from '../stories/story-tracker.ts';
-import type { Stops } from './breakpoints.ts';
+import { STORY_INTERVAL, StoryTracker } from '../stories/story-tracker.ts';
+import type { Breakpoints } from './breakpoints.ts';
 import { isNotable, waitedFor } from './idle-wait.ts';
-import { LiveChecks } from './live-invariants.ts';
+import { LiveInvariants } from './live-invariants.ts';
 import type { LoadedWorld } from './loaded-world.ts';
 import { limitIn, type Pacer } from './pacer.ts';
 import type { PageView } from './page-view.ts';
@@ -22,7 +22,7 @@ import type { PageView } from './page-view.ts';
 export interface PlaybackHost {
   readonly platform: SessionPlatform;
   readonly pacer: Pacer;
-  readonly stops: Stops;
+  readonly breakpoints: Breakpoints;
   readonly pages: ReadonlySet<PageView>;
   /** This world has the time of the one that it stands beside. */
   readonly isLed: boolean;
@@ -33,9 +33,9 @@ export interface PlaybackHost {
   /** Pages are to be told how time runs now. */
   timeChanged(): void;
   /** What stands beside this world comes to the moment that is shown here. */
-  leadBeside(): Promise<void>;
+  syncFollower(): Promise<void>;
   /** What has been put in is kept before anybody hears that it was done. Null: nothing is to be kept. */
-  keepDone(): Promise<void> | null;
+  saveInputs(): Promise<void> | null;
 }
 
 /** A served cluster that no page watches is checked this often. */
@@ -61,7 +61,7 @@ const MAX_BRANCH_EVENTS = 20_000;
 export class Playback {
   readonly #host: PlaybackHost;
   readonly loaded: LoadedWorld;
-  readonly #stories: Storyteller;
+  readonly #stories: StoryTracker;
   /** The pacer was last told of a story in progress, so it must also be told of its end. */
   #isPacing = false;
   /** Invariants whose violation has been reported. */
@@ -78,7 +78,7 @@ export class Playback {
   constructor(host: PlaybackHost, loaded: LoadedWorld) {
     this.#host = host;
     this.loaded = loaded;
-    this.#stories = new Storyteller(loaded.travel);
+    this.#stories = new StoryTracker(loaded.travel);
   }
 
   /** Shows pages the world for the first time. */
@@ -86,7 +86,7 @@ export class Playback {
     this.alignClock();
     // The first events go out with the first change.
     const events = this.loaded.driver.world.takeEvents();
-    this.#noticeMood();
+    this.#noticePace();
     for (const page of this.#host.pages) {
       this.show(page);
       page.note(events);
@@ -102,8 +102,8 @@ export class Playback {
     this.alignClock();
     if (!isLed) this.#lookAhead();
     await this.#play(isLed ? 0 : pacer.tick(startedAt), startedAt + budget);
-    await this.#host.leadBeside();
-    this.loaded.travel.keep(() => platform.wallNow());
+    await this.#host.syncFollower();
+    this.loaded.travel.saveCheckpoint(() => platform.wallNow());
     this.lookAround();
     this.flushTerminals();
   }
@@ -123,7 +123,7 @@ export class Playback {
   /** Plays `wallMs` of wall time, unless that takes longer than until `deadline`; what is missing then is let go. */
   async #play(wallMs: number, deadline: number): Promise<void> {
     const { travel, driver } = this.loaded;
-    const { platform, pacer, stops, isLed } = this.#host;
+    const { platform, pacer, breakpoints: stops, isLed } = this.#host;
     // Programs may have something to do at this very moment.
     await driver.advance(driver.world.now);
     let left = wallMs;
@@ -155,7 +155,7 @@ export class Playback {
 
   /** Lets so much virtual time pass, as fast as it can; a condition to stop at ends it. */
   async advance(seconds: number): Promise<AdvanceResult> {
-    const { platform, pacer, stops } = this.#host;
+    const { platform, pacer, breakpoints: stops } = this.#host;
     const { travel, driver } = this.loaded;
     // What was typed comes first, even where the shells are still being fetched.
     await this.loaded.typed();
@@ -166,7 +166,7 @@ export class Playback {
     let pauseAt = startedAt + ADVANCE_BUDGET_MS;
     while (travel.shown.now < until) {
       // A story is looked at often enough for the figures of its recap to be those of its end.
-      const next = this.#stories.isTelling ? Math.min(until, travel.shown.now + STORY_INTERVAL) : until;
+      const next = this.#stories.hasStory ? Math.min(until, travel.shown.now + STORY_INTERVAL) : until;
       const { stopOn } = stops;
       driver.stopOn = stopOn;
       const isOver = (): boolean => platform.wallNow() >= pauseAt || stops.isMet;
@@ -182,7 +182,7 @@ export class Playback {
       this.#notice(false);
       this.publish();
       this.flushTerminals();
-      await this.#host.leadBeside();
+      await this.#host.syncFollower();
       if (isStopped) break;
       if (travel.shown.now < until) await platform.turn();
       pauseAt = platform.wallNow() + ADVANCE_BUDGET_MS;
@@ -215,7 +215,7 @@ export class Playback {
   }
 
   /** Shows the world at this moment: plays on to it, or looks back. */
-  async comeTo(at: Micros): Promise<void> {
+  async seekTo(at: Micros): Promise<void> {
     const { travel, driver } = this.loaded;
     if (at < travel.shown.now) {
       travel.look({ at });
@@ -227,24 +227,24 @@ export class Playback {
     }
     if (!travel.isPast) await driver.advance(at, undefined, ADVANCE_SLICE);
     this.lookAround();
-    travel.keep(() => this.#host.platform.wallNow());
+    travel.saveCheckpoint(() => this.#host.platform.wallNow());
     this.flushTerminals();
     this.publish();
   }
 
   /** Stops where one wants to stop, and where the pace changes: at a decision, and where waiting is over. */
   #attending(note: () => void): AdvanceOptions['stopOn'] {
-    const { pacer, stops } = this.#host;
+    const { pacer, breakpoints: stops } = this.#host;
     const { stopOn } = stops;
     const [watches, skips] = [pacer.watchesDecisions, pacer.isSkipping];
     const { watchesStories } = pacer;
-    const { isTelling } = this.#stories;
+    const { hasStory } = this.#stories;
     if (!watches && !skips && !watchesStories) return stopOn;
     return (event) => {
       const isDecision = watches && event.kind === 'scheduler.decision';
       if (isDecision) pacer.noteDecision(event.at);
       const isAttended =
-        isDecision || (skips && isNotable(event)) || (watchesStories && concernsStories(event, isTelling));
+        isDecision || (skips && isNotable(event)) || (watchesStories && concernsStories(event, hasStory));
       if (isAttended) note();
       return (stopOn?.(event) ?? false) || isAttended;
     };
@@ -252,7 +252,7 @@ export class Playback {
 
   /** Time stands still if a condition has been met; says whether it was. */
   #stopIfMet(): boolean {
-    const stopped = this.#host.stops.take();
+    const stopped = this.#host.breakpoints.take();
     if (!stopped) return false;
     this.#host.pacer.playing = false;
     this.#host.timeChanged();
@@ -308,7 +308,7 @@ export class Playback {
   }
 
   /** Somebody acts. At an earlier moment that begins a branch; programs are there then, and what they waited for is not. */
-  goOnFromHere(): void {
+  branchFromHere(): void {
     const { travel, driver, terminals } = this.loaded;
     if (!travel.isPast) return;
     const { lastEventId } = travel.shown;
@@ -328,7 +328,7 @@ export class Playback {
     const { travel, driver, terminals } = this.loaded;
     const before = travel.branch;
     const branch = travel.switchTo(id);
-    if (!branch) throw new Refusal(t`there is no branch ${id}`);
+    if (!branch) throw new CallError(t`there is no branch ${id}`);
     if (branch === before) return this.#movedInTime();
     driver.rebind(branch.world);
     terminals?.powerMayHaveChanged();
@@ -339,15 +339,15 @@ export class Playback {
   }
 
   #movedInTime(): void {
-    this.loaded.checks = new LiveChecks();
+    this.loaded.checks = new LiveInvariants();
     this.loaded.travel.shown.takePassedMessages();
-    this.#noticeMood();
+    this.#noticePace();
     for (const page of this.#host.pages) page.timeChanged = true;
     this.#host.wake();
   }
 
   /** The pace follows what the moment shows; the time that was spent to get there is not made up for. */
-  #noticeMood(): void {
+  #noticePace(): void {
     const { pacer, isLed, platform } = this.#host;
     if (!isLed) pacer.followStory(null);
     this.#notice(false);
@@ -359,7 +359,7 @@ export class Playback {
     const { pacer, isLed } = this.#host;
     const snapshot = this.loaded.travel.shown.snapshot();
     pacer.notice(limitIn(snapshot, pacer.watchPackets), this.#host);
-    const { view, pacing } = this.#stories.tell(snapshot);
+    const { view, pacing } = this.#stories.storyAt(snapshot);
     this.#isPacing = view !== null && view.phase.is !== 'recap';
     if (isLed || !pacer.followStory(pacing)) return;
     if (mayPause && pacer.stepByStep) pacer.playing = false;
@@ -387,7 +387,7 @@ export class Playback {
     const fresh = travel.isPast ? travel.shown.takeEvents() : newest;
     if (fresh.some(isNotable)) pacer.noteEvent(platform.wallNow());
     const matters = (event: TraceEvent): boolean => canChangeMood(event) || concernsStories(event, false);
-    if (pacer.mood !== 'calm' || this.#isPacing || this.#stories.isTelling || fresh.some(matters)) this.#notice(true);
+    if (pacer.mood !== 'calm' || this.#isPacing || this.#stories.hasStory || fresh.some(matters)) this.#notice(true);
   }
 
   #collectEvents(): TraceEvent[] {
@@ -398,7 +398,7 @@ export class Playback {
   }
 
   #withStory(snapshot: Snapshot): Snapshot {
-    return { ...snapshot, story: this.#stories.tell(snapshot).view };
+    return { ...snapshot, story: this.#stories.storyAt(snapshot).view };
   }
 
   /** Adds the invariants to a snapshot. The first violation of each is logged, or stops time where the platform has no log. */
@@ -451,7 +451,7 @@ export class Playback {
       if (this.loaded.isGone) return;
       for (const [host, data] of output) this.#host.post({ type: 'terminal-output', host, data });
     };
-    const keeping = this.#host.keepDone();
+    const keeping = this.#host.saveInputs();
     if (!keeping && !this.#heldOutput) return post();
     const held = Promise.all([this.#heldOutput, keeping]).then(() => {
       if (this.#heldOutput === held) this.#heldOutput = null;

@@ -72,7 +72,7 @@ export class AdaptiveReplay {
   #advance(until: Micros, stopOnReply = false): void {
     const { world } = this.#branch;
     if (until >= world.now) world.advance(until, { stopOnReply });
-    for (const reply of world.takeReplies()) this.#hear(reply);
+    for (const reply of world.takeReplies()) this.#receive(reply);
   }
 
   /** A client sends its next request when the last one is answered. A copy of the world tells whether that is about to happen. */
@@ -124,7 +124,7 @@ export class AdaptiveReplay {
       applyInput(world, adapted);
       recording.note(world, adapted);
     }
-    for (const reply of world.takeReplies()) this.#hear(reply);
+    for (const reply of world.takeReplies()) this.#receive(reply);
   }
 
   #sent(id: number, recorded: RecordedRequest): void {
@@ -135,7 +135,7 @@ export class AdaptiveReplay {
     this.#pending.set(id, { recorded, lacksObject, isParallel: false });
   }
 
-  #hear(reply: WorldReply): void {
+  #receive(reply: WorldReply): void {
     const pending = this.#pending.get(reply.id);
     if (!pending) return;
     const { recorded, lacksObject } = pending;

@@ -4,22 +4,22 @@ import type { Decisions, ReplayDifference, ReplayReport } from '../../protocol/r
 import { type Branch, TimeTravel } from '../history/time-travel.ts';
 import { differencesFrom } from '../persistence/outcome.ts';
 import { branchesOf } from '../persistence/saved-branches.ts';
-import type { SharedMoment } from '../persistence/saved-session.ts';
+import type { SavedSession } from '../persistence/saved-session.ts';
 import { AdaptiveReplay } from './adaptive-replay.ts';
 import type { OpenedSession, Slices } from './replay-session.ts';
 
 /** If the cluster is formed up to this much after the first input, the inputs catch up. Beyond it, all of them are delayed. */
 const CATCH_UP: Micros = 1_000_000;
 
-export async function replayByTime(moment: SharedMoment, slices: Slices): Promise<OpenedSession> {
-  const saved = branchesOf(moment);
+export async function replayByTime(session: SavedSession, slices: Slices): Promise<OpenedSession> {
+  const saved = branchesOf(session);
   const first = saved[0]!;
-  const start = first.outcome ? { ...moment.start, decisions: first.outcome.decisions } : moment.start;
+  const start = first.outcome ? { ...session.start, decisions: first.outcome.decisions } : session.start;
   const world = slices.createWorld(start);
   const travel = new TimeTravel(start, world, slices.restoreWorld);
   const lateness = world.now - (first.inputs[0]?.at ?? first.at);
   const delay = lateness > CATCH_UP ? lateness : 0;
-  const shownId = moment.branch ?? 1;
+  const shownId = session.branch ?? 1;
   const replays = new Map<number, AdaptiveReplay>();
   const differences: ReplayDifference[] = [];
 
@@ -31,7 +31,7 @@ export async function replayByTime(moment: SharedMoment, slices: Slices): Promis
       let owner = saved[from.branch - 1]!;
       while (owner.from && owner.from.inputs >= from.inputs) owner = saved[owner.from.branch - 1]!;
       const inputs = replays.get(owner.id)!.recorded.get(from.inputs)!;
-      branch = travel.regrow(from.branch, { at: from.at + delay, inputs });
+      branch = travel.restoreBranch(from.branch, { at: from.at + delay, inputs });
       if (outcome) steer(branch, outcome.decisions);
     }
     const replay = new AdaptiveReplay(branch, run, delay, slices.restoreWorld);
@@ -51,7 +51,7 @@ export async function replayByTime(moment: SharedMoment, slices: Slices): Promis
   }
 
   const shown = travel.switchTo(shownId)!;
-  if (delay > 0) differences.unshift({ code: 'time', saved: moment.at, now: moment.at + delay });
+  if (delay > 0) differences.unshift({ code: 'time', saved: session.at, now: session.at + delay });
   const agreement = first.outcome ? 'same' : 'unverified';
   const report: ReplayReport = { match: differences.length > 0 ? 'different' : agreement, differences };
   return { world: shown.world, travel, start, report, delay };

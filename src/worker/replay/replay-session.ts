@@ -9,7 +9,7 @@ import type { Start } from '../../protocol/start.ts';
 import { Replayer } from '../history/recording.ts';
 import { type Branch, TimeTravel } from '../history/time-travel.ts';
 import { branchesOf } from '../persistence/saved-branches.ts';
-import { BadSession, positionOf, type SharedMoment } from '../persistence/saved-session.ts';
+import { InvalidSessionError, positionOf, type SavedSession } from '../persistence/saved-session.ts';
 import type { SessionPlatform } from '../platform.ts';
 import type { World, WorldCheckpoint } from '../simulation/world.ts';
 
@@ -33,52 +33,54 @@ const SLICE = 250_000;
 type Platform = Pick<SessionPlatform, 'wallNow' | 'turn' | 'createWorld' | 'restoreWorld'>;
 
 /** Throws `BadSession` if it takes too long or the engine fails. Another outcome is no reason to. */
-export async function playMoment(
-  moment: SharedMoment,
+export async function replaySavedSession(
+  session: SavedSession,
   platform: Platform,
   onProgress: (share: number) => void,
   maxMs = MAX_MS,
 ): Promise<OpenedSession> {
   const slices = (): Slices => new Slices(platform, onProgress, maxMs);
   try {
-    const exact = await replayExactly(moment, slices());
+    const exact = await replayExactly(session, slices());
     if (exact) return exact;
   } catch (error) {
     // An input at the wrong event may fail where it would not at the right time. If it fails there too, that is reported below.
-    if (error instanceof BadSession) throw error;
+    if (error instanceof InvalidSessionError) throw error;
   }
   const { replayByTime } = await import('./replay-by-time.ts');
   try {
-    return await replayByTime(moment, slices());
+    return await replayByTime(session, slices());
   } catch (error) {
-    if (error instanceof BadSession) throw error;
+    if (error instanceof InvalidSessionError) throw error;
     // What a healthy session never does: an input that the engine refuses to take.
-    throw new BadSession(t`This session cannot be played: ${error instanceof Error ? error.message : String(error)}`);
+    throw new InvalidSessionError(
+      t`This session cannot be played: ${error instanceof Error ? error.message : String(error)}`,
+    );
   }
 }
 
 /** Null: this engine takes another course. */
-async function replayExactly(moment: SharedMoment, slices: Slices): Promise<OpenedSession | null> {
-  const { start } = moment;
-  const saved = branchesOf(moment);
+async function replayExactly(session: SavedSession, slices: Slices): Promise<OpenedSession | null> {
+  const { start } = session;
+  const saved = branchesOf(session);
   const travel = new TimeTravel(start, slices.createWorld(start), slices.restoreWorld, saved[0]!.inputs);
   for (const run of saved) {
     const { from, inputs } = run;
-    const branch = from ? travel.regrow(from.branch, from, inputs.slice(from.inputs)) : travel.branch;
+    const branch = from ? travel.restoreBranch(from.branch, from, inputs.slice(from.inputs)) : travel.branch;
     const { world } = branch;
     const replayer = new Replayer(world, inputs, from?.inputs);
-    const isOnCourse = await slices.play(branch, run.at, (until) => {
+    const isOnTrack = await slices.play(branch, run.at, (until) => {
       replayer.playTo(until);
       const played = replayer.position.inputs;
       const next = inputs[played];
       const hasStrayed = world.executed > (next?.after ?? run.executed) || (next !== undefined && next.at < until);
       return hasStrayed ? null : played;
     });
-    if (!isOnCourse) return null;
+    if (!isOnTrack) return null;
     replayer.playToPosition(positionOf(run));
     if (world.now !== run.at || world.eventHash !== run.hash || replayer.position.inputs < inputs.length) return null;
   }
-  const { world } = travel.switchTo(moment.branch ?? 1)!;
+  const { world } = travel.switchTo(session.branch ?? 1)!;
   return { world, travel, start, report: { match: 'exact', differences: [] }, delay: 0 };
 }
 
@@ -100,17 +102,21 @@ export class Slices {
   readonly restoreWorld = (checkpoint: WorldCheckpoint): World => this.#platform.restoreWorld(checkpoint);
 
   /** Plays a branch up to the last slice before `end`. `playTo` returns the number of inputs so far, or null to give up. */
-  async play({ world, history }: Branch, end: Micros, playTo: (until: Micros) => number | null): Promise<boolean> {
+  async play(
+    { world, checkpoints: history }: Branch,
+    end: Micros,
+    playTo: (until: Micros) => number | null,
+  ): Promise<boolean> {
     const platform = this.#platform;
     const maxMs = this.#maxMs;
     let pauseAt = platform.wallNow() + SLICE_MS;
     while (world.now + SLICE < end) {
       const inputs = playTo(world.now + SLICE);
       if (inputs === null) return false;
-      history.keep(world, inputs, () => platform.wallNow());
+      history.saveCheckpoint(world, inputs, () => platform.wallNow());
       if (platform.wallNow() < pauseAt) continue;
       if (platform.wallNow() - this.#startedAt > maxMs)
-        throw new BadSession(
+        throw new InvalidSessionError(
           t`This session is too long: after ${maxMs / 1000} s of replay it had not reached the saved time.`,
         );
       this.#onProgress(world.now / end);

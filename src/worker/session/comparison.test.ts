@@ -83,7 +83,7 @@ class Pages {
 
   async compare(wanted: Extract<PageCall, { call: 'compare' }>['with']): Promise<void> {
     await this.call({ call: 'compare', with: wanted });
-    this.right = this.#session.attachBeside((message) => this.received.push(message));
+    this.right = this.#session.attachToFollower((message) => this.received.push(message));
   }
 
   async both(): Promise<[left: Snapshot, right: Snapshot]> {

@@ -1,19 +1,25 @@
 /** A moment of the world as a link or a file for somebody else, and the way back: what was shared, or kept in this browser, goes on here. */
 import { t } from '@lingui/core/macro';
 import type { Start } from '../../protocol/start.ts';
-import type { KeptOutcome, PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
-import { type Returned, SetAside } from '../persistence/autosave/autosave-api.ts';
-import type { KeptShells } from '../persistence/autosave/autosave-entry.ts';
-import type { KeptWorlds } from '../persistence/autosave/lazy-autosave.ts';
-import { delayed, marksOf, withMarks } from '../persistence/saved-bookmarks.ts';
-import { saveMoment } from '../persistence/saved-branches.ts';
+import type { AutosaveOutcome, PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
+import { type RestoredEntry, UnreadableEntryError } from '../persistence/autosave/autosave-api.ts';
+import type { SavedShells } from '../persistence/autosave/autosave-entry.ts';
+import type { LazyAutosave } from '../persistence/autosave/lazy-autosave.ts';
+import { bookmarksOf, delayBookmarks, withBookmarks } from '../persistence/saved-bookmarks.ts';
+import { saveSession } from '../persistence/saved-branches.ts';
 import { listSavedFiles, readSavedFiles, type SavedFiles } from '../persistence/saved-files.ts';
-import { BadSession, decodeLink, encodeLink, readMoment, type SharedMoment } from '../persistence/saved-session.ts';
-import { Refusal, type SessionPlatform } from '../platform.ts';
+import {
+  decodeLink,
+  encodeLink,
+  InvalidSessionError,
+  readSessionFile,
+  type SavedSession,
+} from '../persistence/saved-session.ts';
+import { CallError, type SessionPlatform } from '../platform.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import type { Pacer } from '../playback/pacer.ts';
 import type { Playback } from '../playback/playback.ts';
-import { type OpenedSession, playMoment } from '../replay/replay-session.ts';
+import { type OpenedSession, replaySavedSession } from '../replay/replay-session.ts';
 
 type ShareCall = Extract<PageCall, { call: 'share' }>;
 type OpenCall = Extract<PageCall, { call: 'open' }>;
@@ -25,11 +31,11 @@ export async function share(
   { lens, marks = [] }: ShareCall,
 ): Promise<Extract<PageCallResult, { call: 'share' }>> {
   const { recording } = travel.branch;
-  if (!recording.complete) throw new Refusal(t`this cluster's history is too long to share`);
-  const saved = saveMoment(start, travel);
+  if (!recording.complete) throw new CallError(t`this cluster's history is too long to share`);
+  const saved = saveSession(start, travel);
   const { at, hash, inputs } = saved;
-  const moment: SharedMoment = {
-    ...withMarks(saved, marks, travel.branch.id),
+  const moment: SavedSession = {
+    ...withBookmarks(saved, marks, travel.branch.id),
     lens,
     ...(Object.keys(files).length > 0 && { files }),
   };
@@ -44,26 +50,26 @@ export async function share(
 }
 
 /** What an opening needs of the session that it happens in. */
-export interface OpeningHost {
+export interface OpenerHost {
   readonly platform: SessionPlatform;
   readonly pacer: Pacer;
-  readonly kept: KeptWorlds;
+  readonly autosave: LazyAutosave;
   hasWorld(): boolean;
   /** For all pages. */
   post(message: WorkerMessage): void;
   /** Begins a new cluster; `clients` starts client traffic to its published ports. */
   loadNew(start: Start, clients: boolean): void;
   /** A world takes the place of the one that is there. */
-  load(start: Start, opened: OpenedSession, shells?: KeptShells | null): Playback;
+  load(start: Start, opened: OpenedSession, shells?: SavedShells | null): Playback;
 }
 
 /** Opens one moment after the other; the world that is there stays until the other one is at its moment. */
-export class Opening {
-  readonly #host: OpeningHost;
+export class SessionOpener {
+  readonly #host: OpenerHost;
   /** Nobody waits for what is being played again. */
   #isStopped = false;
 
-  constructor(host: OpeningHost) {
+  constructor(host: OpenerHost) {
     this.#host = host;
   }
 
@@ -74,31 +80,31 @@ export class Opening {
 
   /** `otherwise` is loaded when the moment cannot be shown and there is no world yet. */
   async open({ moment, otherwise, clients = false }: OpenCall): Promise<Opened> {
-    const opened = await ('kept' in moment ? this.#openKept(moment.kept) : this.#openShared(moment));
+    const opened = await ('kept' in moment ? this.#openAutosave(moment.kept) : this.#openShared(moment));
     const isOpened = opened.failure === null && (!opened.kept || opened.kept.is === 'here');
     if (!isOpened && !this.#host.hasWorld() && otherwise) this.#host.loadNew(otherwise, clients);
     return opened;
   }
 
   async #openShared(from: Exclude<OpenCall['moment'], { kept: unknown }>): Promise<Opened> {
-    const { platform, kept, post } = this.#host;
+    const { platform, autosave, post } = this.#host;
     let files: SavedFiles | null = null;
     try {
       const moment =
         'link' in from
           ? await decodeLink(from.link)
           : 'file' in from
-            ? readMoment(from.file)
-            : await kept.copyOf(from.copy);
+            ? readSessionFile(from.file)
+            : await autosave.copyOf(from.copy);
       files = readSavedFiles(moment.files);
-      const opened = await playMoment(moment, platform, (share) =>
+      const opened = await replaySavedSession(moment, platform, (share) =>
         post({ type: 'opening', world: { from: 'session', share } }),
       );
       const { hash } = this.#enter(moment, opened, { files, screens: {} });
-      const marks = delayed(marksOf(moment), opened.delay);
+      const marks = delayBookmarks(bookmarksOf(moment), opened.delay);
       return { call: 'open', failure: null, lens: moment.lens ?? null, hash, marks, replay: opened.report };
     } catch (error) {
-      if (!(error instanceof BadSession)) throw error;
+      if (!(error instanceof InvalidSessionError)) throw error;
       const rescued = listSavedFiles(files ?? readSavedFiles(error.files));
       return { call: 'open', failure: error.message, lens: null, hash: '', rescued };
     } finally {
@@ -107,45 +113,45 @@ export class Opening {
   }
 
   /** A world of the store goes on here. */
-  async #openKept(ids: readonly string[]): Promise<Opened> {
-    const { platform, pacer, kept, post } = this.#host;
-    const keeping = await kept.open();
-    if (!keeping) return outcome({ is: 'none', elsewhere: null });
-    let returned: Returned | null = null;
+  async #openAutosave(ids: readonly string[]): Promise<Opened> {
+    const { platform, pacer, autosave, post } = this.#host;
+    const entries = await autosave.open();
+    if (!entries) return outcome({ is: 'none', elsewhere: null });
+    let restored: RestoredEntry | null = null;
     this.#isStopped = false;
-    const told = (share: number): void => {
-      if (this.#isStopped) throw new NobodyWaits();
+    const onProgress = (share: number): void => {
+      if (this.#isStopped) throw new OpeningCancelled();
       post({ type: 'opening', world: { from: 'kept', share } });
     };
     try {
-      const taken = await keeping.take(ids);
-      returned = taken.returned;
-      if (!returned) return outcome({ is: 'none', elsewhere: taken.missed });
-      const { moment, head } = returned;
-      const opened = await playMoment(moment, platform, told, KEPT_MS);
+      const taken = await entries.take(ids);
+      restored = taken.restored;
+      if (!restored) return outcome({ is: 'none', elsewhere: taken.missed });
+      const { session: moment, head } = restored;
+      const opened = await replaySavedSession(moment, platform, onProgress, AUTOSAVE_REPLAY_MS);
       const { playback, hash } = this.#enter(moment, opened, head.shells);
-      keeping.own(playback.loaded, returned, opened.report.match);
+      entries.own(playback.loaded, restored, opened.report.match);
       pacer.playing = head.playing;
       pacer.speed = head.speed;
       if (head.shown !== null) playback.look({ at: head.shown + opened.delay });
       const { now } = playback.loaded.travel.shown;
-      const view = { ...head.view, marks: delayed(marksOf(moment), opened.delay) };
+      const view = { ...head.view, marks: delayBookmarks(bookmarksOf(moment), opened.delay) };
       return { ...outcome({ is: 'here', title: head.title, at: now, view }, hash), replay: opened.report };
     } catch (error) {
-      if (error instanceof NobodyWaits) return outcome({ is: 'stopped' });
-      const id = error instanceof SetAside ? error.id : returned?.id;
-      if (!id || !(error instanceof SetAside || error instanceof BadSession)) throw error;
+      if (error instanceof OpeningCancelled) return outcome({ is: 'stopped' });
+      const id = error instanceof UnreadableEntryError ? error.id : restored?.id;
+      if (!id || !(error instanceof UnreadableEntryError || error instanceof InvalidSessionError)) throw error;
       const why = error.message;
-      const rescued = listSavedFiles(await keeping.setAside(id, why));
+      const rescued = listSavedFiles(await entries.markUnreadable(id, why));
       return { ...outcome({ is: 'aside', id, why }), rescued };
     } finally {
-      keeping.giveBack();
+      entries.release();
       post({ type: 'opening', world: null });
     }
   }
 
   /** The world goes on here; whoever waited for an answer in it then does not wait here. */
-  #enter({ at, branches }: SharedMoment, opened: OpenedSession, shells: KeptShells | null = null) {
+  #enter({ at, branches }: SavedSession, opened: OpenedSession, shells: SavedShells | null = null) {
     const { world, travel, start, delay } = opened;
     const hash = world.eventHash;
     world.abandonClients();
@@ -159,15 +165,15 @@ export class Opening {
 }
 
 /** A world that was kept may take so long until it is there again; whoever does not want to wait says so. */
-const KEPT_MS = 600_000;
+const AUTOSAVE_REPLAY_MS = 600_000;
 
-function outcome(kept: KeptOutcome, hash = ''): Opened {
-  const lens = kept.is === 'here' ? (kept.view.lens ?? null) : null;
-  return { call: 'open', failure: null, lens, hash, kept };
+function outcome(autosave: AutosaveOutcome, hash = ''): Opened {
+  const lens = autosave.is === 'here' ? (autosave.view.lens ?? null) : null;
+  return { call: 'open', failure: null, lens, hash, kept: autosave };
 }
 
 /** A session that was being played again is not wanted any more. */
-class NobodyWaits extends BadSession {
+class OpeningCancelled extends InvalidSessionError {
   constructor() {
     super(t`opening was cancelled`);
   }

@@ -649,10 +649,10 @@ describe('moments', () => {
     await page.call({ call: 'branch', id: 1 });
     await page.wall(50);
     expect(page.snapshot!.machines.map((machine) => machine.power)).toEqual([true, true, false]);
-    const told = page.of('branches').at(-1)!;
-    const off = told.events.find(({ kind, data }) => kind === 'input.fault' && data?.kind === 'power-off');
+    const onProgress = page.of('branches').at(-1)!;
+    const off = onProgress.events.find(({ kind, data }) => kind === 'input.fault' && data?.kind === 'power-off');
     expect(off?.machine).toBe('node3');
-    expect(told.events[0]!.id).toBe(told.keep + 1);
+    expect(onProgress.events[0]!.id).toBe(onProgress.keep + 1);
   });
 
   test('what is typed at an earlier one happens there; what ran at the newest is over', async () => {

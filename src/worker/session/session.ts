@@ -22,10 +22,10 @@ import type {
   WorkerMessage,
 } from '../../protocol/worker-messages.ts';
 import { startAmbientClients } from '../history/ambient-clients.ts';
-import type { KeptShells } from '../persistence/autosave/autosave-entry.ts';
-import { KeptWorlds } from '../persistence/autosave/lazy-autosave.ts';
-import { Refusal, type SessionPlatform } from '../platform.ts';
-import { Stops } from '../playback/breakpoints.ts';
+import type { SavedShells } from '../persistence/autosave/autosave-entry.ts';
+import { LazyAutosave } from '../persistence/autosave/lazy-autosave.ts';
+import { CallError, type SessionPlatform } from '../platform.ts';
+import { Breakpoints } from '../playback/breakpoints.ts';
 import { LoadedWorld, type WorldListener } from '../playback/loaded-world.ts';
 import { Pacer } from '../playback/pacer.ts';
 import { PageNetwork } from '../playback/page-network.ts';
@@ -35,7 +35,7 @@ import type { OpenedSession } from '../replay/replay-session.ts';
 import type { World } from '../simulation/world.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
 import type { TypedCommand } from '../terminals/command-runner.ts';
-import { Opening, share } from './session-opener.ts';
+import { SessionOpener, share } from './session-opener.ts';
 
 /** A page's end of the line. */
 export interface PageLink {
@@ -53,8 +53,8 @@ const TICK_BUDGET_MS = 12;
 const RUN_SECONDS = 600;
 
 /** While time stands still, a request may take this much of it: a look is over at once, a change may need the leader. */
-const LOOK_LIMIT = 20_000;
-const CHANGE_LIMIT = 30_000_000;
+const READ_LIMIT = 20_000;
+const WRITE_LIMIT = 30_000_000;
 
 /** While time is paused, a button may take this much of it. A new node has to boot first. */
 const BUTTON_LIMIT: Record<ButtonRequest['kind'], Micros> = { command: 1_000_000, 'add-node': 10_000_000 };
@@ -74,13 +74,13 @@ export class Session {
   #playback: Playback | null = null;
   /** Load generators of the other side, by the number of the one here that they go with. */
   readonly #loadsBeside = new Map<number, number | null>();
-  readonly #stops = new Stops();
+  readonly #breakpoints = new Breakpoints();
   /** For the playbacks of this session's worlds. */
   readonly #host: PlaybackHost;
   #tickIsSet = false;
   #crashed: Extract<WorkerMessage, { type: 'crashed' }> | null = null;
-  readonly #kept: KeptWorlds;
-  readonly #opening: Opening;
+  readonly #autosave: LazyAutosave;
+  readonly #opener: SessionOpener;
   /** What is done with the world is done one after the other. */
   #work: Promise<unknown> = Promise.resolve();
 
@@ -89,23 +89,23 @@ export class Session {
     this.#leader = leader;
     this.#pacer = leader ? leader.#pacer : new Pacer();
     const post = (message: WorkerMessage): void => this.#postAll(message);
-    this.#kept = new KeptWorlds(platform, post);
+    this.#autosave = new LazyAutosave(platform, post);
     this.#host = {
       platform,
       pacer: this.#pacer,
-      stops: this.#stops,
+      breakpoints: this.#breakpoints,
       pages: this.#pages,
       isLed: leader !== null,
       post,
       wake: () => this.#wake(),
       timeChanged: () => this.#timeChanged(),
-      leadBeside: () => this.#leadBeside(),
-      keepDone: () => this.#keepDone(),
+      syncFollower: () => this.#leadBeside(),
+      saveInputs: () => this.#saveInputs(),
     };
-    this.#opening = new Opening({
+    this.#opener = new SessionOpener({
       platform,
       pacer: this.#pacer,
-      kept: this.#kept,
+      autosave: this.#autosave,
       hasWorld: () => this.#playback !== null,
       post,
       loadNew: (start, clients) => this.#load(start, undefined, null, clients),
@@ -130,14 +130,14 @@ export class Session {
     return {
       receive: (message) => this.#receive(page, message),
       close: () => {
-        page.network?.hangUpAll();
+        page.network?.closeAllChannels();
         this.#pages.delete(page);
       },
     };
   }
 
   /** A page comes that looks at what stands beside this world; null when nothing does. */
-  attachBeside(post: (message: WorkerMessage) => void): PageLink | null {
+  attachToFollower(post: (message: WorkerMessage) => void): PageLink | null {
     return this.#beside?.attach(post) ?? null;
   }
 
@@ -210,10 +210,10 @@ export class Session {
 
   #handle(page: PageView, message: Exclude<PageMessage, { type: 'call' }>): void {
     if (message.type === 'time') this.#setTime(message);
-    else if (message.type === 'view') this.#kept.look(message.view);
-    else if (message.type === 'open-stop') this.#opening.stop();
+    else if (message.type === 'view') this.#autosave.setView(message.view);
+    else if (message.type === 'open-stop') this.#opener.stop();
     else if (message.type === 'drawn') page.drawn = message.sequence;
-    else if (message.type === 'channel-close') page.network?.hangUp(message.channel);
+    else if (message.type === 'channel-close') page.network?.closeChannel(message.channel);
     else if (message.type === 'editor-close') this.#playback?.loaded.editors.close(message.editor, message.exit);
     else {
       if (message.type === 'terminal-input') this.#pacer.noteTyping(this.#platform.wallNow());
@@ -224,13 +224,13 @@ export class Session {
     this.#wake();
   }
 
-  #setTime(wish: Extract<PageMessage, { type: 'time' }>): void {
+  #setTime(request: Extract<PageMessage, { type: 'time' }>): void {
     if (this.#leader) {
-      this.#leader.#setTime(wish);
+      this.#leader.#setTime(request);
       this.#leader.#wake();
       return;
     }
-    const { playing, speed, autoSlow, pace, watchPackets, stepByStep } = wish;
+    const { playing, speed, autoSlow, pace, watchPackets, stepByStep } = request;
     // Who touches the clock looks at it.
     this.#pacer.noteEvent(this.#platform.wallNow());
     if (playing !== undefined) this.#pacer.playing = playing;
@@ -255,14 +255,14 @@ export class Session {
   async #answer(page: PageView, id: number, call: PageCall): Promise<void> {
     try {
       const result =
-        this.#leader && isOfTime(call) ? await this.#leader.#call(page, call) : await this.#call(page, call);
+        this.#leader && isTimeCall(call) ? await this.#leader.#call(page, call) : await this.#call(page, call);
       await this.#align();
-      await this.#keepDone();
+      await this.#saveInputs();
       this.#playback?.flushTerminals();
       page.post({ type: 'result', id, result });
       this.#wake();
     } catch (error) {
-      if (error instanceof Refusal) fail(page, id, error.message);
+      if (error instanceof CallError) fail(page, id, error.message);
       else {
         fail(page, id, error instanceof Error ? error.message : String(error));
         this.crash(error);
@@ -274,7 +274,7 @@ export class Session {
     switch (call.call) {
       case 'load': {
         const snapshot = await this.load(call.start, call.paused, call.clients);
-        if (!snapshot) throw new Refusal(t`there is no start named "${String(call.start)}"`);
+        if (!snapshot) throw new CallError(t`there is no start named "${String(call.start)}"`);
         return { call: 'load', snapshot };
       }
       case 'run':
@@ -315,7 +315,7 @@ export class Session {
         this.#both = call.on;
         return { call: 'compare-both' };
       case 'stop-at':
-        this.#stops.set(call.conditions);
+        this.#breakpoints.set(call.conditions);
         return { call: 'stop-at' };
       case 'events':
         return { call: 'events', events: this.#events(call) };
@@ -324,16 +324,16 @@ export class Session {
       case 'share':
         return share(this.#loaded, call);
       case 'open':
-        return this.#exclusive(() => this.#opening.open(call));
+        return this.#exclusive(() => this.#opener.open(call));
       case 'keep':
-        return this.#kept.keep(call.view);
+        return this.#autosave.enable(call.view);
       case 'kept':
-        return this.#kept.answer(call.ask);
+        return this.#autosave.answer(call.ask);
     }
   }
 
   get #current(): Playback {
-    if (!this.#playback) throw new Refusal(t`no cluster has been loaded yet`);
+    if (!this.#playback) throw new CallError(t`no cluster has been loaded yet`);
     return this.#playback;
   }
 
@@ -351,7 +351,7 @@ export class Session {
   #load(
     start: Start,
     opened?: Pick<OpenedSession, 'world' | 'travel'>,
-    shells: KeptShells | null = null,
+    shells: SavedShells | null = null,
     clients = false,
   ): Playback {
     const loaded = this.#orRefuse(() => new LoadedWorld(this.#platform, this.#listener, start, opened?.travel, shells));
@@ -373,7 +373,7 @@ export class Session {
     } catch (error) {
       if (!(error instanceof Error) || !(this.#playback || this.#leader)) throw error;
       this.#postAll({ type: 'opening', world: null });
-      throw new Refusal(error.message);
+      throw new CallError(error.message);
     }
   }
 
@@ -381,7 +381,7 @@ export class Session {
   get #listener(): WorldListener {
     return {
       beforeInput: (loaded) => {
-        if (!loaded.isGone) this.#current.goOnFromHere();
+        if (!loaded.isGone) this.#current.branchFromHere();
       },
       post: (message) => this.#postAll(message),
       wake: () => this.#wake(),
@@ -402,8 +402,8 @@ export class Session {
   }
 
   /** What has been put in is kept before anybody hears that it was done. Null: nothing is to be kept. */
-  #keepDone(): Promise<void> | null {
-    return this.#kept.keepDone(this.#playback?.loaded ?? null, this.#pace, this.#platform.wallNow());
+  #saveInputs(): Promise<void> | null {
+    return this.#autosave.saveInputs(this.#playback?.loaded ?? null, this.#pace, this.#platform.wallNow());
   }
 
   async #makeFit(task: string, machine: string): Promise<Fit | null> {
@@ -415,7 +415,7 @@ export class Session {
 
   async #run(host: string, command: string, columns: number): Promise<RunResult> {
     const loaded = this.#loaded;
-    if (!loaded.hasHost(host)) throw new Refusal(t`no host is named "${host}"`);
+    if (!loaded.hasHost(host)) throw new CallError(t`no host is named "${host}"`);
     const runner = await loaded.whileHere(loaded.commands());
     loaded.inputs.before();
     this.#pacer.noteCommand();
@@ -460,7 +460,7 @@ export class Session {
         origin.#postAll({ type: 'ran-beside', host: request.host, command: request.command, exit, screen: output });
     } catch (error) {
       // A refusal means that the comparison ended in the meantime.
-      if (!(error instanceof Refusal)) this.crash(error);
+      if (!(error instanceof CallError)) this.crash(error);
     }
   }
 
@@ -468,15 +468,15 @@ export class Session {
   async #request(host: string, request: ApiRequest): Promise<ApiResponse> {
     const loaded = this.#loaded;
     const { driver, travel, inputs } = loaded;
-    if (!loaded.hasHost(host)) throw new Refusal(t`no host is named "${host}"`);
-    if (travel.isPast && isLook(request)) return this.#exclusive(() => this.#askPast(travel.shown, host, request));
+    if (!loaded.hasHost(host)) throw new CallError(t`no host is named "${host}"`);
+    if (travel.isPast && isRead(request)) return this.#exclusive(() => this.#askPast(travel.shown, host, request));
     inputs.before();
     const { world } = driver;
     const answer = driver
       .client(host)
       .request(request)
       .catch((error: Error) => {
-        throw new Refusal(error.message);
+        throw new CallError(error.message);
       });
     if (!this.#pacer.playing) await this.#exclusive(() => driver.settle(answer, world.now + limitOf(request)));
     else this.#wake();
@@ -486,7 +486,7 @@ export class Session {
   /** Time that stands still stands still for the browser window, too: its request goes on with the clock. */
   #browse({ network }: PageView, channel: number, connect: ConnectCall): Promise<CallResult | null> {
     const loaded = this.#loaded;
-    if (!network) throw new Refusal(t`no cluster has been loaded yet`);
+    if (!network) throw new CallError(t`no cluster has been loaded yet`);
     const answer = network.browse(channel, connect);
     this.#wake();
     return loaded.whileHere(answer);
@@ -497,9 +497,9 @@ export class Session {
     const copy = this.#platform.restoreWorld(past.checkpoint());
     const driver = new WorldDriver(copy, { turn: () => this.#platform.turn() });
     const answer = driver.client(host).request(request);
-    await driver.settle(answer, copy.now + LOOK_LIMIT);
+    await driver.settle(answer, copy.now + READ_LIMIT);
     return answer.catch((error: Error) => {
-      throw new Refusal(error.message);
+      throw new CallError(error.message);
     });
   }
 
@@ -571,7 +571,7 @@ export class Session {
     if (!playback || this.#crashed) return;
     const startedAt = this.#platform.wallNow();
     await playback.tick(this.#beside ? TICK_BUDGET_MS / 2 : TICK_BUDGET_MS);
-    this.#kept.keepTime(playback.loaded, this.#pace, startedAt);
+    this.#autosave.saveProgress(playback.loaded, this.#pace, startedAt);
     playback.publish();
     const spent = this.#platform.wallNow() - startedAt;
     // While time stands still there is a tick only when something comes from outside: a message, or `drawn`.
@@ -581,11 +581,11 @@ export class Session {
   // --- beside one another -------------------------------------------------------------------------------------------------------
 
   async #compare(wanted: CompareWith): Promise<void> {
-    if (this.#leader) throw new Refusal(t`this cluster is already part of a comparison`);
+    if (this.#leader) throw new CallError(t`this cluster is already part of a comparison`);
     if ('branch' in wanted) {
       const { travel, start } = this.#loaded;
-      const beside = wanted.branch === travel.branch.id ? null : travel.beside(wanted.branch);
-      if (!beside) throw new Refusal(t`there is no other branch ${wanted.branch}`);
+      const beside = wanted.branch === travel.branch.id ? null : travel.forComparison(wanted.branch);
+      if (!beside) throw new CallError(t`there is no other branch ${wanted.branch}`);
       this.#endCompare();
       const other = new Session(this.#platform, this);
       other.#load(start, { world: beside.branch.world, travel: beside });
@@ -608,7 +608,7 @@ export class Session {
     const loaded = this.#loaded;
     const runner = await loaded.commands();
     for (const { host, command } of commands) {
-      if (!loaded.hasHost(host)) throw new Refusal(t`no host is named "${host}"`);
+      if (!loaded.hasHost(host)) throw new CallError(t`no host is named "${host}"`);
       await this.#exclusive(() => runner.run(host, command, DEFAULT_COLUMNS, RUN_SECONDS));
     }
   }
@@ -690,7 +690,7 @@ export class Session {
   }
 
   async #comeTo(at: Micros): Promise<void> {
-    if (!this.#crashed) await this.#playback?.comeTo(at);
+    if (!this.#crashed) await this.#playback?.seekTo(at);
   }
 }
 
@@ -701,21 +701,21 @@ function fail(page: PageView, id: number, message: string): void {
 function startLoad({ network }: PageView, order: LoadOrder): number {
   const id = network?.startLoad(order) ?? null;
   if (id === null)
-    throw new Refusal(t`a load generator needs a target, 1 to 1000 requests per second and a time limit`);
+    throw new CallError(t`a load generator needs a target, 1 to 1000 requests per second and a time limit`);
   return id;
 }
 
 /** Does a call concern time, which two sides have in common? */
-function isOfTime({ call }: PageCall): boolean {
+function isTimeCall({ call }: PageCall): boolean {
   return call === 'advance' || call === 'step' || call === 'look' || call === 'stop-at';
 }
 
 /** Does a request change nothing? */
-function isLook({ method }: ApiRequest): boolean {
+function isRead({ method }: ApiRequest): boolean {
   return method === 'GET' || method === 'HEAD';
 }
 
 /** How much time may pass for a request while time stands still. */
 function limitOf(request: ApiRequest): number {
-  return isLook(request) ? LOOK_LIMIT : CHANGE_LIMIT;
+  return isRead(request) ? READ_LIMIT : WRITE_LIMIT;
 }

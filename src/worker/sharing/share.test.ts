@@ -5,7 +5,13 @@ import { Cluster } from '../../engine/cluster.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
 import * as commands from '../commands.ts';
-import { BadSession, decodeLink, encodeLink, readMoment, type SharedMoment } from '../persistence/saved-session.ts';
+import {
+  decodeLink,
+  encodeLink,
+  InvalidSessionError,
+  readSessionFile,
+  type SavedSession,
+} from '../persistence/saved-session.ts';
 import { type PageLink, Session } from '../session/session.ts';
 import { createMessageTurn } from '../simulation/message-turn.ts';
 
@@ -121,7 +127,7 @@ describe('a moment handed on', () => {
 
   test('opens although its event hash differs', async () => {
     const here = await eventful();
-    const moment = JSON.parse((await share(here)).file) as SharedMoment;
+    const moment = JSON.parse((await share(here)).file) as SavedSession;
     const link = await encodeLink({ ...moment, hash: 'another' });
     const opened = await new Page().call({ call: 'open', moment: { link } });
     expect(opened).toMatchObject({ failure: null, replay: { match: 'same', differences: [] } });
@@ -135,7 +141,7 @@ describe('a moment handed on', () => {
   });
 
   test('whose inputs have no effect opens and says what differs', async () => {
-    const moment = JSON.parse((await share(await eventful())).file) as SharedMoment;
+    const moment = JSON.parse((await share(await eventful())).file) as SavedSession;
     const inputs = moment.inputs.map((input) =>
       input.kind === 'request' ? { ...input, host: 'nowhere', request: { ...input.request, body: 5 } } : input,
     );
@@ -148,7 +154,7 @@ describe('a moment handed on', () => {
   });
 });
 
-const whole: SharedMoment = { swarmscope: 1, start, inputs: [], at: 5_000_000, executed: 10, hash: 'x' };
+const whole: SavedSession = { swarmscope: 1, start, inputs: [], at: 5_000_000, executed: 10, hash: 'x' };
 
 const firstBranch = { id: 1, from: null, shared: 0, inputs: [], at: 5_000_000, executed: 10, hash: 'x' };
 const fork = { branch: 1, at: 1, executed: 1, inputs: 0 };
@@ -188,8 +194,8 @@ describe('what is no session', () => {
     ['inputs after its end', { ...whole, inputs: [{ at: 9e6, after: 1, kind: 'abandon' }] }, 'is invalid'],
   ])('%s', (_, value, words) => {
     const text = typeof value === 'string' ? value : JSON.stringify(value);
-    expect(() => readMoment(text)).toThrow(BadSession);
-    expect(() => readMoment(text)).toThrow(words);
+    expect(() => readSessionFile(text)).toThrow(InvalidSessionError);
+    expect(() => readSessionFile(text)).toThrow(words);
   });
 
   test.each([
@@ -229,16 +235,16 @@ describe('what is no session', () => {
       },
     ],
   ])('a link with columns: %s', async (_, inputs) => {
-    await expect(decodeLink(await withColumns('2', inputs))).rejects.toThrow(BadSession);
+    await expect(decodeLink(await withColumns('2', inputs))).rejects.toThrow(InvalidSessionError);
   });
 
   test('a link of the first form, without columns, is one', async () => {
-    const inputs: SharedMoment['inputs'] = [{ at: 5, after: 2, kind: 'abandon' } as SharedMoment['inputs'][number]];
+    const inputs: SavedSession['inputs'] = [{ at: 5, after: 2, kind: 'abandon' } as SavedSession['inputs'][number]];
     expect(await decodeLink(await withColumns('1', inputs))).toEqual({ ...whole, inputs });
   });
 
   test('a command that waits adds little to a link', async () => {
-    const ask = (index: number): SharedMoment['inputs'][number] => ({
+    const ask = (index: number): SavedSession['inputs'][number] => ({
       at: 1_000_000 + index * 60_000,
       after: index * 4,
       kind: 'request',
@@ -261,6 +267,6 @@ describe('what is no session', () => {
   test('a link that would unpack to more than there is room for', async () => {
     const link = await encodeLink({ ...whole, hash: 'a'.repeat(45_000_000) }).catch((error: Error) => error.message);
     expect(link.length).toBeLessThan(200_000);
-    await expect(decodeLink(link)).rejects.toThrow(BadSession);
+    await expect(decodeLink(link)).rejects.toThrow(InvalidSessionError);
   });
 });

@@ -4,7 +4,7 @@
 import type { ApiRequest, Peeked } from '../../protocol/api.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Fault, FaultResult } from '../../protocol/faults.ts';
-import type { CallOrigin, HostNetworkFacts, LoadOrder, NetworkCall, WorldReply } from '../../protocol/network-call.ts';
+import type { CallOrigin, HostNetworkInfo, LoadOrder, NetworkCall, WorldReply } from '../../protocol/network-call.ts';
 import type { Decisions, DirectoryEntry } from '../../protocol/replay.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
 
@@ -32,7 +32,7 @@ export interface World {
   /** Begins a load generator outside the cluster; returns its number. */
   startLoad(order: LoadOrder): number;
   stopLoad(id: number): void;
-  hostNetwork(host: string): HostNetworkFacts;
+  hostNetwork(host: string): HostNetworkInfo;
   /** How far a host's clock is ahead of true time. */
   clockAhead(host: string): Micros;
   takeReplies(): WorldReply[];

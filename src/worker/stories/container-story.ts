@@ -2,7 +2,7 @@
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import type { StoryStep, TaskProblem } from '../../protocol/story.ts';
-import { markOf, objectId, type Reading, SECOND, type StoryBase } from './story.ts';
+import { eventRefOf, objectId, type Reading, SECOND, type StoryBase } from './story.ts';
 import { isAbandoned, nameOf, placementOf, progressOf, slotOf } from './task-progress.ts';
 
 export interface ContainerStory extends StoryBase {
@@ -15,7 +15,7 @@ const steps: StoryStep[] = ['task-fails', 'restart-delay', 'new-task'];
 
 export function noteContainerEvent(story: ContainerStory, event: TraceEvent): ContainerStory {
   const isOwn = event.kind === 'task.state' && objectId(event, 'service') === story.task.serviceId;
-  return isOwn ? { ...story, progress: markOf(event) } : story;
+  return isOwn ? { ...story, progress: eventRefOf(event) } : story;
 }
 
 export function readContainerStory(story: ContainerStory, snapshot: Snapshot): Reading {

@@ -13,8 +13,8 @@ import {
 import type { MachineView, Snapshot } from '../../protocol/snapshot.ts';
 import type { QuorumFigures, ReturnedNode, StoryPhase, StoryStep } from '../../protocol/story.ts';
 import {
-  type Mark,
-  markOf,
+  type EventRef,
+  eventRefOf,
   type Ongoing,
   type Pacing,
   type Reading,
@@ -28,24 +28,24 @@ export interface LostNode {
   name: string;
   outage: Outage;
   role: 'leader' | 'manager' | 'worker';
-  since: Mark;
+  since: EventRef;
   /** When the leader marked it Down. */
-  down: Mark | null;
+  down: EventRef | null;
 }
 
 export interface NodeStory extends StoryBase {
   kind: 'nodes';
   /** The latest fault or repair, and the nodes that it affected. */
-  change: Mark & { lost: readonly string[]; returned: readonly string[] };
+  change: EventRef & { lost: readonly string[]; returned: readonly string[] };
   lost: readonly LostNode[];
   returned: readonly string[];
   /** When all returned nodes were part of the swarm again. */
   rejoinedAt: Micros | null;
-  steppedDown: Mark | null;
-  markedUnknown: Mark | null;
+  steppedDown: EventRef | null;
+  markedUnknown: EventRef | null;
   /** The latest election that has not been won. */
-  campaign: (Mark & { term: number; rounds: number; lastVoteAt: Micros }) | null;
-  won: (Mark & { leader: string; term: number; votes: number; rounds: number }) | null;
+  campaign: (EventRef & { term: number; rounds: number; lastVoteAt: Micros }) | null;
+  won: (EventRef & { leader: string; term: number; votes: number; rounds: number }) | null;
 }
 
 /** A phase that has no end of its own is shown for this long, in virtual time and on the wall. */
@@ -64,7 +64,7 @@ const BOOT = 0.6 * SECOND;
 
 /** `isCutOff` tells which managers campaign in isolation; their elections are no part of the story. */
 export function noteNodeEvent(story: NodeStory, event: TraceEvent, isCutOff: (node: string) => boolean): NodeStory {
-  const mark = markOf(event);
+  const mark = eventRefOf(event);
   const { campaign } = story;
   switch (event.kind) {
     case 'raft.election.started': {
@@ -371,7 +371,7 @@ function lostTasks({ lost, oldTasks }: NodeStory, snapshot: Snapshot) {
   return { replicated, global, replacements, progress: progressOf(replacements, snapshot) };
 }
 
-function latestDown(lost: readonly LostNode[]): (Mark & { node: LostNode }) | null {
+function latestDown(lost: readonly LostNode[]): (EventRef & { node: LostNode }) | null {
   const marks = lost.flatMap((node) => (node.down ? [{ ...node.down, node }] : []));
   return marks.sort((a, b) => b.id - a.id)[0] ?? null;
 }

@@ -2,7 +2,7 @@
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { ServiceChange, StoryStep } from '../../protocol/story.ts';
-import { markOf, objectId, type Reading, SECOND, type StoryBase } from './story.ts';
+import { eventRefOf, objectId, type Reading, SECOND, type StoryBase } from './story.ts';
 import { byName, hasEnded, nameOf, placementOf, progressOf } from './task-progress.ts';
 
 export interface ServiceStory extends StoryBase {
@@ -26,7 +26,9 @@ export const isShrinking = ({ from, to }: ServiceChange): boolean => from !== nu
 
 export function noteServiceEvent(story: ServiceStory, event: TraceEvent): ServiceStory {
   const isOwn = event.kind === 'task.state' || event.kind === 'scheduler.unfit';
-  return isOwn && story.changes.has(objectId(event, 'service') ?? '') ? { ...story, progress: markOf(event) } : story;
+  return isOwn && story.changes.has(objectId(event, 'service') ?? '')
+    ? { ...story, progress: eventRefOf(event) }
+    : story;
 }
 
 export function readServiceStory(story: ServiceStory, snapshot: Snapshot): Reading {

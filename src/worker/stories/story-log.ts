@@ -16,7 +16,16 @@ import {
   type ServiceStory,
   serviceChangeOf,
 } from './service-story.ts';
-import { beginStory, type Finished, markOf, objectId, type Pacing, type Reading, SECOND, toSeconds } from './story.ts';
+import {
+  beginStory,
+  eventRefOf,
+  type Finished,
+  objectId,
+  type Pacing,
+  type Reading,
+  SECOND,
+  toSeconds,
+} from './story.ts';
 import { noteUpdateEvent, readUpdateStory, type UpdateStory } from './update-story.ts';
 
 type Story = NodeStory | ContainerStory | ServiceStory | UpdateStory;
@@ -31,7 +40,7 @@ interface Entry {
 }
 
 /** The story of a moment, and how fast time should pass there. */
-export interface Telling {
+export interface StoryState {
   view: StoryView | null;
   pacing: Pacing | null;
 }
@@ -47,8 +56,8 @@ const openers =
 const movers = /^(raft\.(election|vote|leader|stepped)|store\.commit|node\.state|task\.state|service\.update)/;
 
 /** Returns true if the event may start a story, or, with `isTelling`, change the phase of one. */
-export function concernsStories({ kind }: TraceEvent, isTelling: boolean): boolean {
-  return openers.test(kind) || (isTelling && movers.test(kind));
+export function concernsStories({ kind }: TraceEvent, hasStory: boolean): boolean {
+  return openers.test(kind) || (hasStory && movers.test(kind));
 }
 
 export class StoryLog {
@@ -57,7 +66,7 @@ export class StoryLog {
   #cluster: string | undefined;
   #outages: Map<string, LostNode>;
   /** A service whose containers keep exiting by themselves gets one story, not one per exit. */
-  readonly #toldServices = new Set<string | null>();
+  readonly #coveredServices = new Set<string | null>();
   /** The latest commands and faults. A container exit that one of them caused always gets a story. */
   #inputs: EventId[] = [];
 
@@ -81,7 +90,7 @@ export class StoryLog {
   }
 
   /** A story is in progress at the newest moment. */
-  get isTelling(): boolean {
+  get hasStory(): boolean {
     return this.#story !== null;
   }
 
@@ -115,7 +124,7 @@ export class StoryLog {
   }
 
   /** Works for the newest moment and for any earlier one. */
-  tell(snapshot: Snapshot): Telling {
+  storyAt(snapshot: Snapshot): StoryState {
     const entry = this.#entries[this.#indexAt(snapshot)];
     const story = entry?.story;
     const reading = story && read(story, snapshot);
@@ -199,7 +208,7 @@ export class StoryLog {
     for (const [name, outage] of outages) {
       if (this.#outages.has(name)) continue;
       const role = name === was.leader ? 'leader' : (roleOf(name) ?? 'worker');
-      this.#outages.set(name, { name, outage, role, since: markOf(event), down: null });
+      this.#outages.set(name, { name, outage, role, since: eventRefOf(event), down: null });
       lost.push(name);
     }
     const losesQuorum = fault !== undefined && was.hasQuorum && !reach.hasQuorum;
@@ -218,8 +227,8 @@ export class StoryLog {
       });
       const back = [...new Set([...(ongoing?.returned ?? []), ...returned])].filter((name) => !this.#outages.has(name));
       const shared = {
-        change: { ...markOf(event), lost, returned },
-        progress: markOf(event),
+        change: { ...eventRefOf(event), lost, returned },
+        progress: eventRefOf(event),
         lost: awaited,
         campaign: null,
       };
@@ -247,7 +256,7 @@ export class StoryLog {
     const serviceId = objectId(event, 'service') ?? '';
     const change = serviceChangeOf(event);
     if (change) {
-      this.#toldServices.add(serviceId);
+      this.#coveredServices.add(serviceId);
       if (ongoing?.kind === 'service' && !ongoing.changes.has(serviceId))
         return { ...ongoing, changes: new Map(ongoing.changes).set(serviceId, change) };
       const begun = { ...beginStory(event, events, snapshot), kind: 'service' } as const;
@@ -260,9 +269,15 @@ export class StoryLog {
       return { ...begun, changes: new Map([[serviceId, change]]) };
     }
     if (event.kind === 'service.update.started') {
-      this.#toldServices.add(serviceId);
+      this.#coveredServices.add(serviceId);
       const status = event.data.state;
-      return { ...beginStory(event, events, snapshot), kind: 'update', serviceId, status, statusSet: markOf(event) };
+      return {
+        ...beginStory(event, events, snapshot),
+        kind: 'update',
+        serviceId,
+        status,
+        statusSet: eventRefOf(event),
+      };
     }
     if (event.kind !== 'container.exited' || this.#outages.has(event.machine ?? '')) return null;
     const taskId = objectId(event, 'task');
@@ -270,8 +285,8 @@ export class StoryLog {
     // A container that the swarm itself stops is no failure. The task is still wanted, or was until it failed.
     const isFailure = task && (task.desiredState === 'running' || task.state === 'failed');
     if (!isFailure || snapshot.services.find(({ id }) => id === task.serviceId)?.mode.endsWith('job')) return null;
-    if (!this.#inputs.includes(event.cause) && (ongoing || this.#toldServices.has(task.serviceId))) return null;
-    this.#toldServices.add(task.serviceId);
+    if (!this.#inputs.includes(event.cause) && (ongoing || this.#coveredServices.has(task.serviceId))) return null;
+    this.#coveredServices.add(task.serviceId);
     return { ...beginStory(event, events, snapshot), kind: 'container', task, exitCode: event.data.exitCode };
   }
 }

@@ -4,12 +4,12 @@ import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { StoryView } from '../../protocol/story.ts';
 import type { Branch, TimeTravel } from '../history/time-travel.ts';
 import { SECOND } from './story.ts';
-import { concernsStories, StoryLog, type Telling } from './story-log.ts';
+import { concernsStories, StoryLog, type StoryState } from './story-log.ts';
 
 /** Some phases end without an event, so a story in progress is looked at this often. */
 export const STORY_INTERVAL: Micros = SECOND / 2;
 
-export class Storyteller {
+export class StoryTracker {
   readonly #travel: TimeTravel;
   readonly #logs = new WeakMap<Branch, StoryLog>();
   #observedAt: Micros = 0;
@@ -31,15 +31,15 @@ export class Storyteller {
   }
 
   /** A story was in progress at the moment that was last told, or is at the newest one. */
-  get isTelling(): boolean {
-    return this.#travel.isPast ? this.#view !== null && this.#view.phase.is !== 'recap' : this.#log.isTelling;
+  get hasStory(): boolean {
+    return this.#travel.isPast ? this.#view !== null && this.#view.phase.is !== 'recap' : this.#log.hasStory;
   }
 
   /** Takes the newest events of the current branch. A snapshot is made only if they can matter. */
   observe(events: readonly TraceEvent[]): void {
     const { world } = this.#travel.branch;
     const log = this.#log;
-    const isDue = log.isTelling && (events.length > 0 || Math.abs(world.now - this.#observedAt) >= STORY_INTERVAL);
+    const isDue = log.hasStory && (events.length > 0 || Math.abs(world.now - this.#observedAt) >= STORY_INTERVAL);
     if (!isDue && !events.some((event) => concernsStories(event, false))) return;
     this.#observedAt = world.now;
     log.observe(events, world.snapshot());
@@ -53,8 +53,8 @@ export class Storyteller {
   }
 
   /** The view stays the same object while it says the same, so that it is not sent again. */
-  tell(snapshot: Snapshot): Telling {
-    const { view, pacing } = this.#log.tell(snapshot);
+  storyAt(snapshot: Snapshot): StoryState {
+    const { view, pacing } = this.#log.storyAt(snapshot);
     if (view !== this.#view && JSON.stringify(view) !== JSON.stringify(this.#view)) this.#view = view;
     return { view: this.#view, pacing };
   }

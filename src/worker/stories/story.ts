@@ -7,17 +7,17 @@ import type { PaceChange } from '../../protocol/worker-messages.ts';
 export const SECOND: Micros = 1_000_000;
 
 /** An event, reduced to its place in the trace. */
-export interface Mark {
+export interface EventRef {
   id: EventId;
   at: Micros;
 }
 
-export const markOf = ({ id, at }: Mark): Mark => ({ id, at });
+export const eventRefOf = ({ id, at }: EventRef): EventRef => ({ id, at });
 
 export interface StoryBase {
-  trigger: Mark;
+  trigger: EventRef;
   /** The latest event that moved the story on. */
-  progress: Mark;
+  progress: EventRef;
   /** Tasks that existed before the trigger. All others were created during the story. */
   oldTasks: ReadonlySet<string>;
 }
@@ -79,5 +79,5 @@ export function beginStory(trigger: TraceEvent, events: readonly TraceEvent[], s
   const oldTasks = new Set(snapshot.tasks.map(({ id }) => id));
   for (const event of events)
     if (event.kind === 'task.created' && event.id > trigger.id) oldTasks.delete(objectId(event, 'task') ?? '');
-  return { trigger: markOf(trigger), progress: markOf(trigger), oldTasks };
+  return { trigger: eventRefOf(trigger), progress: eventRefOf(trigger), oldTasks };
 }

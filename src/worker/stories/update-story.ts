@@ -2,7 +2,7 @@
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { StoryOutcome, StoryStep } from '../../protocol/story.ts';
-import { type Mark, markOf, objectId, type Reading, SECOND, type StoryBase } from './story.ts';
+import { type EventRef, eventRefOf, objectId, type Reading, SECOND, type StoryBase } from './story.ts';
 import { byName, hasFailed, isWanted, nameOf } from './task-progress.ts';
 
 export interface UpdateStory extends StoryBase {
@@ -11,7 +11,7 @@ export interface UpdateStory extends StoryBase {
   /** The state of the service's `UpdateStatus`. */
   status: string;
   /** The event that set `status`. */
-  statusSet: Mark;
+  statusSet: EventRef;
 }
 
 /** A new task may have to wait for the old one's port or resources, so it blocks the update only after the old one's grace period. */
@@ -19,7 +19,7 @@ const BLOCKED_AFTER = 30 * SECOND;
 
 export function noteUpdateEvent(story: UpdateStory, event: TraceEvent): UpdateStory {
   if (objectId(event, 'service') !== story.serviceId) return story;
-  const progress = markOf(event);
+  const progress = eventRefOf(event);
   if (event.kind === 'service.update-status')
     return { ...story, progress, status: event.data.state, statusSet: progress };
   return event.kind === 'task.state' || event.kind === 'scheduler.unfit' ? { ...story, progress } : story;

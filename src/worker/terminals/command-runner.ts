@@ -9,7 +9,7 @@ import { hostTools } from '../../cli/host/host-tools.ts';
 import { completeDockerMachine, dockerMachine } from '../../cli/machine/docker-machine.ts';
 import { netTools } from '../../cli/net/net-tools.ts';
 import type { Fault } from '../../protocol/faults.ts';
-import { type Snapshot, usualLink } from '../../protocol/snapshot.ts';
+import { defaultLink, type Snapshot } from '../../protocol/snapshot.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
 import { createHostFiles, MemoryFiles, type MemoryFilesData } from '../../shell/os/memory-files.ts';
 import { TextInput } from '../../shell/os/streams.ts';
@@ -268,7 +268,7 @@ function networkOf({ machines, links = [] }: Snapshot, name: string): MachineNet
     cutFrom: far(true),
     cutTo: far(false),
     quality: {
-      delayMs: Math.max(usualLink.delayMs, ...own.map(({ delayMs }) => delayMs)),
+      delayMs: Math.max(defaultLink.delayMs, ...own.map(({ delayMs }) => delayMs)),
       loss: Math.max(0, ...own.map(({ loss }) => loss)),
     },
   };

@@ -19,7 +19,7 @@ const MAX_LINES = 500;
 const USUAL_SIZE = { columns: 100, rows: 30 };
 
 /** What terminals need to know of their world. */
-export interface TerminalSurroundings {
+export interface TerminalContext {
   /** Has this machine power? */
   hasPower(host: string): boolean;
   /** There is something to `take`. */
@@ -36,7 +36,7 @@ export interface TerminalSurroundings {
 
 export class TerminalSessions {
   readonly #runner: CommandRunner;
-  readonly #surroundings: TerminalSurroundings;
+  readonly #context: TerminalContext;
   readonly #terminals = new Map<string, HostTerminal>();
   /** Lines run in any of them, for those that are opened later. */
   readonly #lines: string[] = [];
@@ -44,9 +44,9 @@ export class TerminalSessions {
   /** All that was written, for a page that comes later. */
   readonly #screens = new Map<string, string>();
 
-  constructor(runner: CommandRunner, surroundings: TerminalSurroundings) {
+  constructor(runner: CommandRunner, context: TerminalContext) {
     this.#runner = runner;
-    this.#surroundings = surroundings;
+    this.#context = context;
   }
 
   /** The terminal of a host; null if there is no such host. */
@@ -58,8 +58,8 @@ export class TerminalSessions {
     }
     if (!this.#runner.host(host)) return null;
     const write = (bytes: string) => this.#write(host, bytes);
-    const power = this.#surroundings.hasPower(host);
-    const { edit } = this.#surroundings;
+    const power = this.#context.hasPower(host);
+    const { edit } = this.#context;
     const terminal = new HostTerminal(
       host,
       this.#runner,
@@ -69,10 +69,10 @@ export class TerminalSessions {
       {
         command: (command) => {
           this.#share(host, command);
-          this.#surroundings.onCommand?.(host, command);
+          this.#context.onCommand?.(host, command);
         },
-        destructive: (isDestructive) => this.#surroundings.onDestructive?.(host, isDestructive),
-        preview: (command, shell) => this.#surroundings.onPreview?.({ host, command, shell }),
+        destructive: (isDestructive) => this.#context.onDestructive?.(host, isDestructive),
+        preview: (command, shell) => this.#context.onPreview?.({ host, command, shell }),
         ...(edit && { edit: (text, signal) => edit(host, text, signal) }),
       },
       this.#lines,
@@ -101,7 +101,7 @@ export class TerminalSessions {
 
   /** Machines may have lost their power or got it back. */
   powerMayHaveChanged(): void {
-    for (const [host, terminal] of this.#terminals) terminal.setPower(this.#surroundings.hasPower(host));
+    for (const [host, terminal] of this.#terminals) terminal.setPower(this.#context.hasPower(host));
   }
 
   /** Prints a line that is no command in every terminal that is open. */
@@ -135,7 +135,7 @@ export class TerminalSessions {
 
   #write(host: string, bytes: string): void {
     append(this.#output, host, bytes);
-    this.#surroundings.onOutput();
+    this.#context.onOutput();
   }
 }
 

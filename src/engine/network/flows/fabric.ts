@@ -12,7 +12,7 @@
 
 import type { Micros } from '../../../protocol/events.ts';
 import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
-import type { DropReason, FlowView, Hop, LoadView, PacketHeader, Room } from '../../../protocol/network-view.ts';
+import type { DropReason, FlowView, Hop, LoadView, PacketHeader, PacketStage } from '../../../protocol/network-view.ts';
 import { channel } from '../../hardware/channel.ts';
 import type { Envelope, Hardware } from '../../hardware/hardware.ts';
 import { extended } from '../../kernel/extended.ts';
@@ -885,7 +885,7 @@ export class Fabric implements FabricApi, RoutingContext {
       this.noteDrop(flow, path.machine, info.room, info.reason ?? 'timed out', info.detail);
   }
 
-  private noteDrop(flow: Flow, machine: string, room: Room, reason: DropReason, detail?: DropDetail): void {
+  private noteDrop(flow: Flow, machine: string, room: PacketStage, reason: DropReason, detail?: DropDetail): void {
     flow.dropped = { machine, room, reason, detail: '', ...detailFields(detail) };
   }
 
@@ -931,7 +931,15 @@ export class Fabric implements FabricApi, RoutingContext {
     if (flow.hops.length < HOPS_KEPT) flow.hops.push(extended(hop, { event }));
   }
 
-  vanish(flow: Flow, walk: Walk, path: Path, room: Room, rule: HopRule, reason: DropReason, detail?: DropDetail): Go {
+  vanish(
+    flow: Flow,
+    walk: Walk,
+    path: Path,
+    room: PacketStage,
+    rule: HopRule,
+    reason: DropReason,
+    detail?: DropDetail,
+  ): Go {
     this.hop(flow, walk, path, { room, rule, result: 'dropped', reason, detail });
     return 'end';
   }
@@ -940,7 +948,7 @@ export class Fabric implements FabricApi, RoutingContext {
     flow: Flow,
     walk: Walk,
     path: Path,
-    room: Room,
+    room: PacketStage,
     rule: HopRule,
     reason: DropReason,
     refusal: FlowFailureReason,

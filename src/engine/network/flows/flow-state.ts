@@ -9,7 +9,7 @@ import type {
   FlowView,
   Hop,
   LoadFailure,
-  Room,
+  PacketStage,
 } from '../../../protocol/network-view.ts';
 import type {
   AppRequest,
@@ -45,7 +45,7 @@ export interface Wire {
 /** A place on the way that the connection's packets pass from now on (conntrack): out in this order, back in reverse. */
 export interface Leg {
   readonly machine: string;
-  readonly room: Room;
+  readonly room: PacketStage;
   readonly rule: HopRule;
   /** What happens here on the way back; null: nothing of note. */
   readonly back: HopRule | null;
@@ -158,7 +158,7 @@ export interface Flow {
   } | null;
   hops: Hop[];
   steps: number;
-  dropped: { machine: string; room: Room; reason: DropReason; detail: string; detailCode?: DropDetail } | null;
+  dropped: { machine: string; room: PacketStage; reason: DropReason; detail: string; detailCode?: DropDetail } | null;
   event: EventId;
   /** Null for flows that the connection log leaves out. */
   readonly ends: FlowEnds | null;

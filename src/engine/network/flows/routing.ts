@@ -8,7 +8,7 @@
 
 import type { Micros } from '../../../protocol/events.ts';
 import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
-import type { DropReason, Encapsulation, Hop, Room } from '../../../protocol/network-view.ts';
+import type { DropReason, Encapsulation, Hop, PacketStage } from '../../../protocol/network-view.ts';
 import type { Random } from '../../kernel/random.ts';
 import type { AppResponse, FlowFailureReason, ResolveResult, Transport } from '../../runtime/programs/sockets.ts';
 import { byAddress, byPublishedPort, choose } from '../balancer.ts';
@@ -41,13 +41,21 @@ export interface RoutingContext {
   /** Notes a hop; the packet's addresses change as told. */
   hop(flow: Flow, walk: Walk, path: Path, info: HopInfo): void;
   /** The packet goes no further, and nobody hears of it: the client waits until it gives up. */
-  vanish(flow: Flow, walk: Walk, path: Path, room: Room, rule: HopRule, reason: DropReason, detail?: DropDetail): Go;
+  vanish(
+    flow: Flow,
+    walk: Walk,
+    path: Path,
+    room: PacketStage,
+    rule: HopRule,
+    reason: DropReason,
+    detail?: DropDetail,
+  ): Go;
   /** The packet is turned away: the refusal goes back the way it came. */
   refuse(
     flow: Flow,
     walk: Walk,
     path: Path,
-    room: Room,
+    room: PacketStage,
     rule: HopRule,
     reason: DropReason,
     refusal: FlowFailureReason,
@@ -68,7 +76,7 @@ export interface HopInfo
       'flow' | 'step' | 'at' | 'way' | 'machine' | 'before' | 'after' | 'rule' | 'ruleCode' | 'detail' | 'detailCode'
     >
   > {
-  readonly room: Room;
+  readonly room: PacketStage;
   readonly rule: HopRule;
   /** What is undone or done here on the way back. */
   readonly back?: HopRule | null;

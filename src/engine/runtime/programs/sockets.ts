@@ -6,7 +6,7 @@
 
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { DropDetail } from '../../../protocol/hop-rules.ts';
-import type { DropReason, FlowFailureReason, Room } from '../../../protocol/network-view.ts';
+import type { DropReason, FlowFailureReason, PacketStage } from '../../../protocol/network-view.ts';
 
 export type Transport = 'tcp' | 'udp' | 'icmp';
 
@@ -68,7 +68,7 @@ export type FlowResult =
       readonly remote: { readonly address: string; readonly port: number } | null;
       readonly dropped: {
         readonly machine: string;
-        readonly room: Room;
+        readonly room: PacketStage;
         readonly reason: DropReason;
         readonly detail: string;
         readonly detailCode?: DropDetail;

@@ -10,7 +10,7 @@ import { runInNewContext } from 'node:vm';
 import type { Page } from '@playwright/test';
 import { build } from 'vite';
 import { readNode, readService, readTask } from '../../../node/watch/swarm-rows.ts';
-import { SwarmPicture } from '../../../node/watch/swarm-state.ts';
+import { SwarmState } from '../../../node/watch/swarm-state.ts';
 import { WatchSession } from '../../../node/watch/watch-session.ts';
 import { type WatchedSwarm, watchSwarm } from '../../../node/watch/watch-swarm.ts';
 import { frames, launchChrome } from '../drawing/drawing.ts';
@@ -201,7 +201,7 @@ function anHour(): Measurement[] {
       };
     },
   };
-  const picture = new SwarmPicture(now);
+  const picture = new SwarmState(now);
   picture.setNodes(Array.from({ length: NODES }, (_, index) => readNode(nodeOf(index))!));
   picture.setServices(Array.from({ length: SERVICES }, (_, index) => readService(serviceOf(index))!));
   const change = (service: number, state: string) => {
@@ -215,7 +215,13 @@ function anHour(): Measurement[] {
   for (let service = 0; service < SERVICES; service++) change(service, 'running');
   picture.firstReadingDone();
   const noDaemon = { get: never, request: never, stream: never, events: never };
-  const session = new WatchSession({ picture, daemon: noDaemon, wall: fast, allowWrite: false, title: 'made up' });
+  const session = new WatchSession({
+    swarm: picture,
+    daemon: noDaemon,
+    wall: fast,
+    allowWrite: false,
+    title: 'made up',
+  });
   let told = 0;
   const page = session.attach((message) => {
     if (message.type === 'delta') told = message.sequence;

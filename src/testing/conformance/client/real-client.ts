@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { API_VERSION, MIN_API_VERSION } from '../../../engine/dockerd/version.ts';
-import { createGate } from '../../../node/serve/access-control.ts';
+import { createAccessControl } from '../../../node/serve/access-control.ts';
 import { createEngineServer } from '../../../node/serve/engine-server.ts';
 import type { ApiClient, ApiRequest } from '../../../protocol/api.ts';
 import { Screen } from '../../../shell/text/screen.ts';
@@ -82,7 +82,7 @@ export class RealClient {
       const server = createEngineServer({
         client: { stream: (request, onChunk) => client.#stream(host, request, onChunk) },
         versions: { least: MIN_API_VERSION, most: API_VERSION },
-        gate: createGate(null),
+        access: createAccessControl(null),
       });
       client.#servers.set(host, server);
       await new Promise<void>((resolve) => void server.listen(0, '127.0.0.1', resolve));

@@ -1,6 +1,6 @@
 /** A real and a simulated swarm behind the same few words, so that one script can be played on both. */
 import { Cluster } from '../../../engine/cluster.ts';
-import { connectDaemon, type Daemon, DaemonFailure } from '../../../node/watch/daemon-client.ts';
+import { connectDaemon, type DaemonClient, DaemonError } from '../../../node/watch/daemon-client.ts';
 import { jsonLines } from '../../../node/watch/stream-chunks.ts';
 import type { ApiRequest, ApiResponse } from '../../../protocol/api.ts';
 import { powerOff, powerOn, raiseSwarm, socketOf } from './real-hosts.ts';
@@ -26,8 +26,8 @@ const PATIENCE_SECONDS = 1;
 /** Raises a real swarm; `endSwarm` ends it. */
 export function realGround(): Ground {
   raiseSwarm({ hosts: HOSTS, managers: MANAGERS });
-  const daemons = new Map<number, Daemon>();
-  const daemonOf = (host: number): Daemon => {
+  const daemons = new Map<number, DaemonClient>();
+  const daemonOf = (host: number): DaemonClient => {
     const daemon = daemons.get(host) ?? connectDaemon({ kind: 'unix', path: socketOf(host) });
     daemons.set(host, daemon);
     return daemon;
@@ -48,7 +48,7 @@ export function realGround(): Ground {
         await done;
         return status === 200 ? value : null;
       } catch (error) {
-        if (error instanceof DaemonFailure || (error as { code?: string }).code === 'ECONNRESET') return null;
+        if (error instanceof DaemonError || (error as { code?: string }).code === 'ECONNRESET') return null;
         throw error;
       } finally {
         clearTimeout(timer);

@@ -106,7 +106,7 @@ class Steps {
 
   #difference(until: RegExp): string[] {
     try {
-      const [want, have] = [printed(), pictured(this.#watched.picture.snapshot())];
+      const [want, have] = [printed(), pictured(this.#watched.swarm.snapshot())];
       for (const line of want) if (line.startsWith('task ')) this.taskIds.add(line.split(' ')[1]!);
       if (!until.test(want.join('\n'))) return [`docker does not say ${until} yet`];
       return [
@@ -131,7 +131,7 @@ export async function compareWithWatcher(): Promise<number> {
   const steps = new Steps(watched);
   try {
     await playAll(steps);
-    const { tasks, stale } = watched.picture.snapshot();
+    const { tasks, stale } = watched.swarm.snapshot();
     steps.report('the daemon is heard', stale ? [stale.reason] : []);
     steps.report(
       `${tasks.length} tasks, each once`,

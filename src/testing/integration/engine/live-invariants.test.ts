@@ -1,6 +1,6 @@
 /** The page's invariants must tell one swarm from another: after leaving, initialising again, forcing a new cluster, and side by side. */
 import { describe, expect, test } from 'vitest';
-import { LiveChecks } from '../../../worker/playback/live-invariants.ts';
+import { LiveInvariants } from '../../../worker/playback/live-invariants.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
 type Step = readonly [host: string, command: string] | number;
@@ -15,7 +15,7 @@ const join = (role: string, host: string) =>
 /** Plays commands and waits (in seconds), checking after each command and every half second. Returns the violations. */
 async function violations(steps: readonly Step[], managers: number, seed = 1): Promise<string[]> {
   const world = new ShellWorld({ machines: 5, managers, seed });
-  const checks = new LiveChecks();
+  const checks = new LiveInvariants();
   const found = new Set<string>();
   const check = () => {
     for (const { id, state, told } of checks.look(world.cluster.snapshot()))

@@ -1,6 +1,6 @@
 /** Short names for the things that a request passes. */
 import { t } from '@lingui/core/macro';
-import type { FlowView, Hop, Room } from '../../../protocol/network-view.ts';
+import type { FlowView, Hop, PacketStage } from '../../../protocol/network-view.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
 
@@ -28,7 +28,7 @@ export function targetName({ target }: Pick<FlowView, 'target'>): string {
 /** The node that a hop happened on. */
 export const nodeName = (hop: Pick<Hop, 'machine'>): string => hop.machine || t`outside`;
 
-const deviceNames: Partial<Record<Room, string>> = {
+const deviceNames: Partial<Record<PacketStage, string>> = {
   resolver: 'DNS',
   lb: 'VIP',
   ipvs: 'IPVS',
@@ -38,7 +38,7 @@ const deviceNames: Partial<Record<Room, string>> = {
 };
 
 /** The stage of a hop. Devices, tables and namespaces keep their Linux names in every language. */
-export function stageName(stage: Room): string {
+export function stageName(stage: PacketStage): string {
   if (stage === 'client') return t`client`;
   if (stage === 'wire') return t`network`;
   if (stage === 'task') return t`container`;

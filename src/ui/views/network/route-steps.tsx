@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { ArrowDown, ChevronRight, X } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';
-import type { Hop, Room } from '../../../protocol/network-view.ts';
+import type { Hop, PacketStage } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
 import { useWorld } from '../../state/cluster-store.ts';
@@ -119,7 +119,8 @@ function Translation({ from, to, isError = false }: { from: string; to: readonly
   );
 }
 
-const hopsIn = ({ attempt }: Route, ...stages: Room[]): Hop[] => attempt.filter(({ room }) => stages.includes(room));
+const hopsIn = ({ attempt }: Route, ...stages: PacketStage[]): Hop[] =>
+  attempt.filter(({ room }) => stages.includes(room));
 
 function isVirtualIp({ network }: Snapshot, address: string | undefined): boolean {
   return network?.balancers.some(({ virtualIp }) => virtualIp === address) ?? false;

@@ -2,7 +2,14 @@
 import { describe, expect, test } from 'vitest';
 import type { Start } from '../../../protocol/start.ts';
 import type { RecordedInput } from '../../history/recording.ts';
-import { commonInputs, joinBatches, type KeptBatch, type KeptHead, momentOf, shellsOf } from './autosave-entry.ts';
+import {
+  type AutosaveBatch,
+  type AutosaveHead,
+  commonInputs,
+  joinBatches,
+  readSavedShells,
+  sessionOf,
+} from './autosave-entry.ts';
 
 const start: Start = {
   name: 'test',
@@ -16,14 +23,14 @@ const start: Start = {
 };
 
 const input = (at: number): RecordedInput => ({ at, after: 0, kind: 'cancel', id: at });
-const batch = (number: number, from: number, ...inputs: RecordedInput[]): KeptBatch => ({
+const batch = (number: number, from: number, ...inputs: RecordedInput[]): AutosaveBatch => ({
   id: 'a',
   number,
   from,
   inputs,
   ...(number === 0 && { start }),
 });
-const head = (inputs: number, more: Partial<KeptHead> = {}): KeptHead => ({
+const head = (inputs: number, more: Partial<AutosaveHead> = {}): AutosaveHead => ({
   id: 'a',
   form: 1,
   title: 'One manager',
@@ -57,7 +64,7 @@ describe('batches', () => {
 
 describe('a kept world', () => {
   test('is the moment that it was', () => {
-    expect(momentOf(head(1), [batch(0, 0, input(5))])).toEqual({
+    expect(sessionOf(head(1), [batch(0, 0, input(5))])).toEqual({
       swarmscope: 1,
       start,
       inputs: [input(5)],
@@ -74,7 +81,7 @@ describe('a kept world', () => {
     ['an input makes no sense', head(1), [batch(0, 0, { kind: 'nonsense' } as never)], /is invalid/],
     ['it is of a newer form', head(0, { form: 3 as never }), [batch(0, 0)], /newer version/],
   ])('is refused when %s', (_, broken, batches, words) => {
-    expect(() => momentOf(broken, batches)).toThrow(words);
+    expect(() => sessionOf(broken, batches)).toThrow(words);
   });
 
   test('has files and screens only where they are whole', () => {
@@ -83,7 +90,7 @@ describe('a kept world', () => {
       files: { node1: whole, node2: { files: { '/a': 5 }, directories: {} } },
       screens: { node1: 'hi', node2: 7 },
     };
-    expect(shellsOf(shells)).toEqual({ files: { node1: whole }, screens: { node1: 'hi' } });
-    expect(shellsOf(null)).toEqual({ files: {}, screens: {} });
+    expect(readSavedShells(shells)).toEqual({ files: { node1: whole }, screens: { node1: 'hi' } });
+    expect(readSavedShells(null)).toEqual({ files: {}, screens: {} });
   });
 });

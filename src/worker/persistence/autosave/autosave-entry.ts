@@ -4,15 +4,15 @@
  * What is read back is trusted no more than a file from outside.
  */
 import { t } from '@lingui/core/macro';
-import type { KeptView } from '../../../protocol/autosave.ts';
+import type { SavedView } from '../../../protocol/autosave.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Start } from '../../../protocol/start.ts';
 import type { RecordedInput } from '../../history/recording.ts';
 import { readSavedFiles, type SavedFiles } from '../saved-files.ts';
-import { BadSession, readMoment, type SharedMoment } from '../saved-session.ts';
+import { InvalidSessionError, readSessionFile, type SavedSession } from '../saved-session.ts';
 
 /** How far a kept world had come, and all that is not in its inputs. */
-export interface KeptHead extends Pick<SharedMoment, 'outcome' | 'branches' | 'branch'> {
+export interface AutosaveHead extends Pick<SavedSession, 'outcome' | 'branches' | 'branch'> {
   id: string;
   /** The saved format. Only format 2 has an outcome and branches. */
   form: 1 | 2;
@@ -28,8 +28,8 @@ export interface KeptHead extends Pick<SharedMoment, 'outcome' | 'branches' | 'b
   shown: Micros | null;
   playing: boolean;
   speed: number;
-  shells: KeptShells;
-  view: KeptView;
+  shells: SavedShells;
+  view: SavedView;
   /** Unix time in milliseconds. */
   savedAt: number;
   /** Why the last attempt to open it failed. */
@@ -37,14 +37,14 @@ export interface KeptHead extends Pick<SharedMoment, 'outcome' | 'branches' | 'b
 }
 
 /** What the hosts' shells leave behind. */
-export interface KeptShells {
+export interface SavedShells {
   files: SavedFiles;
   /** The end of what their terminals showed. */
   screens: Record<string, string>;
 }
 
 /** Number 0 has the start, and so does a batch that replaces it. Each has inputs, which go where `from` says: whoever acts at an earlier moment cuts off the rest. */
-export interface KeptBatch {
+export interface AutosaveBatch {
   id: string;
   number: number;
   start?: Start;
@@ -53,7 +53,7 @@ export interface KeptBatch {
 }
 
 /** The inputs that the batches add up to. */
-export function joinBatches(batches: readonly KeptBatch[]): RecordedInput[] {
+export function joinBatches(batches: readonly AutosaveBatch[]): RecordedInput[] {
   const inputs: RecordedInput[] = [];
   for (const { from, inputs: more } of batches) {
     inputs.length = Math.min(inputs.length, from);
@@ -63,12 +63,13 @@ export function joinBatches(batches: readonly KeptBatch[]): RecordedInput[] {
 }
 
 /** The moment to be played again. Throws `BadSession` in words when it is not whole. */
-export function momentOf(head: KeptHead, batches: readonly KeptBatch[]): SharedMoment {
+export function sessionOf(head: AutosaveHead, batches: readonly AutosaveBatch[]): SavedSession {
   const inputs = joinBatches(batches);
-  if (head.form !== 1 && head.form !== 2) throw new BadSession(t`It was saved by a newer version of Swarmscope.`);
-  if (inputs.length < head.inputs) throw new BadSession(t`Some of its inputs are missing.`);
+  if (head.form !== 1 && head.form !== 2)
+    throw new InvalidSessionError(t`It was saved by a newer version of Swarmscope.`);
+  if (inputs.length < head.inputs) throw new InvalidSessionError(t`Some of its inputs are missing.`);
   const { at, executed, hash, view, outcome, branches, branch } = head;
-  return readMoment(
+  return readSessionFile(
     JSON.stringify({
       swarmscope: head.form,
       start: batches.findLast(({ start }) => start !== undefined)?.start,
@@ -95,9 +96,9 @@ export function commonInputs(before: readonly RecordedInput[], now: readonly Rec
 }
 
 /** Files as they came back; what is no file is left out. */
-export function shellsOf(value: unknown): KeptShells {
-  const { files, screens } = (isRecord(value) ? value : {}) as Partial<Record<keyof KeptShells, unknown>>;
-  const kept: KeptShells = { files: readSavedFiles(files), screens: {} };
+export function readSavedShells(value: unknown): SavedShells {
+  const { files, screens } = (isRecord(value) ? value : {}) as Partial<Record<keyof SavedShells, unknown>>;
+  const kept: SavedShells = { files: readSavedFiles(files), screens: {} };
   for (const [host, text] of Object.entries(isRecord(screens) ? screens : {}))
     if (typeof text === 'string') kept.screens[host] = text;
   return kept;

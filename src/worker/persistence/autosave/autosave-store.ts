@@ -2,23 +2,23 @@
  * The browser's store of kept worlds: IndexedDB, used directly. What a newer version has left there is not touched: this one then keeps
  * its worlds in a store of its own.
  */
-import type { KeptBatch, KeptHead } from './autosave-entry.ts';
+import type { AutosaveBatch, AutosaveHead } from './autosave-entry.ts';
 
 const NAME = 'swarmscope';
 const VERSION = 1;
 
-export interface KeptStore {
+export interface AutosaveStore {
   /** The usual store belongs to a newer version. */
-  readonly isBesideNewer: boolean;
+  readonly usesFallbackStore: boolean;
   /** Both are there afterwards, or neither; resolves when they are. */
-  put(head: KeptHead, batch: KeptBatch | null): Promise<void>;
-  heads(): Promise<KeptHead[]>;
-  read(id: string): Promise<{ head: KeptHead; batches: KeptBatch[] } | null>;
+  put(head: AutosaveHead, batch: AutosaveBatch | null): Promise<void>;
+  heads(): Promise<AutosaveHead[]>;
+  read(id: string): Promise<{ head: AutosaveHead; batches: AutosaveBatch[] } | null>;
   drop(id: string): Promise<void>;
 }
 
 /** Rejects where there is no store (private windows, pages from files). */
-export async function openKeptStore(): Promise<KeptStore> {
+export async function openAutosaveStore(): Promise<AutosaveStore> {
   try {
     return storeOn(await open(NAME), false);
   } catch (error) {
@@ -43,7 +43,7 @@ function open(name: string): Promise<IDBDatabase> {
   });
 }
 
-function storeOn(database: IDBDatabase, isBesideNewer: boolean): KeptStore {
+function storeOn(database: IDBDatabase, usesFallbackStore: boolean): AutosaveStore {
   const inBoth = (mode: IDBTransactionMode) => {
     const transaction = database.transaction(['heads', 'batches'], mode);
     return {
@@ -54,7 +54,7 @@ function storeOn(database: IDBDatabase, isBesideNewer: boolean): KeptStore {
   };
   const batchesOf = (id: string) => IDBKeyRange.bound([id, 0], [id, Number.MAX_SAFE_INTEGER]);
   return {
-    isBesideNewer,
+    usesFallbackStore,
     async put(head, batch) {
       const { heads, batches, done } = inBoth('readwrite');
       if (batch) batches.put(batch);
@@ -63,13 +63,13 @@ function storeOn(database: IDBDatabase, isBesideNewer: boolean): KeptStore {
       await done;
     },
     async heads() {
-      return answer<KeptHead[]>(inBoth('readonly').heads.getAll());
+      return answer<AutosaveHead[]>(inBoth('readonly').heads.getAll());
     },
     async read(id) {
       const { heads, batches } = inBoth('readonly');
       const [head, all] = await Promise.all([
-        answer<KeptHead | undefined>(heads.get(id)),
-        answer<KeptBatch[]>(batches.getAll(batchesOf(id))),
+        answer<AutosaveHead | undefined>(heads.get(id)),
+        answer<AutosaveBatch[]>(batches.getAll(batchesOf(id))),
       ]);
       return head ? { head, batches: all } : null;
     },

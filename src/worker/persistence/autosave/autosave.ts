@@ -3,14 +3,14 @@
  * is told that it was done; how far time has come, now and then.
  */
 import { t } from '@lingui/core/macro';
-import type { KeptView } from '../../../protocol/autosave.ts';
+import type { SavedView } from '../../../protocol/autosave.ts';
 import type { ReplayReport } from '../../../protocol/replay.ts';
 import { outcomeOf } from '../outcome.ts';
 import { saveBranches } from '../saved-branches.ts';
-import type { Keepable, KeepingDoor, KeptPace, OnFailed, Returned } from './autosave-api.ts';
-import type { KeptShells } from './autosave-entry.ts';
-import { type KeptStore, openKeptStore } from './autosave-store.ts';
-import { Keeper, type KeptState } from './autosave-writer.ts';
+import type { Autosave, AutosaveSource, OnFailed, RestoredEntry, SavedPace } from './autosave-api.ts';
+import type { SavedShells } from './autosave-entry.ts';
+import { type AutosaveStore, openAutosaveStore } from './autosave-store.ts';
+import { type AutosaveState, AutosaveWriter } from './autosave-writer.ts';
 
 /** While time passes it is kept so often, in milliseconds of the wall. */
 const EVERY_MS = 500;
@@ -23,139 +23,139 @@ const RETRY_MS = 10_000;
 const MAX_SCREEN = 20_000;
 
 /** Rejects where there is no store (private windows, pages from files). */
-export async function openKeeping(
+export async function openAutosave(
   unixNow: () => number,
   onId: (id: string) => void,
   onFailed: OnFailed,
-): Promise<KeepingDoor> {
-  return keepingOn(await openKeptStore(), unixNow, onId, onFailed);
+): Promise<Autosave> {
+  return createAutosave(await openAutosaveStore(), unixNow, onId, onFailed);
 }
 
 /** The same on a store that is open. */
-export function keepingOn(
-  store: KeptStore,
+export function createAutosave(
+  store: AutosaveStore,
   unixNow: () => number,
   onId: (id: string) => void,
   onFailed: OnFailed,
-): KeepingDoor {
-  return new Keeping(new Keeper(store, unixNow), unixNow, onId, onFailed);
+): Autosave {
+  return new Autosaver(new AutosaveWriter(store, unixNow), unixNow, onId, onFailed);
 }
 
-class Keeping implements KeepingDoor {
-  readonly #keeper: Keeper;
+class Autosaver implements Autosave {
+  readonly #writer: AutosaveWriter;
   readonly #unixNow: () => number;
   readonly #onId: (id: string) => void;
   readonly #onFailed: OnFailed;
-  #view: KeptView = {};
+  #view: SavedView = {};
   #hasFailed = false;
   #retryAt = 0;
   #everyMs = EVERY_MS;
   /** The world whose recording is full. */
-  #overflown: Keepable | null = null;
-  #told: string | null = null;
+  #overflowed: AutosaveSource | null = null;
+  #announcedId: string | null = null;
   /** What was there when it was kept last. */
   #last = { wall: 0, executed: -1, playing: false, speed: 0, files: '', shown: -1, view: this.#view };
 
-  constructor(keeper: Keeper, unixNow: () => number, onId: (id: string) => void, onFailed: OnFailed) {
-    this.#keeper = keeper;
+  constructor(writer: AutosaveWriter, unixNow: () => number, onId: (id: string) => void, onFailed: OnFailed) {
+    this.#writer = writer;
     this.#unixNow = unixNow;
     this.#onId = onId;
     this.#onFailed = onFailed;
   }
 
   get id(): string | null {
-    return this.#keeper.id;
+    return this.#writer.id;
   }
 
-  get isBesideNewer(): boolean {
-    return this.#keeper.store.isBesideNewer;
+  get usesFallbackStore(): boolean {
+    return this.#writer.store.usesFallbackStore;
   }
 
-  take(ids: readonly string[]): ReturnType<KeepingDoor['take']> {
-    return this.#keeper.take(ids);
+  take(ids: readonly string[]): ReturnType<Autosave['take']> {
+    return this.#writer.take(ids);
   }
 
-  copy(id: string): Promise<Returned | null> {
-    return this.#keeper.copy(id);
+  copy(id: string): Promise<RestoredEntry | null> {
+    return this.#writer.copy(id);
   }
 
-  setAside(id: string, why: string): ReturnType<KeepingDoor['setAside']> {
-    return this.#keeper.setAside(id, why);
+  markUnreadable(id: string, why: string): ReturnType<Autosave['markUnreadable']> {
+    return this.#writer.markUnreadable(id, why);
   }
 
-  list(): ReturnType<KeepingDoor['list']> {
-    return this.#keeper.list();
+  list(): ReturnType<Autosave['list']> {
+    return this.#writer.list();
   }
 
   text(id: string): Promise<string | null> {
-    return this.#keeper.text(id);
+    return this.#writer.text(id);
   }
 
   async drop(id: string): Promise<void> {
-    await this.#keeper.store.drop(id);
+    await this.#writer.store.drop(id);
     this.#retryAt = 0;
   }
 
   /** How the page looks at the world from now on. */
-  look(view: KeptView): void {
+  setView(view: SavedView): void {
     this.#view = view;
   }
 
   /** The world of the store that is here again is this one. */
-  own(owner: Keepable, returned: Returned, match: ReplayReport['match']): void {
-    this.#view = returned.head.view;
-    this.#keeper.own(owner, returned, match).catch((error: unknown) => this.#fail(error, this.#last.wall));
+  own(owner: AutosaveSource, restored: RestoredEntry, match: ReplayReport['match']): void {
+    this.#view = restored.head.view;
+    this.#writer.own(owner, restored, match).catch((error: unknown) => this.#fail(error, this.#last.wall));
   }
 
-  giveBack(): void {
-    this.#keeper.giveBack();
+  release(): void {
+    this.#writer.release();
   }
 
   /** Keeps what has been done; null: there is nothing that is not kept. */
-  keepDone(world: Keepable, pace: KeptPace, wall: number): Promise<void> | null {
+  saveInputs(world: AutosaveSource, pace: SavedPace, wall: number): Promise<void> | null {
     const { inputs, complete } = world.travel.branch.recording;
     if (wall < this.#retryAt) return null;
-    const hasInputs = complete ? this.#keeper.hasAll(world, inputs) : this.#overflown === world;
+    const hasInputs = complete ? this.#writer.hasAll(world, inputs) : this.#overflowed === world;
     if (hasInputs && this.#last.files === stampOf(world)) return null;
     return this.#save(world, pace, wall);
   }
 
   /** Keeps how far it has come, if that is worth it. */
-  keepTime(world: Keepable, pace: KeptPace, wall: number): Promise<void> | null {
+  saveProgress(world: AutosaveSource, pace: SavedPace, wall: number): Promise<void> | null {
     if (wall < this.#retryAt) return null;
-    if (wall < this.#last.wall + this.#everyMs) return this.#keepPace(world, pace, wall);
+    if (wall < this.#last.wall + this.#everyMs) return this.#savePace(world, pace, wall);
     const { branch, shown } = world.travel;
     const { executed, files, shown: shownBefore } = this.#last;
     if (branch.world.executed === executed && shown.now === shownBefore && files === stampOf(world))
-      return this.#keepPace(world, pace, wall);
+      return this.#savePace(world, pace, wall);
     return this.#save(world, pace, wall);
   }
 
   /** Pausing, looking back and turning to another lens are kept at once. */
-  #keepPace(world: Keepable, pace: KeptPace, wall: number): Promise<void> | null {
+  #savePace(world: AutosaveSource, pace: SavedPace, wall: number): Promise<void> | null {
     const { playing, speed, view } = this.#last;
     if (playing === pace.playing && speed === pace.speed && view === this.#view) return null;
     return this.#save(world, pace, wall);
   }
 
-  #save(world: Keepable, pace: KeptPace, wall: number): Promise<void> {
+  #save(world: AutosaveSource, pace: SavedPace, wall: number): Promise<void> {
     const { branch, shown } = world.travel;
     const { executed } = branch.world;
     const stamp = stampOf(world);
     this.#last = { ...pace, wall, executed, files: this.#last.files, shown: shown.now, view: this.#view };
     const { complete } = branch.recording;
-    const saved = complete ? this.#keeper.save(world, this.#stateOf(world, pace)) : this.#saveOverflown(world);
+    const saved = complete ? this.#writer.save(world, this.#stateOf(world, pace)) : this.#saveOverflowed(world);
     return saved.then(
       () => {
         this.#last.files = stamp;
         this.#hasFailed = false;
-        if (complete) this.#tellId();
+        if (complete) this.#announceId();
       },
       (error: unknown) => this.#fail(error, wall),
     );
   }
 
-  #stateOf(world: Keepable, { playing, speed }: KeptPace): KeptState {
+  #stateOf(world: AutosaveSource, { playing, speed }: SavedPace): AutosaveState {
     const startedAt = this.#unixNow();
     const { start, travel } = world;
     const { branch, shown, isPast } = travel;
@@ -181,19 +181,19 @@ class Keeping implements KeepingDoor {
   }
 
   /** The history stays as it was saved last, and the files are still saved. */
-  #saveOverflown(world: Keepable): Promise<void> {
-    if (this.#overflown !== world) {
-      this.#overflown = world;
-      this.#told = null;
+  #saveOverflowed(world: AutosaveSource): Promise<void> {
+    if (this.#overflowed !== world) {
+      this.#overflowed = world;
+      this.#announcedId = null;
       this.#onFailed(t`this cluster's history is too long to replay`, false);
     }
-    return this.#keeper.saveShells(world, shellsOf(world));
+    return this.#writer.saveShells(world, shellsOf(world));
   }
 
-  #tellId(): void {
-    const { id } = this.#keeper;
-    if (id === null || id === this.#told) return;
-    this.#told = id;
+  #announceId(): void {
+    const { id } = this.#writer;
+    if (id === null || id === this.#announcedId) return;
+    this.#announcedId = id;
     this.#onId(id);
   }
 
@@ -203,17 +203,17 @@ class Keeping implements KeepingDoor {
     this.#last.executed = -1;
     if (this.#hasFailed) return;
     this.#hasFailed = true;
-    this.#told = null;
+    this.#announcedId = null;
     // Some browsers give a storage error a name and no message.
     const { name, message } = error instanceof Error ? error : new Error(String(error));
     this.#onFailed(message || name, name === 'QuotaExceededError');
   }
 }
 
-function shellsOf({ returnedShells, terminals, files }: Keepable): KeptShells {
-  if (!terminals) return returnedShells ?? { files: {}, screens: {} };
+function shellsOf({ restoredShells, terminals, files }: AutosaveSource): SavedShells {
+  if (!terminals) return restoredShells ?? { files: {}, screens: {} };
   const screens = [...terminals.screens()].map(([host, text]) => [host, endOf(text)] as const);
-  return { files, screens: { ...returnedShells?.screens, ...Object.fromEntries(screens) } };
+  return { files, screens: { ...restoredShells?.screens, ...Object.fromEntries(screens) } };
 }
 
 function endOf(text: string): string {
@@ -223,7 +223,7 @@ function endOf(text: string): string {
 }
 
 /** Changes when a file does. */
-function stampOf(world: Keepable): string {
+function stampOf(world: AutosaveSource): string {
   let count = 0;
   let times = 0;
   let size = 0;

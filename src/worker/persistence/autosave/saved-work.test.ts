@@ -26,9 +26,9 @@ async function begin(disk: Disk, ...commands: string[]): Promise<Tab> {
   return tab;
 }
 
-async function reopen(disk: Disk, moment: SessionSource) {
+async function reopen(disk: Disk, session: SessionSource) {
   const tab = new Tab(disk);
-  return { tab, opened: await tab.call({ call: 'open', moment, otherwise: start }) };
+  return { tab, opened: await tab.call({ call: 'open', moment: session, otherwise: start }) };
 }
 
 const share = (tab: Tab) => tab.call({ call: 'share', lens: 'cluster' });

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { Download, Trash2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { i18n } from '#i18n';
-import { hasWork, type KeptSummary } from '../../../../protocol/autosave.ts';
+import { type AutosaveSummary, hasWork } from '../../../../protocol/autosave.ts';
 import { openSession } from '../../../actions/share-link.ts';
 import { Button } from '../../../components/button.tsx';
 import { timeText } from '../../../narration/time-text.ts';
@@ -13,7 +13,7 @@ import { downloadKept, dropKept, keptWorlds } from './saved-clusters.ts';
 const SHOWN_AT_FIRST = 8;
 
 export default function KeptList({ onOpened }: { onOpened: () => void }) {
-  const [worlds, setWorlds] = useState<KeptSummary[]>([]);
+  const [worlds, setWorlds] = useState<AutosaveSummary[]>([]);
   const [showsAll, setShowsAll] = useState(false);
   useEffect(() => {
     // A served cluster has no autosave and rejects the call, which leaves the list empty.
@@ -22,7 +22,7 @@ export default function KeptList({ onOpened }: { onOpened: () => void }) {
   const all = worlds.filter(hasWork);
   const shown = showsAll ? all : all.slice(0, SHOWN_AT_FIRST);
   if (shown.length === 0) return null;
-  const open = async ({ id, elsewhere }: Pick<KeptSummary, 'id' | 'elsewhere'>) => {
+  const open = async ({ id, elsewhere }: Pick<AutosaveSummary, 'id' | 'elsewhere'>) => {
     await openSession(elsewhere ? { copy: id } : { kept: [id] });
     // A failure is explained behind this dialog, or in one that has replaced it.
     if (!usePanels.getState().sessionFailure) onOpened();

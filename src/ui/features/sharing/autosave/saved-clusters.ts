@@ -1,13 +1,13 @@
 /** Lists, deletes and downloads the autosaved clusters. */
-import type { KeptSummary } from '../../../../protocol/autosave.ts';
+import type { AutosaveSummary } from '../../../../protocol/autosave.ts';
 import { downloadText } from '../../../components/download.ts';
 import { call } from '../../../state/worker-client.ts';
 
-export async function keptWorlds(): Promise<KeptSummary[]> {
+export async function keptWorlds(): Promise<AutosaveSummary[]> {
   return (await call<'kept'>({ call: 'kept', ask: 'list' })).list;
 }
 
-export async function dropKept(id: string): Promise<KeptSummary[]> {
+export async function dropKept(id: string): Promise<AutosaveSummary[]> {
   return (await call<'kept'>({ call: 'kept', ask: { drop: id } })).list;
 }
 

@@ -1,9 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { type LinkView, type Snapshot, usualLink } from '../../../../protocol/snapshot.ts';
+import { defaultLink, type LinkView, type Snapshot } from '../../../../protocol/snapshot.ts';
 import { cutsOf } from './cuts.ts';
 
 const names = ['node1', 'node2', 'node3', 'node4'];
-const link = (from: string, to: string, change: Partial<LinkView>): LinkView => ({ ...usualLink, from, to, ...change });
+const link = (from: string, to: string, change: Partial<LinkView>): LinkView => ({
+  ...defaultLink,
+  from,
+  to,
+  ...change,
+});
 const both = (a: string, b: string, change: Partial<LinkView>) => [link(a, b, change), link(b, a, change)];
 const told = (links: LinkView[]) => {
   const cuts = cutsOf({

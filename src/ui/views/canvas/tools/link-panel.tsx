@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import { type JSX, useEffect, useRef, useState } from 'react';
-import { usualLink } from '../../../../protocol/snapshot.ts';
+import { defaultLink } from '../../../../protocol/snapshot.ts';
 import { carryOut } from '../../../actions/effects.ts';
 import {
   type DirectionFault,
@@ -29,11 +29,11 @@ interface Scale {
 const milliseconds = (value: number): string => (value >= 1000 ? `${value / 1000} s` : `${value} ms`);
 const durations = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000];
 const scales: readonly Scale[] = [
-  { field: 'delayMs', name: t`Delay`, stops: [usualLink.delayMs, ...durations, 5000], text: milliseconds },
+  { field: 'delayMs', name: t`Delay`, stops: [defaultLink.delayMs, ...durations, 5000], text: milliseconds },
   {
     field: 'jitterMs',
     name: t`Jitter`,
-    stops: [usualLink.jitterMs, ...durations],
+    stops: [defaultLink.jitterMs, ...durations],
     text: (value) => `± ${milliseconds(value)}`,
   },
   {
@@ -123,7 +123,7 @@ function reset(from: string, to: string | null): void {
   const clogged = links.filter(
     (link) => link.clogged && (isChosen(link.from, link.to) || isChosen(link.to, link.from)),
   );
-  const { delayMs, jitterMs, loss } = usualLink;
+  const { delayMs, jitterMs, loss } = defaultLink;
   carryOut([
     ...others.flatMap((other) => linkActs(links, [from, other], false)),
     ...clogged.flatMap((link) => directionActs('link-unclog', link.from, link.to)),
