@@ -5,14 +5,18 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { optionsOfSeed } from '../simulation/simulation.ts';
+import { optionsOfSeed, PROFILES } from '../simulation/simulation.ts';
 import { runSeeds, simulate } from './run-seeds.ts';
 import { canBeOpened, momentOf } from './session-export.ts';
 
 /** A generous wall-clock limit, because test machines are shared. */
 const TIMEOUT = 400_000;
 
-describe('invariants hold, and healed swarms converge and leave nothing behind', () => {
+it.each(PROFILES)('two seeds of the profile %s violate no invariant', (profile) => {
+  expect(runSeeds(1, 2, profile).troubles).toEqual([]);
+});
+
+describe('invariants hold, and healed swarms converge and leave nothing behind', { tags: ['long'] }, () => {
   it.each([1, 21])('all faults and all commands, 20 seeds from %i', { timeout: TIMEOUT }, (from) => {
     const { troubles, elections, faults, commands, answers } = runSeeds(from, 20);
     expect(troubles).toEqual([]);

@@ -47,15 +47,24 @@ test(missing === null ? 'a docker client is here' : `NOT COMPARED: ${missing}`, 
   expect(lineCount(scenes)).toBeGreaterThanOrEqual(400);
 });
 
-describe.runIf(missing === null)('both ways', () => {
+/** The real client depends on wall time and on the order of Go's maps, so a difference counts only if it repeats. */
+async function playWithRetries(scene: Scene): Promise<SceneResult> {
+  let result = await playScene(scene);
+  for (let again = 0; again < 4 && !isAsKnown(scene, result); again++) result = await playScene(scene);
+  return result;
+}
+
+test.runIf(missing === null)('both clients agree on the first scenario', async () => {
+  expect(surprises(scenes[0]!, await playWithRetries(scenes[0]!))).toEqual({ unexpected: [], solved: [] });
+});
+
+describe.runIf(missing === null)('both ways', { tags: ['long'] }, () => {
   const results: SceneResult[] = [];
 
   describe.concurrent('leave the same on the screen, and change the same', () => {
     for (const scene of scenes)
       test(scene.name, async () => {
-        let result = await playScene(scene);
-        // The real client goes by the wall's clock, and by chance where Go's maps do: what differs must differ each time.
-        for (let again = 0; again < 4 && !isAsKnown(scene, result); again++) result = await playScene(scene);
+        const result = await playWithRetries(scene);
         results.push(result);
         expect(surprises(scene, result)).toEqual({ unexpected: [], solved: [] });
       }, 1_800_000);

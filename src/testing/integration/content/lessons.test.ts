@@ -33,7 +33,7 @@ describe('solutions', () => {
   test.each(table)('%s', (_, lesson) => solve(lesson));
 });
 
-describe('the start alone does not do it', () => {
+describe('the start alone does not do it', { tags: ['long'] }, () => {
   test.each(table)('%s', async (_, lesson) => {
     const player = await LessonPlayer.begin(lesson);
     const first = lesson.steps.find(({ goals }) => goals)!;
