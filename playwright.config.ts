@@ -1,4 +1,5 @@
 // Browser tests: real Chromium on the built page, served as static files. Virtual time is advanced, never slept for.
+// A test with `@long` in its title runs in `npm run test:long` instead of `npm test`.
 import { defineConfig } from '@playwright/test';
 
 const port = Number(process.env.SWARMSCOPE_PORT ?? 4173);
@@ -9,7 +10,7 @@ export default defineConfig({
   outputDir: 'test-results',
   fullyParallel: true,
   workers: 2,
-  // Generous: shared machines may stand still for seconds. What is asserted is never how fast it was.
+  // Generous, because shared machines can stall for seconds.
   timeout: 120_000,
   snapshotPathTemplate: '{testDir}/screenshots/{arg}{ext}',
   expect: {
@@ -23,7 +24,7 @@ export default defineConfig({
   use: {
     baseURL: `http://localhost:${port}/`,
     viewport: { width: 1440, height: 900 },
-    // Each test has a browser of its own to begin with: filling its store with the whole page is left to the tests of that store.
+    // Each test starts with an empty profile, so only the offline and update tests pay for caching the whole page.
     serviceWorkers: 'block',
     launchOptions: {
       executablePath: process.env.SWARMSCOPE_CHROMIUM,

@@ -1,4 +1,4 @@
-/** Builds the page into a static folder that works from any path of any web server; also how the unit tests are run. */
+/** Builds the page into a static folder that works from any path of any web server, and configures the unit tests. */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -14,8 +14,8 @@ import { inLanguage } from './src/content/locales/plugin.ts';
 const underTest = process.env.VITEST !== undefined;
 
 /**
- * `boot.ts`, which starts the worker, becomes a script of its own before the page's: it need not wait until that is fetched and read.
- * The page imports it as a module, and gets the one that has run.
+ * `boot.ts`, which starts the worker, gets its own script tag before the page's, so it does not wait for the page to load.
+ * When the page imports it, it gets the instance that has already run.
  */
 const bootFirst: Plugin = {
   name: 'boot-first',
@@ -32,8 +32,8 @@ const bootFirst: Plugin = {
 
 const hashOf = (text: string): string => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 
-/** What the page may do: run its own scripts, and nothing that came with a link, a lesson or a pasted text. */
-const policy: Plugin = {
+/** Adds the content security policy: the page runs only its own scripts, never code from a link, a lesson or pasted text. */
+const contentSecurityPolicy: Plugin = {
   name: 'content-security-policy',
   apply: 'build',
   enforce: 'post',
@@ -46,7 +46,7 @@ const policy: Plugin = {
       const rules = [
         "default-src 'none'",
         `script-src 'self' ${inline.join(' ')}`,
-        // Terminals and the editor write their rules into the page.
+        // xterm and CodeMirror inject their own styles.
         "style-src 'self' 'unsafe-inline'",
         "img-src 'self' data: blob:",
         "font-src 'self' data:",
@@ -91,27 +91,27 @@ const offline: Plugin = {
 
 /** `SWARMSCOPE_LANGUAGE=de`: the page in German, in a folder of its own below the English one. */
 const language = languages.find((name) => name === process.env.SWARMSCOPE_LANGUAGE);
-const words = (): Plugin[] => [inLanguage(language ?? 'en', import.meta.dirname)];
+const translate = (): Plugin[] => [inLanguage(language ?? 'en', import.meta.dirname)];
 
-/** Puts the first picture of the usual world into the page, as this build's own engine makes it. */
+/** Embeds the default scenario's first snapshot in the page, computed by this build's engine. */
 const firstWorld: Plugin = {
   name: 'first-world',
   apply: 'build',
   async transform(_, id) {
     if (!id.endsWith('src/ui/app/first-snapshot.ts')) return null;
-    const bundle = await rolldown({ input: 'src/worker/first-world.ts', plugins: words(), logLevel: 'warn' });
+    const bundle = await rolldown({ input: 'src/worker/first-world.ts', plugins: translate(), logLevel: 'warn' });
     const { output } = await bundle.generate({ format: 'esm', codeSplitting: false });
     await bundle.close();
     const { makeFirstWorld } = (await import(
       `data:text/javascript;base64,${Buffer.from(output[0].code).toString('base64')}`
     )) as typeof import('./src/worker/first-world.ts');
-    // As text it is read faster than as a script.
+    // JSON parses faster than an object literal.
     return `export const firstWorld = JSON.parse(${JSON.stringify(JSON.stringify(await makeFirstWorld()))});`;
   },
 };
 
-/** What the first picture needs comes in two files instead of thirty: what `boot.ts` needs, which runs at once, and the rest. */
-function firstFiles(id: string, graph: { getModuleInfo(id: string): { importedIds: string[] } | null }) {
+/** Groups the code for the first paint into two chunks instead of thirty: the imports of `boot.ts`, which runs at once, and the rest. */
+function initialChunkOf(id: string, graph: { getModuleInfo(id: string): { importedIds: string[] } | null }) {
   const boot = join(import.meta.dirname, 'src/ui/app/boot.ts');
   const first = new Set([boot]);
   for (const one of first) for (const needed of graph.getModuleInfo(one)?.importedIds ?? []) first.add(needed);
@@ -132,24 +132,24 @@ const ariaLocales: Plugin = {
 /** `npm run build:single`: everything in one page, which also works from a disk. */
 const isSingle = process.env.SWARMSCOPE_SINGLE === '1';
 
-/** The worker comes as text and is started from a blob: a page from a disk may not start one from a file. */
-const workerInside: Plugin = {
-  name: 'worker-inside',
+/** Inlines the worker and starts it from a blob, because a `file:` page may not start a worker from a file. */
+const inlineWorker: Plugin = {
+  name: 'inline-worker',
   enforce: 'pre',
   transform(code, id) {
     if (!id.endsWith('src/ui/app/boot.ts')) return null;
     const started = code.replace(
       /new Worker\(new URL\('(.+?)', import\.meta\.url\), \{ type: 'module' \}\)/,
-      'new WorkerInside()',
+      'new InlineWorker()',
     );
     if (started === code) throw new Error('boot.ts starts its worker in another way than is expected here');
-    return `import WorkerInside from '../../worker/worker.ts?worker&inline';\n${started}`;
+    return `import InlineWorker from '../../worker/worker.ts?worker&inline';\n${started}`;
   },
 };
 
-/** Puts scripts and styles into the page. */
-const allInside: Plugin = {
-  name: 'all-inside',
+/** Inlines scripts and styles into the HTML. */
+const inlineAssets: Plugin = {
+  name: 'inline-assets',
   enforce: 'post',
   generateBundle: {
     order: 'post',
@@ -161,7 +161,7 @@ const allInside: Plugin = {
         if (file === page) continue;
         const isScript = file.type === 'chunk';
         const text = isScript ? file.code : String(file.source);
-        // What ends an element must not stand in its text.
+        // Inline code must not contain text that would close its element.
         const safe = isScript ? text.replaceAll('</script', '<\\/script').replaceAll('<!--', '<\\!--') : text;
         const inside = isScript ? `<script type="module">${safe}</script>` : `<style>${safe}</style>`;
         const tag = new RegExp(`<(script|link)[^>]*(src|href)="\\./${name.replaceAll('.', '\\.')}"[^>]*>(</script>)?`);
@@ -170,7 +170,7 @@ const allInside: Plugin = {
         delete bundle[name];
       }
       html = html.replace(/ *<link rel="(icon|manifest)"[^>]*>\n/g, '');
-      const handler = policy.transformIndexHtml as { handler(html: string): string };
+      const handler = contentSecurityPolicy.transformIndexHtml as { handler(html: string): string };
       page.source = handler.handler(html.replace(/ *<meta http-equiv="Content-Security-Policy"[^>]*>\n/, ''));
       page.fileName = 'swarmscope.html';
     },
@@ -178,8 +178,8 @@ const allInside: Plugin = {
 };
 
 const single = {
-  plugins: [...words(), firstWorld, ariaLocales, workerInside, react(), tailwindcss(), allInside],
-  worker: { format: 'iife' as const, plugins: words, rolldownOptions: { output: { codeSplitting: false } } },
+  plugins: [...translate(), firstWorld, ariaLocales, inlineWorker, react(), tailwindcss(), inlineAssets],
+  worker: { format: 'iife' as const, plugins: translate, rolldownOptions: { output: { codeSplitting: false } } },
   build: {
     outDir: 'dist-single',
     copyPublicDir: false,
@@ -193,11 +193,11 @@ const single = {
 
 const folder = {
   plugins: underTest
-    ? words()
-    : [...words(), firstWorld, ariaLocales, react(), tailwindcss(), bootFirst, policy, offline],
+    ? translate()
+    : [...translate(), firstWorld, ariaLocales, react(), tailwindcss(), bootFirst, contentSecurityPolicy, offline],
   worker: {
     format: 'es' as const,
-    plugins: words,
+    plugins: translate,
     // WebKit runs a worker's entry again when a lazy chunk imports it, so the code they share gets a chunk of its own.
     rolldownOptions: {
       output: {
@@ -213,7 +213,7 @@ const folder = {
     modulePreload: { polyfill: false },
     rolldownOptions: {
       input: { index: 'index.html', boot: 'src/ui/app/boot.ts' },
-      output: { codeSplitting: { groups: [{ name: firstFiles, tags: ['$initial'] }] } },
+      output: { codeSplitting: { groups: [{ name: initialChunkOf, tags: ['$initial'] }] } },
     },
   },
 };
@@ -237,9 +237,9 @@ export default defineConfig({
     ],
     tags: [{ name: 'long', description: 'Runs in `npm run test:long` instead of `npm test`.', timeout: 600_000 }],
     css: { include: [/tokens\.css/] },
-    // Both cores of a small machine: vitest would leave one to itself.
+    // Uses both cores of a small machine, where Vitest would reserve one.
     maxWorkers: Math.max(2, availableParallelism() - 1),
-    // A test that hangs must end some time; how fast anything is, `npm run bench` says. Shared machines may stand still for seconds.
+    // These limits only catch hangs, since shared machines can stall for seconds. `npm run bench` measures speed.
     testTimeout: 120_000,
     hookTimeout: 120_000,
     // Most of the time goes into simulations. Functions are optimised later than in `src/testing/runner/simulate.ts`: an engine with a planted bug is soon thrown away.

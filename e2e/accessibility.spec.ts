@@ -6,7 +6,7 @@ import { type SwarmPage, test, viewNames } from './support/swarm-page.ts';
 /** Lists axe's serious and critical findings, for the whole page or for the selector `part`. */
 async function seriousFindings({ page }: SwarmPage, part?: string): Promise<string[]> {
   const axe = new AxeBuilder({ page });
-  // The dark page differs from the light one in its colours only.
+  // The dark theme differs from the light one only in its colours.
   if (await page.evaluate(() => document.documentElement.dataset.theme === 'dark')) axe.withRules('color-contrast');
   const { violations } = await (part ? axe.include(part) : axe).analyze();
   return violations
@@ -140,7 +140,7 @@ test('a screen reader finds every running task under its node', async ({ swarm }
   }
 });
 
-test('the terminal keeps its text for a screen reader when it is asked to @long', async ({ swarm }) => {
+test('the terminal exposes its text in screen reader mode @long', async ({ swarm }) => {
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
   await swarm.page.getByRole('button', { name: 'Screen reader mode' }).press('Enter');

@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { chapters } from '../src/content/lessons/course.ts';
 import { test } from './support/swarm-page.ts';
 
-/** What has the focus: in the lesson's panel the step's title, a button of its text, one of those below it; or anything else. */
+/** The focused element: the step's title, a button in its text, a button below the text, or anything else. */
 interface Stop {
   kind: 'title' | 'move' | 'next' | 'skip' | 'lesson' | 'other';
   name: string;
@@ -28,7 +28,7 @@ function stopHere(): Stop {
   return { kind, name };
 }
 
-/** Steps are done after this many presses of keys, or never. */
+/** The most key presses that a step may take. */
 const PRESSES = 60;
 
 test('every lesson can be finished by keyboard only @long', async ({ swarm }) => {
@@ -67,7 +67,8 @@ test('every lesson can be finished by keyboard only @long', async ({ swarm }) =>
           await page.keyboard.press('Enter');
           await pass(8);
         }
-        // Time is let pass until the step is done; the way on then has the focus. Pictures come later than answers: it may be done by now.
+        // Advances time until the step is done, which focuses the button that continues. Snapshots lag behind replies,
+        // so it may be done already.
         if (at.kind === 'skip') {
           await swarm.painted();
           if ((await stop()).kind === 'skip') {

@@ -8,7 +8,7 @@ const view = (swarm: SwarmPage): Locator => swarm.page.getByRole('tabpanel', { n
 const button = (swarm: SwarmPage, name: string | RegExp): Locator => view(swarm).getByRole('button', { name });
 const explanation = (swarm: SwarmPage): Locator => view(swarm).getByRole('status');
 
-/** The names of the networks whose areas hold a service's box. */
+/** Returns the names of the networks whose areas contain a service's box. */
 function areasAround(swarm: SwarmPage, service: string): Promise<string[]> {
   return button(swarm, new RegExp(`^${service},`)).evaluate((element) => {
     const box = element.getBoundingClientRect();

@@ -2,14 +2,14 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { SwarmPage, test } from './support/swarm-page.ts';
 
-/** Opens the page in another tab, as it comes. */
+/** Opens the page in another tab. */
 async function tab(context: BrowserContext, address = './'): Promise<SwarmPage> {
   const swarm = new SwarmPage(await context.newPage());
   await swarm.openRunning(address);
   return swarm;
 }
 
-/** Resolves when the world of this tab is in the store. */
+/** Resolves once this tab's cluster has been autosaved. */
 const isKept = (page: Page) => page.waitForFunction(() => sessionStorage.getItem('swarmscope.kept') !== null);
 
 const pause = (page: Page) => page.evaluate(() => window.swarmscope.time.pause());
@@ -47,18 +47,18 @@ test('a killed tab is restored without a question, and can start over', async ({
   expect(again.complaints).toEqual([]);
 });
 
-/** Ends the tab's process; nothing in it hears of that. */
+/** Kills the tab's process without warning the page. */
 async function kill(page: Page): Promise<void> {
   const crashed = page.waitForEvent('crash');
   const session = await page.context().newCDPSession(page);
-  // It cannot answer any more.
+  // A crashed tab cannot reply.
   session.send('Page.crash').catch(() => {});
   await crashed;
   await page.close();
 }
 
 // `src/worker/persistence/autosave/killed-tab.test.ts` does it fifty times without a browser.
-test('killed in the middle of commands: what was acknowledged is there @long', async ({ context, page }) => {
+test('a tab killed during commands keeps every acknowledged one @long', async ({ context, page }) => {
   await page.close();
   const acknowledged = new Set<string>();
   let heard = () => {};
@@ -96,7 +96,7 @@ test('killed in the middle of commands: what was acknowledged is there @long', a
   expect(acknowledged.size).toBeGreaterThanOrEqual(16);
 });
 
-test('killed while time runs: the history up to then is the same @long', async ({ context, page }) => {
+test('a tab killed while time runs keeps its history up to then @long', async ({ context, page }) => {
   await page.close();
   const first = await tab(context);
   await isKept(first.page);
@@ -167,7 +167,7 @@ test('a URL that names a scenario wins, except on a reload @long', async ({ swar
   await page.reload();
   await page.evaluate(() => window.swarmscope.ready);
   expect(await hashOf(page)).toBe(hash);
-  // The first one is still there.
+  // The first cluster is still saved.
   await swarm.scenarioButton.click();
   await page
     .getByRole('dialog')

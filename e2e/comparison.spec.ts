@@ -8,7 +8,7 @@ const panel = (swarm: SwarmPage) => swarm.page.getByRole('region', { name: 'Comp
 const marks = (place: SwarmPage['page'] | Frame) =>
   place.getByTestId('difference-marks').getAttribute('data-marks').then(Number);
 
-/** The page of the other side. */
+/** Returns the frame that shows the other side. */
 async function otherSide({ page }: SwarmPage): Promise<Frame> {
   await expect.poll(() => page.frame({ url: /beside/ })).not.toBeNull();
   const frame = page.frame({ url: /beside/ })!;
@@ -28,7 +28,7 @@ async function find({ page }: SwarmPage, words: string): Promise<void> {
   await page.getByRole('option', { name: words }).filter({ hasText: 'Compare' }).click();
 }
 
-/** The line of the list that is about something. */
+/** Finds a row in the list of differences. */
 const line = (swarm: SwarmPage, what: string) =>
   panel(swarm)
     .getByRole('row')
@@ -54,7 +54,7 @@ test('3 vs. 4 managers: in the same partition, three keep a leader and four do n
   expect(right.quorum!.leader).toBeNull();
   await expect(line(swarm, 'Leader')).toHaveText([left.quorum!.leader!, 'none']);
   await expect(panel(swarm).getByRole('heading', { level: 3 })).toContainText('differences');
-  // The transport, used from the other side, drives both.
+  // The time controls of either side drive both.
   await frame.evaluate(() => window.swarmscope.time.advance(5));
   await expect.poll(async () => (await swarm.snapshot()).now).toBe(left.now + 5e6);
   await page.keyboard.press('<');
@@ -134,7 +134,7 @@ test('differences are marked in every view, on both sides @long', async ({ swarm
   await expect.poll(() => marks(frame)).toBeGreaterThan(0);
 });
 
-test('another branch beside this one, from the tree of branches @long', async ({ swarm }) => {
+test('the branch tree compares another branch with the current one @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await swarm.advance(10);
@@ -191,7 +191,7 @@ test('axe finds nothing serious in the dialog and on both sides @long', async ({
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('one side is shown at a time, by a switch @long', async ({ swarm }) => {
+  test('a switch shows one side at a time @long', async ({ swarm }) => {
     const { page } = swarm;
     await swarm.open();
     await find(swarm, '3 vs. 4 managers');

@@ -1,4 +1,4 @@
-/** What managers and agents do besides placing tasks, as commands cause it and as the page shows it. */
+/** Control plane features other than scheduling, triggered by commands and checked in the page. */
 import { expect } from '@playwright/test';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 

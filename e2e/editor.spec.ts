@@ -1,4 +1,4 @@
-/** The editor that `nano` and `vi` open over a terminal, and files that are dropped on one. By keyboard alone. */
+/** The editor that `nano` and `vi` open over a terminal, used by keyboard alone, and files dropped on a terminal. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
 import { type SwarmPage, test } from './support/swarm-page.ts';
@@ -28,7 +28,7 @@ async function printed(swarm: SwarmPage, command: string): Promise<string> {
   return (await swarm.run('node1', command)).screen;
 }
 
-test('nano writes a stack file that is then deployed; what is wrong shows at its line', async ({ swarm }) => {
+test('nano writes a stack file that is then deployed, and marks errors at their lines', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
@@ -60,7 +60,7 @@ test('nano writes a stack file that is then deployed; what is wrong shows at its
   await terminal.expectText('shop_web');
 });
 
-test('before something unsaved is given up, nano asks; Ctrl-Z undoes, Ctrl-F finds @long', async ({ swarm }) => {
+test('nano asks before discarding changes; Ctrl-Z undoes and Ctrl-F finds @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
@@ -101,7 +101,7 @@ test('before something unsaved is given up, nano asks; Ctrl-Z undoes, Ctrl-F fin
   expect(await printed(swarm, 'cat notes.txt')).toBe('one\ntwo\nthree');
 });
 
-test("vi has vi's keys and says vi's words @long", async ({ swarm }) => {
+test('vi has the key bindings and messages of vi @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
@@ -127,7 +127,7 @@ test("vi has vi's keys and says vi's words @long", async ({ swarm }) => {
   expect(await printed(swarm, 'wc -l < hello.txt')).toContain('1');
 });
 
-test('keys and values of a stack are offered as one types @long', async ({ swarm }) => {
+test('stack file keys and values are completed while typing @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
@@ -157,7 +157,9 @@ test('keys and values of a stack are offered as one types @long', async ({ swarm
   await expect(complaints(page).getByRole('button')).toHaveCount(0);
 });
 
-test('an open text stays with its host while one looks at another; a power cut ends it @long', async ({ swarm }) => {
+test('an open editor stays with its host when another is selected, and a power cut closes it @long', async ({
+  swarm,
+}) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node2');
@@ -173,7 +175,7 @@ test('an open text stays with its host while one looks at another; a power cut e
   await expect(swarm.hostButton).toHaveText('node1');
 });
 
-/** Drops files on what shows the terminal. */
+/** Drops files on a host's terminal. */
 async function drop(page: Page, host: string, files: { name: string; bytes: number[] | string }[]): Promise<void> {
   const transfer = await page.evaluateHandle((given) => {
     const made = new DataTransfer();
@@ -188,7 +190,7 @@ async function drop(page: Page, host: string, files: { name: string; bytes: numb
   await target.dispatchEvent('drop', { dataTransfer: transfer });
 }
 
-test('files dropped on a terminal are written where its shell is; what is no text is refused @long', async ({
+test("dropped files are written to the shell's working directory, and binary files are refused @long", async ({
   swarm,
 }) => {
   const { page } = swarm;
@@ -227,7 +229,7 @@ for (const theme of ['dark', 'light'] as const) {
   });
 }
 
-test('on a phone the editor has the whole screen @long', async ({ swarm }) => {
+test('on a phone the editor fills the screen @long', async ({ swarm }) => {
   const { page } = swarm;
   await page.setViewportSize({ width: 390, height: 844 });
   await swarm.open();

@@ -1,4 +1,6 @@
-/** The page within another one, as on a slide: only what its address asks for, and the world of the moment that was shared. */
+/**
+ * The page embedded in another, as on a slide: it shows only the panels that its URL asks for, and the shared cluster.
+ */
 import { expect } from '@playwright/test';
 import { test } from './support/swarm-page.ts';
 

@@ -18,7 +18,7 @@ async function chooseTool(page: Page, name: string): Promise<void> {
   await expect(page.getByRole('menu')).toBeHidden();
 }
 
-/** A line from above to below the gap between two neighbouring nodes. */
+/** Returns a vertical line through the gap between two neighbouring nodes. */
 async function lineBetween(swarm: SwarmPage, left: string, right: string): Promise<Spot[]> {
   const [{ box: a }, { box: b }] = [await swarm.placeOf(`machine:${left}`), await swarm.placeOf(`machine:${right}`)];
   const x = (a.x + a.w + b.x) / 2;

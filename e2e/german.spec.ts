@@ -1,11 +1,14 @@
-/** The page in German: a build of its own below the English one, in which nothing English is left but what docker says. */
+/** The German build, in a folder below the English one. Only Docker's output stays English. */
 import { expect, type Page } from '@playwright/test';
 import { test } from './support/swarm-page.ts';
 
-/** Words that German does not have, wherever somebody can read them or hear them read. */
+/** Common English words that do not exist in German. */
 const english = /\b(the|and|of|is|are|its|not|with|from|has|have|what|when|which|this|to|no|by|for)\b/i;
 
-/** Lines of the page with such words; terminals speak English everywhere. */
+/**
+ * Returns the visible and accessible texts that contain such words. Terminals are skipped, because they are always
+ * English.
+ */
 function englishLines(page: Page): Promise<string[]> {
   return page.evaluate((pattern) => {
     const words = new RegExp(pattern, 'i');
@@ -39,7 +42,7 @@ test('a leader dies in German, in every view, and the page leads back to English
     await swarm.painted();
     expect(await englishLines(page), `view ${key}`).toEqual([]);
   }
-  // A request that ends well and one that does not: the rule of every hop.
+  // A successful and a failed request show the rule of every hop.
   await page.keyboard.press('4');
   await page.locator('#stage').getByRole('tab').last().click();
   for (const port of [80, 99]) {
@@ -51,7 +54,7 @@ test('a leader dies in German, in every view, and the page leads back to English
         .getByRole('row')
         .first(),
     ).toBeVisible();
-    // What iptables lists is the same everywhere.
+    // The output of iptables is not translated.
     const lines = (await englishLines(page)).filter((line) => !/^DOCKER(-INGRESS)?: /.test(line));
     expect(lines, `port ${port}`).toEqual([]);
   }

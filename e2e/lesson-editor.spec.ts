@@ -6,7 +6,7 @@ import { SwarmPage, test } from './support/swarm-page.ts';
 const lessonOf = (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true });
 const next = (page: Page) => lessonOf(page).getByRole('button', { name: /^(Next|Finish)$/ });
 
-/** Takes the lesson that has just been begun, by its buttons only. */
+/** Completes the lesson that has just started, using only its buttons. */
 async function take(swarm: SwarmPage): Promise<void> {
   const { page } = swarm;
   const lesson = lessonOf(page);
@@ -25,7 +25,7 @@ async function take(swarm: SwarmPage): Promise<void> {
   await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Lesson complete');
 }
 
-test('what one does becomes a lesson, which can be taken at once and from a file', async ({ swarm, context }) => {
+test('recorded actions become a lesson, which can be taken at once or from a file', async ({ swarm, context }) => {
   const { page } = swarm;
   await swarm.open();
   await swarm.run('node1', 'docker service scale -d web=5');
@@ -56,7 +56,7 @@ test('what one does becomes a lesson, which can be taken at once and from a file
   await swarm.advance(30);
   await expect(text).toHaveValue('[!power-off node5]');
   await editor.getByLabel('Goal: node5 is Down').check();
-  // A container has another id in each world: it goes by its service. What came before it was waited for.
+  // Container ids differ between clusters, so the lesson names the service. It also records the wait before the action.
   const { machines } = await swarm.snapshot();
   const host = machines.find(({ power, containers }) => power && containers.some(({ state }) => state === 'running'))!;
   const { id } = host.containers.find(({ state }) => state === 'running')!;
@@ -64,7 +64,7 @@ test('what one does becomes a lesson, which can be taken at once and from a file
     host.name,
     id,
   ] as const);
-  // It is as long as something went on.
+  // The wait lasts as long as the cluster was busy.
   const crash = `\\[!container-crash ${host.name} web 137\\]`;
   await expect(text).toHaveValue(new RegExp(`^\\[!power-off node5\\]\n\\[wait 20\\]\n${crash}$`));
   await editor.getByText('Hints for mistakes').click();
@@ -76,7 +76,7 @@ test('what one does becomes a lesson, which can be taken at once and from a file
   await editor.getByLabel('Answer 2', { exact: true }).fill('Two');
   await editor.getByLabel('Answer 2 is correct').check();
   await editor.getByRole('button', { name: 'Preview' }).click();
-  // It begins as the world stood: five tasks, and all machines.
+  // The lesson starts from the cluster as it was: five tasks and all machines.
   await expect.poll(async () => (await swarm.snapshot()).services[0]!.desired).toBe(5);
   await take(swarm);
 
@@ -91,7 +91,7 @@ test('what one does becomes a lesson, which can be taken at once and from a file
     ],
   });
 
-  // Somebody else opens it; what is no lesson is refused.
+  // Another user opens the file. A file that is not a lesson is refused.
   const browser = context.browser()!;
   const other = new SwarmPage(await (await browser.newContext()).newPage());
   await other.open(page.url());

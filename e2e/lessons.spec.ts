@@ -7,7 +7,7 @@ import { SwarmPage, test } from './support/swarm-page.ts';
 const lessonOf = (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true });
 const next = (page: Page) => lessonOf(page).getByRole('button', { name: /^(Next|Finish)$/ });
 
-/** Opens the course by its button and begins a lesson; its clock stands still. */
+/** Opens the lesson list, starts a lesson and pauses its clock. */
 async function begin(swarm: SwarmPage, title: string): Promise<Locator> {
   const { page } = swarm;
   await page.getByRole('button', { name: 'Learn' }).click();
@@ -18,14 +18,14 @@ async function begin(swarm: SwarmPage, title: string): Promise<Locator> {
   return lesson;
 }
 
-/** The lesson has made its world, and let its clock run: it is stopped again. */
+/** Waits until the lesson has created its cluster and started the clock, then pauses it again. */
 async function standStill(swarm: SwarmPage): Promise<void> {
   await expect(lessonOf(swarm.page).getByRole('heading', { level: 2 })).toBeVisible();
   await expect(lessonOf(swarm.page).getByText('Setting up the cluster for this lesson')).toBeHidden();
   await swarm.page.evaluate(() => window.swarmscope.time.pause());
 }
 
-/** Lets time pass until the step is done. */
+/** Advances time until the step is done. */
 async function passUntilDone(swarm: SwarmPage, limitSeconds = 90): Promise<void> {
   for (let passed = 0; passed < limitSeconds; passed += 2) {
     if (await next(swarm.page).isEnabled()) return;
@@ -34,13 +34,16 @@ async function passUntilDone(swarm: SwarmPage, limitSeconds = 90): Promise<void>
   await expect(next(swarm.page)).toBeEnabled();
 }
 
-/** All that is to be seen. Since when nobody leads is counted from the first picture of it, which differs from page to page. */
+/**
+ * Returns a snapshot that can be compared between pages. The start of a leaderless period is left out: it depends on
+ * when a page first saw it.
+ */
 async function picture(swarm: SwarmPage): Promise<Snapshot> {
   const snapshot = await swarm.snapshot();
   return { ...snapshot, quorum: snapshot.quorum && { ...snapshot.quorum, leaderlessSince: null } };
 }
 
-/** Presses all buttons of the step's text, giving each time to do what it does, and goes on. */
+/** Presses each button in the step's text, advancing time after each, and continues to the next step. */
 async function takeStep(swarm: SwarmPage, title: string): Promise<void> {
   const lesson = lessonOf(swarm.page);
   await expect(lesson.getByRole('heading', { level: 3 })).toHaveText(title);
@@ -62,10 +65,10 @@ test('a service is created, scaled and removed, and the lesson stays done', asyn
   const missing = page.getByRole('region', { name: 'Still missing' });
   await expect(missing).toContainText('3 more web tasks');
   await takeStep(swarm, 'Create a service');
-  // Where the next ones will be is asked: it is not given away.
+  // The step asks where the next tasks will run, so the hint must not reveal it.
   await expect(missing).toContainText('2 more web tasks');
 
-  // What is done otherwise than the text says counts as well.
+  // Reaching the goal in another way than the text suggests also counts.
   await lesson.getByRole('radio', { name: 'One on each node, including the managers' }).check();
   await expect(missing).toContainText('node4: 1 more web task');
   await page.evaluate(() => window.swarmscope.run('node2', 'docker service update -d --replicas 5 web'));
@@ -109,7 +112,7 @@ test('the goals and buttons of a long step stay in sight on a school laptop @lon
   await expect(next(swarm.page)).toBeInViewport({ ratio: 1 });
 });
 
-// `course.spec.ts` takes every lesson by keyboard.
+// `all-lessons.spec.ts` takes every lesson by keyboard.
 test('three lessons from the first click to the last @long', async ({ swarm }) => {
   await swarm.open();
   for (const id of ['init-and-join', 'self-healing', 'routing-mesh']) {
@@ -137,7 +140,10 @@ test('a learner who is stuck gets a hint and can be shown the solution @long', a
   await expect(lesson.getByRole('listitem')).toHaveText([/metrics is running on all five nodes: done/]);
 });
 
-test('a link shows another page the same moment, from which it goes on @long', async ({ swarm, context }) => {
+test('a shared link opens the same moment in another page, which continues from there @long', async ({
+  swarm,
+  context,
+}) => {
   const { page } = swarm;
   await swarm.open();
   await page.evaluate(() => window.swarmscope.run('node2', 'docker service scale -d web=4'));
@@ -157,7 +163,7 @@ test('a link shows another page the same moment, from which it goes on @long', a
   expect(await other.snapshot()).toEqual(await swarm.snapshot());
   expect(other.complaints).toEqual([]);
 
-  // A link that has lost its end says so, and there is a world all the same.
+  // A truncated link is reported, and a cluster still opens.
   await other.page.goto('about:blank');
   await other.openRunning(link.slice(0, -30));
   await expect(other.page.getByRole('alert')).toContainText('This link is broken');

@@ -1,4 +1,6 @@
-/** The page without a network: from its own store after the first visit, and as one file from a disk; and what it may not do. */
+/**
+ * The page offline, from its cache after the first visit and as a single file on disk, and its content security policy.
+ */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -7,7 +9,7 @@ import { test } from './support/swarm-page.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-test('after the first visit the page opens without a network, and goes on where it was', async ({ swarm, context }) => {
+test('after the first visit the page opens offline and resumes where it was', async ({ swarm, context }) => {
   const { page } = swarm;
   await swarm.open();
   await page.evaluate(async () => {
@@ -27,11 +29,11 @@ test('after the first visit the page opens without a network, and goes on where 
   expect((await swarm.run('node1', 'docker node ls -q | wc -l')).screen).toBe('3');
 });
 
-test('the page runs no text as a program, and no script that is put into it', async ({ swarm }) => {
+test('the content security policy blocks eval and injected scripts', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const did = await page.evaluate(async () => {
-    // Not in the call itself, which the browser lets tests do.
+    // Runs in a later task, because the browser exempts a test's own call from the policy.
     const evaluated = await new Promise<string>((resolve) => {
       setTimeout(() => {
         try {
@@ -52,11 +54,11 @@ test('the page runs no text as a program, and no script that is put into it', as
   expect(did).toBe('EvalError');
   await swarm.advance(1);
   expect(await page.evaluate(() => 'wasRun' in window)).toBe(false);
-  // The refusals, which the browser tells the console.
+  // The browser logs each violation to the console.
   expect(swarm.complaints.splice(0).every((text) => /Content Security Policy|x: csp/.test(text))).toBe(true);
 });
 
-test('as one file it works from a disk', async ({ swarm }) => {
+test('the single-file build works from disk', async ({ swarm }) => {
   test.setTimeout(240_000);
   const root = join(import.meta.dirname, '..');
   execFileSync(process.execPath, ['node_modules/vite/bin/vite.js', 'build', '--logLevel', 'error'], {

@@ -32,7 +32,7 @@ async function install(swarm: SwarmPage, address: string): Promise<void> {
   await expect.poll(state, { timeout: 90_000 }).toBe('activated');
 }
 
-/** Looks for an update, as the browser does after a navigation, and gives the state in which its installation ends. */
+/** Checks for an update, as the browser does after a navigation, and returns the final state of its installation. */
 function update(page: Page): Promise<string | undefined> {
   return page.evaluate(async () => {
     const registration = await navigator.serviceWorker.ready;

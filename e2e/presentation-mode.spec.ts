@@ -20,7 +20,7 @@ for (const theme of ['dark', 'light'] as const) {
       for (let node = walker.nextNode(); node; node = walker.nextNode()) {
         const element = node.parentElement!;
         const box = element.getBoundingClientRect();
-        // What is for screen readers alone is one pixel large.
+        // Text for screen readers only is one pixel in size.
         if (!node.textContent?.trim() || box.width < 3 || element.closest('.sr-only')) continue;
         const scale = element.offsetWidth > 0 ? box.width / element.offsetWidth : 2;
         const size = Number.parseFloat(getComputedStyle(element).fontSize) * scale;

@@ -37,7 +37,7 @@ test("a clicker's keys play a scene, the same way each time, with notes in a sec
   await expect(page.getByRole('img', { name: /Blank screen/ })).toBeVisible();
   await page.keyboard.press('.');
   await expect(page.getByRole('img', { name: /Blank screen/ })).toBeHidden();
-  // The spotlight is on what has been selected.
+  // The spotlight is on the selected object.
   await page.keyboard.press('s');
   const spot = page.locator('[data-spot]');
   const round = (await spot.boundingBox())!;
@@ -54,7 +54,7 @@ test("a clicker's keys play a scene, the same way each time, with notes in a sec
   await expect(strip).toBeHidden();
 });
 
-test('each scene has the same events each time, however long one waits between its steps @long', async ({ swarm }) => {
+test('each scene produces the same events, however long the presenter waits between steps @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.openRunning();
   await page.getByRole('button', { name: 'Learn' }).click();

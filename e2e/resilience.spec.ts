@@ -1,4 +1,4 @@
-/** The built page as a folder of files: from any path, without a network once it is there, and with words when something fails. */
+/** The built page as static files: it works from any path, needs no network once loaded, and reports failures. */
 import { readFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -46,11 +46,11 @@ test('the built folder works from a path below the root of a server, and asks no
   }
 });
 
-test('once it is there, the page needs no network @long', async ({ swarm, context }) => {
+test('once loaded, the page needs no network @long', async ({ swarm, context }) => {
   const { page } = swarm;
   const askedForTools = page.waitForRequest(/\/registry-/);
   await swarm.openWhole();
-  // The worker fetches the shell's tools by itself; one of them ends when all are there.
+  // The worker fetches the shell's tools by itself. Running one of them finishes only when all have loaded.
   await askedForTools;
   await swarm.run('node1', 'echo 1 | jq .');
   await context.setOffline(true);
@@ -89,7 +89,9 @@ test('if the worker cannot be started, the page says so', async ({ swarm }) => {
   swarm.complaints.splice(0);
 });
 
-test('a part that the network did not bring comes later, or says so; the rest goes on @long', async ({ swarm }) => {
+test('a chunk that fails to load is retried or reported, and the rest of the page keeps working @long', async ({
+  swarm,
+}) => {
   const { page } = swarm;
   let failures = 0;
   await page.route(/\/side-panel-[^/]*\.js$/, (route) => (failures++ < 2 ? route.abort() : route.continue()));
@@ -105,7 +107,7 @@ test('a part that the network did not bring comes later, or says so; the rest go
   swarm.complaints.splice(0);
 });
 
-test('theme and motion are as the system asks; a theme that one has chosen stays @long', async ({ swarm }) => {
+test('theme and motion follow the system, and a chosen theme persists @long', async ({ swarm }) => {
   const { page } = swarm;
   const theme = () => page.evaluate(() => document.documentElement.dataset.theme);
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
@@ -119,7 +121,7 @@ test('theme and motion are as the system asks; a theme that one has chosen stays
   await swarm.open();
   expect(await theme()).toBe('light');
 
-  // Less motion, the same facts.
+  // Reduced motion shows the same information.
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
   await swarm.advanceUntil('a new leader', ({ quorum }) => quorum?.leader !== null, 45);
   await expect(swarm.raftTitle).toContainText('2 of 3 managers');

@@ -1,4 +1,4 @@
-/** Creating a cluster: the dialog, blank hosts, custom sizes and the address. */
+/** Creating a cluster: the dialog, blank hosts, custom sizes and the URL. */
 import { expect } from '@playwright/test';
 import { test } from './support/swarm-page.ts';
 
@@ -80,7 +80,7 @@ test('blank hosts become a swarm through typed commands @long', async ({ swarm }
   await expect(swarm.card('node4')).toContainText('Not in a swarm');
 });
 
-test('a size in the address: 50 nodes with 1,000 tasks @long', async ({ swarm }) => {
+test('the URL sets the size: 50 nodes with 1,000 tasks @long', async ({ swarm }) => {
   await swarm.open('./?start=50x1000');
   await expect(swarm.scenarioButton).toHaveText(/^50 nodes, 1,000 tasks/);
   const { machines, tasks } = await swarm.snapshot();
@@ -92,7 +92,7 @@ test('a size in the address: 50 nodes with 1,000 tasks @long', async ({ swarm })
   expect((await swarm.advance(30)).virtualSeconds).toBe(30);
 });
 
-test('managers + workers in the address @long', async ({ swarm }) => {
+test('the URL sets the number of managers and workers @long', async ({ swarm }) => {
   await swarm.open('./?start=5+5');
   await expect(swarm.scenarioButton).toHaveText(/^5 managers, 5 workers/);
 });

@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
 import { test } from './support/swarm-page.ts';
 
-test('an update goes through the slots, two at a time; what failed is replaced', async ({ swarm }) => {
+test('an update goes through the slots two at a time, and failed tasks are replaced', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await swarm.view('Scheduler').click();
@@ -40,7 +40,7 @@ test('an update goes through the slots, two at a time; what failed is replaced',
   await expect(lane(3)).toHaveAccessibleName(/Failed on node\d; Running on node\d$/);
 });
 
-test('a global service has a lane for each node; nothing serious for axe @long', async ({ swarm }) => {
+test('a global service has a lane for each node, and axe finds nothing serious @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await page.evaluate(() =>

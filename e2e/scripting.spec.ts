@@ -2,11 +2,11 @@
 import { expect } from '@playwright/test';
 import { test } from './support/swarm-page.ts';
 
-test('run, request, fault, snapshot, time, load and painted do what they say', async ({ swarm }) => {
+test('run, request, fault, snapshot, time, load and painted work as documented', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
 
-  await test.step('run: a command, its exit code and what a terminal shows of it', async () => {
+  await test.step('run: a command, its exit code and its terminal output', async () => {
     expect(await swarm.run('node1', 'docker service ls -q | wc -l')).toEqual({ exit: 0, screen: '1' });
     const failed = await swarm.run('node4', 'docker node ls');
     expect(failed.exit).toBe(1);

@@ -1,4 +1,4 @@
-/** `npm run serve`: the page looks at a cluster that others change by its Engine APIs. */
+/** `npm run serve`: the page shows a cluster that other clients change through its Engine APIs. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
@@ -21,7 +21,7 @@ test.afterAll(() => {
   server.kill();
 });
 
-test('two pages see what docker does, and docker what a page does', async ({ swarm, context }) => {
+test("two pages see docker's changes, and docker sees a page's changes", async ({ swarm, context }) => {
   const { page } = swarm;
   const address = `http://127.0.0.1:${port}/`;
   await swarm.openRunning(address);
@@ -46,7 +46,7 @@ test('two pages see what docker does, and docker what a page does', async ({ swa
   const gone = await fetch(`http://127.0.0.1:${port + 2}/v1.50/services/outside`);
   expect([gone.status, await gone.json()]).toEqual([404, { message: 'service outside not found' }]);
 
-  await test.step("a machine's power goes, and its Engine API with it", async () => {
+  await test.step('powering a machine off takes its Engine API down', async () => {
     await page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
     await expect
       .poll(() =>

@@ -171,6 +171,6 @@ test('the dialog opens together with its link, so that no button moves under the
   const { page } = swarm;
   await swarm.open();
   await page.getByRole('button', { name: 'Share this moment' }).click();
-  // The focus is given once, when the dialog opens.
+  // Focus is set only once, when the dialog opens.
   await expect(page.getByRole('textbox', { name: 'Link to this moment' })).toBeFocused();
 });

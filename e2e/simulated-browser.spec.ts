@@ -1,4 +1,4 @@
-/** The browser window: pages that containers answer with, what a browser says when none does, votes, and the load generator. */
+/** The simulated browser: pages served by containers, error pages, votes and the load generator. */
 import { expect, type Page } from '@playwright/test';
 import { openBrowser } from './support/browser-window.ts';
 import { test } from './support/swarm-page.ts';
@@ -27,7 +27,7 @@ test('any node serves the page, the request can be followed, and it is refused w
   await expect(browser.window.getByRole('alert')).toContainText('no such host');
   await expect(browser.window.getByRole('alert')).toContainText('ERR_NAME_NOT_RESOLVED');
 
-  // Back to the page before, and forward again to the one that is not there.
+  // Go back to the previous page, then forward to the one that fails.
   await browser.press('Back');
   await expect(browser.address).toHaveValue('http://node2:80/');
   await browser.press('Forward');
@@ -61,7 +61,7 @@ test('the installer of Drupal asks for a database host and continues once it rea
   await expect(browser.window).toContainText('database postgres on pg');
 });
 
-test('the shop writes an invoice only for customers and products that are there @long', async ({ swarm }) => {
+test('the shop writes an invoice only for existing customers and products @long', async ({ swarm }) => {
   await swarm.open();
   for (const command of [
     'docker network create -d overlay shop',
@@ -109,7 +109,7 @@ test('a vote is a click, and the result page updates over its open connection @l
   await swarm.advance(2);
   await expect(browser.window).toContainText('1 vote');
   await expect(browser.window).toContainText('100.0%');
-  // Somebody else votes: the page shows it without being loaded again.
+  // Another user votes, and the page updates without a reload.
   await run(swarm.page, 'curl -s -X POST -d vote=b localhost:5000');
   await swarm.advance(4);
   await expect(browser.window).toContainText('2 votes');

@@ -1,16 +1,18 @@
-/** The terminals: an editable line as bash has it, docker's own words, displays that redraw in place, one terminal per host. */
+/**
+ * The terminals: bash-style line editing, Docker's messages, output that redraws in place, and one terminal per host.
+ */
 import { expect } from '@playwright/test';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 import type { TerminalPane } from './support/terminal-pane.ts';
 
-/** Types a command and lets it have its time. */
+/** Types a command and advances time for it to run. */
 async function runTyped(swarm: SwarmPage, terminal: TerminalPane, command: string, seconds = 1): Promise<void> {
   await terminal.enter(command);
   await swarm.advance(seconds);
   await terminal.waitForPrompt();
 }
 
-test('earlier lines come back with the arrows and with Ctrl-R; Ctrl-C gives a line up; Ctrl-L clears @long', async ({
+test('the arrows and Ctrl-R recall history, Ctrl-C cancels a line, and Ctrl-L clears the screen @long', async ({
   swarm,
 }) => {
   await swarm.open();
@@ -46,7 +48,7 @@ test('earlier lines come back with the arrows and with Ctrl-R; Ctrl-C gives a li
   expect(await terminal.lines()).toEqual([`${terminal.prompt} echo not now`, 'not now', terminal.prompt]);
 });
 
-test('Tab completes commands, flags and names of things; twice it lists them', async ({ swarm }) => {
+test('Tab completes commands, flags and object names, and a second Tab lists them', async ({ swarm }) => {
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
   const completed = async (typed: string, line: string) => {
@@ -88,7 +90,7 @@ test('Ctrl-C ends watch, which redraws in place @long', async ({ swarm }) => {
   await terminal.waitForPrompt();
 });
 
-test('several pasted lines run in their order; what is selected is copied @long', async ({ swarm, context }) => {
+test('pasted lines run in order, and selected text is copied @long', async ({ swarm, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
@@ -109,7 +111,7 @@ test('several pasted lines run in their order; what is selected is copied @long'
   await terminal.expectText(`${terminal.prompt} ^C`);
 });
 
-test("wrong commands get docker's words, usage lines and exit codes @long", async ({ swarm }) => {
+test("invalid commands get Docker's messages, usage lines and exit codes @long", async ({ swarm }) => {
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
   await runTyped(swarm, terminal, 'docker service lss; echo "exit $?"');
@@ -147,7 +149,7 @@ test('pipes, $(...), variables, quotes, && and ; work as in a shell @long', asyn
 test('progress redraws in place until the service has converged @long', async ({ swarm }) => {
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
-  // Eight tasks and what stands around them need more lines than there are: those above the screen are drawn no more.
+  // Progress for eight tasks needs a taller terminal, because lines that have scrolled off are not redrawn.
   const edge = swarm.page.getByRole('separator', { name: 'Height of the terminal' });
   for (let line = 0; line < 5; line++) await edge.press('ArrowUp');
   await terminal.enter('docker service scale web=8');
@@ -182,7 +184,7 @@ test('each host has a terminal of its own @long', async ({ swarm }) => {
   await worker.expectText('node4 []');
   await runTyped(swarm, worker, 'docker node ls');
   await worker.expectText('This node is not a swarm manager.');
-  // What one has typed is still there when one comes back.
+  // A half-typed line survives switching hosts.
   await worker.type('half a l');
   await swarm.openTerminal('node1');
   await first.expectText('node1 one');
@@ -271,9 +273,7 @@ test('the first prompt mentions help, whose examples work @long', async ({ swarm
   }
 });
 
-test('names are links to the stage and back; an address of a page opens the browser window @long', async ({
-  swarm,
-}) => {
+test('names link to objects in the view and back, and a URL opens the simulated browser @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
@@ -332,7 +332,7 @@ test('names are links to the stage and back; an address of a page opens the brow
   await expect(page.getByRole('textbox', { name: 'Address' })).toHaveValue('http://node2:80/');
 });
 
-test('docker-machine create puts a blank machine on the stage, with a terminal of its own @long', async ({ swarm }) => {
+test('docker-machine create adds a blank machine with its own terminal @long', async ({ swarm }) => {
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
   await terminal.enter('docker-machine create -d virtualbox m6');

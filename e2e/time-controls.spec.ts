@@ -53,7 +53,7 @@ test('step goes to the next event and no further @long', async ({ swarm }) => {
   await expect.poll(async () => (await swarm.snapshot()).eventCount).toBeGreaterThan(first.eventCount);
   expect((await swarm.snapshot()).now).toBeGreaterThanOrEqual(first.now);
 
-  // A playing world is paused first.
+  // Stepping pauses a running simulation first.
   await page.getByRole('button', { name: 'Play' }).click();
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
   await step.click();

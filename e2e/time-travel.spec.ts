@@ -1,4 +1,4 @@
-/** Back works everywhere: the timeline scrubbed, steps back, moments of events and tasks; acting in the past begins a branch. */
+/** Time travel: scrubbing, stepping back, and jumping to events and tasks. Acting in the past creates a branch. */
 import { expect } from '@playwright/test';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
@@ -8,7 +8,7 @@ const faultRow = (swarm: SwarmPage) => swarm.inspector.getByRole('button', { nam
 const branches = (swarm: SwarmPage) => swarm.page.evaluate(() => window.swarmscope.branches());
 const power = async (swarm: SwarmPage) => (await swarm.snapshot()).machines.map((machine) => machine.power);
 
-/** Twelve seconds of peace, then the leader loses its power, and half a minute passes. Returns when that was. */
+/** Advances 12 s, powers the leader off and advances another 30 s. Returns the time of the power cut. */
 async function loseLeader(swarm: SwarmPage): Promise<number> {
   await swarm.open();
   await swarm.openTimeline();
@@ -20,7 +20,7 @@ async function loseLeader(swarm: SwarmPage): Promise<number> {
   return now;
 }
 
-test('scrubbing shows each moment as it was, and the newest is one key away', async ({ swarm }) => {
+test('scrubbing shows each past moment, and one key returns to the present', async ({ swarm }) => {
   const { page } = swarm;
   const off = await loseLeader(swarm);
   const newest = (await swarm.snapshot()).now;
@@ -42,7 +42,7 @@ test('scrubbing shows each moment as it was, and the newest is one key away', as
   await expect.poll(async () => (await swarm.snapshot()).now).toBe(off);
   expect(await power(swarm)).toEqual([true, true, true, true, true]);
   await expect(swarm.card('node1')).toContainText('Leader');
-  // And forward again, event by event.
+  // Step forward again, event by event.
   await page.keyboard.press('.');
   await expect.poll(() => power(swarm)).toEqual([false, true, true, true, true]);
   await expect(swarm.card('node1')).toContainText('Powered off');
@@ -72,7 +72,7 @@ test('an event leads to its moment, and a task to when it was created @long', as
   await expect.poll(async () => (await swarm.snapshot()).now).toBe(task.createdAt);
 });
 
-test('what was can be played again, up to now and on @long', async ({ swarm }) => {
+test('the past can be replayed up to the present and beyond @long', async ({ swarm }) => {
   const { page } = swarm;
   await loseLeader(swarm);
   const newest = (await swarm.snapshot()).now;
@@ -99,7 +99,7 @@ test('acting in the past begins a branch, and the other one is kept', async ({ s
   await swarm.painted();
   expect(await power(swarm)).toEqual([true, true, true, true, true]);
   expect((await swarm.snapshot()).services[0]).toMatchObject({ desired: 3, running: 3 });
-  // What happened in the other branch is no event of this one.
+  // Events of the other branch do not appear in this one.
   await swarm.openEvents();
   await swarm.inspector.getByRole('searchbox').fill('You powered off');
   await swarm.painted();
@@ -116,7 +116,7 @@ test('acting in the past begins a branch, and the other one is kept', async ({ s
   await expect(button(swarm, 'Branch 1 of 2')).toBeVisible();
 });
 
-test('the timeline can be zoomed and moved, and put back @long', async ({ swarm }) => {
+test('the timeline can be zoomed, panned and reset @long', async ({ swarm }) => {
   const { page } = swarm;
   // The visible range otherwise eases towards the story's speed.
   await page.emulateMedia({ reducedMotion: 'reduce' });

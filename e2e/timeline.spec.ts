@@ -50,7 +50,7 @@ test('idle time can be collapsed, and events stay clickable @long', async ({ swa
   await fold.click();
   await expect(fold).toHaveAttribute('aria-pressed', 'true');
   await swarm.painted();
-  // Without the fold the cut is seven minutes off the left edge; now it is in view, and can be clicked.
+  // Without collapsing, the fault would be seven minutes off the left edge. Now it is in view and can be clicked.
   const box = (await timeline(swarm).boundingBox())!;
   const y = box.y + 24 + ((box.height - 24) / 9) * 1.5;
   let found = '';

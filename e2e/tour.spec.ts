@@ -1,10 +1,10 @@
-/** The tour: offered once, taken by keyboard or thumb, and over at any moment. */
+/** The tour: it is offered once, works by keyboard and touch, and can be left at any time. */
 import { expect, type Page } from '@playwright/test';
 import { test } from './support/swarm-page.ts';
 
 const titles = ['The swarm', 'The terminal', 'Time', 'Five views', 'Learn', 'More'];
 
-/** The card is inside the window, and its buttons can be pressed. */
+/** Asserts that the card is inside the window and its buttons can be pressed. */
 async function expectInWindow(page: Page): Promise<void> {
   const box = (await page.getByRole('dialog').boundingBox())!;
   const { width, height } = page.viewportSize()!;

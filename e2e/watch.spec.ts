@@ -1,4 +1,7 @@
-/** `npm run watch`: the page on a swarm behind an Engine API, which here the simulation serves: a daemon that goes away, one that is asked to change something. */
+/**
+ * `npm run watch`: the page shows a swarm behind an Engine API, which the simulator serves here. Covers a daemon that
+ * goes away and commands that change the swarm.
+ */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
@@ -26,7 +29,7 @@ async function start(...program: string[]): Promise<ChildProcess> {
 
 const startSwarm = () => start('src/node/serve/main.ts', '--start', '3+2', '--base-port', String(base));
 
-/** An Engine API request at the first host. */
+/** Sends an Engine API request to the first host. */
 const ask = (method: string, path: string, body?: unknown) =>
   fetch(`http://127.0.0.1:${daemon}${path}`, {
     method,
@@ -45,7 +48,7 @@ test.afterAll(() => {
   swarm.kill();
 });
 
-test('what the daemon tells is shown, what it does not is said, and changes are asked for first', async ({
+test("the page shows the daemon's data, says what is unavailable, and confirms changes first", async ({
   swarm: shown,
 }) => {
   await shown.openRunning(page);
@@ -85,7 +88,7 @@ test('what the daemon tells is shown, what it does not is said, and changes are 
     expect(Spec.TaskTemplate.ContainerSpec.Env).toEqual(['API_TOKEN=hunter2']);
   });
 
-  await test.step('one can look back', async () => {
+  await test.step('earlier moments can be viewed', async () => {
     await shown.page.evaluate(() => window.swarmscope.time.look('back'));
     await expect(shown.timeBar.getByText('Recorded')).toBeVisible();
     await shown.page.evaluate(() => window.swarmscope.time.look('now'));
@@ -101,7 +104,7 @@ test('what the daemon tells is shown, what it does not is said, and changes are 
     await expect(running).toHaveCount(0);
   });
 
-  await test.step('the swarm goes on in the simulator', async () => {
+  await test.step('the swarm continues in the simulator', async () => {
     await shown.page.getByRole('button', { name: 'Continue in the simulator' }).click();
     await shown.page.waitForURL(/simulate/);
     await expect(shown.scenarioButton).toContainText('5');

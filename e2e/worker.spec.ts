@@ -1,4 +1,4 @@
-/** The worker as the build splits it into files, and the notice that it does not answer. */
+/** The worker's chunks in the build, and the notice shown when the worker does not respond. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';

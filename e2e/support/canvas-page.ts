@@ -13,7 +13,7 @@ export interface Spot {
   y: number;
 }
 
-/** Shares of a box's width and height at which a click is tried, the centre first. */
+/** Fractions of a box's width and height at which a click is tried, the centre first. */
 const clickSpots = [0.5, 0.12, 0.3, 0.7, 0.88].flatMap((down) =>
   [0.5, 0.25, 0.75, 0.08, 0.92].map((across) => [across, down] as const),
 );
@@ -141,7 +141,7 @@ export class PicturePage {
     await this.page.touchscreen.tap(spot.x, spot.y);
   }
 
-  /** Hashes what the picture shows, or a box of it. The map has one layer for what stands and one for what moves. */
+  /** Hashes the pixels of the view, or of a box in it. The map has a static and an animated layer. */
   async pixels(box?: Box, layer: 'standing' | 'moving' = 'standing'): Promise<string> {
     if ((await this.map.count()) > 0)
       return fingerprint(this.map.locator('canvas').nth(layer === 'standing' ? 0 : 1), box);

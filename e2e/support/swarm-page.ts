@@ -1,6 +1,7 @@
 /**
- * The page as a test sees it: opens it, lets virtual time pass (never waits for it), finds objects in the picture
- * (`picture-page.ts`), and reads terminals. A test fails when the page complains (console, uncaught errors, requests that fail).
+ * The page object for browser tests. It opens the page, advances virtual time (it never waits for it), finds objects in
+ * the view (`canvas-page.ts`) and reads terminals. A test fails if the page logs an error or warning, throws, or has a
+ * failed request.
  */
 import { setTimeout } from 'node:timers/promises';
 import { test as base, expect, type Locator, type Page } from '@playwright/test';
@@ -25,7 +26,10 @@ export const test = base.extend<{ swarm: SwarmPage }>({
   },
 });
 
-/** About every third script comes up to `longestMs` late: shows what, in the page or in a test, counts on the order in which parts arrive. */
+/**
+ * Delays about a third of the scripts by up to `longestMs`, to expose code or tests that depend on the order in which
+ * chunks load.
+ */
 async function lag(page: Page, longestMs: number): Promise<void> {
   await page.route(/\.js$/, async (route) => {
     if (Math.random() < 1 / 3) await setTimeout(Math.random() * longestMs);
@@ -33,10 +37,13 @@ async function lag(page: Page, longestMs: number): Promise<void> {
   });
 }
 
-/** The machine under the test got or lost an interface (containers do that). The page asks again; what it then lacks is seen by the test itself. */
+/**
+ * The test machine gained or lost a network interface, as happens with containers. The page retries, and the test
+ * notices anything still missing.
+ */
 const NETWORK_CHANGED = 'net::ERR_NETWORK_CHANGED';
 
-/** What Playwright says where it keeps service workers away. */
+/** The warning that Playwright logs when it blocks a service worker. */
 const NO_SERVICE_WORKER = 'Service Worker registration blocked by Playwright';
 
 export const viewNames = ['Overview', 'Application', 'Raft', 'Network', 'Scheduler'] as const;
@@ -46,11 +53,11 @@ const XTERM_WAS_SLOW = 'task queue exceeded allotted deadline';
 
 export class SwarmPage extends PicturePage {
   readonly inspector: Locator;
-  /** The inspector's heading: the name of the selected thing. */
+  /** The inspector's heading, which names the selected object. */
   readonly selected: Locator;
   readonly narrator: Locator;
   readonly clock: Locator;
-  /** Uncaught errors, errors and warnings in the console, requests that failed. A test that expects some takes them out. */
+  /** Uncaught errors, console errors and warnings, and failed requests. A test that expects some must remove them. */
   readonly complaints: string[] = [];
 
   constructor(page: Page) {
@@ -66,7 +73,7 @@ export class SwarmPage extends PicturePage {
       this.complaints.push(`${message.type()}: ${message.text()}`);
     });
     page.on('requestfailed', (request) => {
-      // What was on its way when the page was left is given up by the browser, and nobody misses it.
+      // The browser aborts pending requests when it leaves a page, which is harmless.
       const reason = request.failure()?.errorText;
       if (reason !== 'net::ERR_ABORTED' && reason !== NETWORK_CHANGED)
         this.complaints.push(`failed: ${request.url()} ${reason}`);
@@ -80,7 +87,9 @@ export class SwarmPage extends PicturePage {
     await this.painted();
   }
 
-  /** As `open`, and waits until all parts of the page are fetched: asking for a service worker is the last thing that it does. */
+  /**
+   * Like `open`, but also waits until every chunk has loaded. Registering the service worker is the page's last step.
+   */
   async openWhole(): Promise<void> {
     const asked = this.page.waitForEvent('console', (message) => message.text().includes(NO_SERVICE_WORKER));
     await this.open();
@@ -88,14 +97,14 @@ export class SwarmPage extends PicturePage {
     await this.painted();
   }
 
-  /** Opens the page as people do: its clock runs. */
+  /** Opens the page as a user does, with its clock running. */
   async openRunning(address = './'): Promise<void> {
     await this.page.goto(address, { waitUntil: 'domcontentloaded' });
     await this.page.waitForFunction(() => 'swarmscope' in window);
     await this.page.evaluate(() => window.swarmscope.ready);
   }
 
-  /** What has such an address does not arrive until the function that is returned is called. */
+  /** Blocks matching requests until the returned function is called. */
   async holdBack(address: RegExp): Promise<() => void> {
     let letCome = (): void => {};
     const mayCome = new Promise<void>((resolve) => {
@@ -105,16 +114,16 @@ export class SwarmPage extends PicturePage {
     return letCome;
   }
 
-  // --- the world --------------------------------------------------------------------------------------------------------
+  // --- simulation -------------------------------------------------------------------------------------------------------
 
-  /** Lets so many virtual seconds pass and waits for the frame that shows it. */
+  /** Advances virtual time and waits until the result is painted. */
   async advance(seconds: number): Promise<AdvanceResult> {
     const result = await this.page.evaluate((count) => window.swarmscope.time.advance(count), seconds);
     await this.painted();
     return result;
   }
 
-  /** Lets time pass, a second at a time, until the world is as wanted. Returns the virtual seconds it took. */
+  /** Advances time one second at a time until the condition holds. Returns the virtual seconds that passed. */
   async advanceUntil(what: string, isSo: (snapshot: Snapshot) => boolean, limitSeconds = 60): Promise<number> {
     for (let passed = 0; passed <= limitSeconds; passed++) {
       if (isSo(await this.snapshot())) {
@@ -152,7 +161,7 @@ export class SwarmPage extends PicturePage {
     return leader;
   }
 
-  /** Tasks that are wanted to run, of a service or of all. */
+  /** Returns the tasks whose desired state is Running, of one service or of all. */
   async wantedTasks(service?: string): Promise<TaskView[]> {
     const { tasks } = await this.snapshot();
     return tasks.filter((task) => task.desiredState === 'running' && (!service || task.serviceName === service));
@@ -230,7 +239,7 @@ export class SwarmPage extends PicturePage {
     return this.page.getByRole('button', { name: /^Scenario: / });
   }
 
-  /** A button of the selected thing. */
+  /** An action button of the selected object. */
   actionButton(name: string): Locator {
     return this.inspector.getByRole('group', { name: 'Actions' }).getByRole('button', { name });
   }
@@ -240,7 +249,7 @@ export class SwarmPage extends PicturePage {
     return this.page.getByRole('tablist', { name: 'View', exact: true }).getByRole('tab', { name });
   }
 
-  /** Takes the focus away from whatever takes text, so that the page's keys act. */
+  /** Blurs the focused text field, so that keyboard shortcuts work. */
   async leaveText(): Promise<void> {
     await this.page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
   }

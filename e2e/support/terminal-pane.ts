@@ -1,4 +1,4 @@
-/** One host's terminal as a person has it: keys in, lines out. What it shows is read from the rows that xterm draws. */
+/** Drives one host's terminal as a user does. Output is read from the rows that xterm renders. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
 export class TerminalPane {
@@ -18,7 +18,7 @@ export class TerminalPane {
     return `docker@${this.host}:~$`;
   }
 
-  /** The lines on screen, blanks at their ends and empty lines at the foot left out. */
+  /** Returns the lines on screen, without trailing spaces and trailing empty lines. */
   async lines(): Promise<string[]> {
     const rows = await this.box.locator('.xterm-rows > div').allTextContents();
     const lines = rows.map((row) => row.replaceAll('\u00a0', ' ').trimEnd());
@@ -30,7 +30,7 @@ export class TerminalPane {
     return (await this.lines()).join('\n');
   }
 
-  /** The last line: what one types at, if no command runs. */
+  /** Returns the last line, which is the prompt unless a command is running. */
   async lastLine(): Promise<string> {
     return (await this.lines()).at(-1) ?? '';
   }
@@ -39,7 +39,7 @@ export class TerminalPane {
     await expect.poll(() => this.lastLine(), `prompt of ${this.host}`).toBe(this.prompt);
   }
 
-  /** Polls, because the worker and xterm answer between two frames, until the screen has it. */
+  /** Polls until the screen shows the text, because the worker and xterm respond asynchronously. */
   async expectText(expected: string | RegExp): Promise<void> {
     const text = expect.poll(() => this.text(), `screen of ${this.host}`);
     if (typeof expected === 'string') await text.toContain(expected);
@@ -63,7 +63,7 @@ export class TerminalPane {
     await this.#page.keyboard.press(key);
   }
 
-  /** Types a command and presses Enter once the whole line stands there. */
+  /** Types a command and presses Enter once the whole line has been echoed. */
   async enter(command: string): Promise<void> {
     await this.type(command);
     await this.expectText(command);

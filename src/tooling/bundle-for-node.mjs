@@ -1,4 +1,4 @@
-// Bundles the commands and the library with all that they need, so that installing the package installs no other.
+// Bundles the commands and the library with their dependencies, so that the package has no runtime dependencies.
 import { execFileSync } from 'node:child_process';
 import { chmodSync, copyFileSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -24,7 +24,7 @@ export async function bundleForNode(folder) {
       input: join(root, input),
       platform: 'node',
       plugins: [englishMacros],
-      // Sockets do without these, which would have to be compiled.
+      // Optional native add-ons of `ws`, which works without them.
       external: [/^node:/, 'bufferutil', 'utf-8-validate'],
       logLevel: 'warn',
     });

@@ -1,11 +1,11 @@
-// Finds a Chromium for the browser tests: an environment variable, the system's, Playwright's own; on Debian as root it
-// installs the package; otherwise it says exactly what to do.
+// Finds a Chromium for the browser tests: from an environment variable, the system, or Playwright. As root on Debian it
+// installs the package; otherwise it prints instructions.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
 const VARIABLES = ['SWARMSCOPE_CHROMIUM', 'CHROME_PATH', 'CHROMIUM_PATH'];
-/** The first is Chromium without the windows of a desktop: the same pages for half of the processor time. */
+/** The headless shell comes first: it renders the same pages with half the CPU time. */
 const NAMES = [
   'chromium-headless-shell',
   'chromium',
@@ -15,7 +15,7 @@ const NAMES = [
   'chrome',
 ];
 
-/** Path of a Chromium, or exits with a message. */
+/** Returns the path of a Chromium, or exits with a message. */
 export async function findChromium() {
   const found = fromVariable() ?? fromSystem() ?? (await fromPlaywright()) ?? fromDebian();
   if (found) return found;
@@ -64,7 +64,7 @@ function fromDebian() {
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
   const apt = (...args) => spawnSync('apt-get', args, { stdio: ['ignore', 'ignore', 'inherit'], env }).status === 0;
   const install = (name) => apt('install', '-y', '-qq', '--no-install-recommends', name);
-  // Older releases of Debian have only the whole browser.
+  // Older Debian releases have only the full browser.
   const done = apt('update', '-qq') && (install('chromium-headless-shell') || install('chromium'));
   return done ? fromSystem() : null;
 }

@@ -1,4 +1,4 @@
-// Installs what is missing: node_modules as the lock file has it. Needs nothing but Node.js and npm.
+// Keeps node_modules in step with the lock file. Needs only Node.js and npm.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,5 @@
-// `npm run gallery [NAME...]` (after `npm run build`): takes the pictures in docs/images. Each shows a state that anybody can reach.
+// `npm run gallery [NAME...]` (after `npm run build`): takes the screenshots in docs/images. Each shows a state that
+// any user can reach.
 import { join } from 'node:path';
 import { findChromium } from './chromium.mjs';
 import { ensurePackages, root } from './ensure.mjs';

@@ -9,6 +9,6 @@ const { status } = spawnSync(process.execPath, [join(root, 'src/tooling/build.mj
 });
 if (status !== 0) process.exit(status ?? 1);
 
-// It needs the packages that were installed above.
+// Imported late, because it needs the packages that were installed above.
 const { bundleForNode } = await import('./bundle-for-node.mjs');
 await bundleForNode(join(root, 'dist-command'));

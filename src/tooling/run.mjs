@@ -23,7 +23,7 @@ const bundle = await rolldown({
   external: [/^node:/, /node_modules/, /^(?!@lingui\/core\/macro$)[@a-z]/i],
   logLevel: 'warn',
 });
-// In one file: what is loaded lazily in the page may be loaded at once here.
+// A single file is enough: Node.js does not need the page's lazy loading.
 await bundle.write({ file: output, format: 'esm', sourcemap: 'inline', codeSplitting: false });
 await bundle.close();
 process.argv = [process.argv[0], resolve(root, file), ...args];

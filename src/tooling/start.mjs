@@ -1,4 +1,4 @@
-// `npm start`: installs what is missing, serves the page, prints its address.
+// `npm start`: installs missing packages, serves the page and prints its URL.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensurePackages, root } from './ensure.mjs';

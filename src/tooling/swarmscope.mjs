@@ -1,5 +1,6 @@
 #!/usr/bin/env node
-// What `npx swarmscope` runs. The package has the built page and each command in one file (`bundle-for-node.mjs`).
+// The entry point of `npx swarmscope`. The package contains the built page and one bundle per command
+// (`bundle-for-node.mjs`).
 import { fileURLToPath } from 'node:url';
 
 const sources = {

@@ -10,7 +10,7 @@ const projects = readdirSync(join(root, 'src'), { recursive: true })
 let failed = 0;
 for (const project of projects) {
   const tsc = join(root, 'node_modules/@typescript/native/bin/tsc');
-  // Not incremental: that has kept its old verdict on a file after a change to one that it imports.
+  // Not incremental: incremental mode has reported stale results for a file after one of its imports changed.
   const { status } = spawnSync(process.execPath, [tsc, '-p', project], { cwd: root, stdio: 'inherit' });
   if (status !== 0) {
     console.error(`types: ${project} has errors`);
