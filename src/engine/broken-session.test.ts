@@ -1,4 +1,7 @@
-/** A connection that loses something is broken: what was on its way to an agent, or from it, is told again in a new session. */
+/**
+ * A connection that loses a message is broken: assignments and reports that were in transit are sent again in a new
+ * session.
+ */
 import { expect, test } from 'vitest';
 import { Cluster } from './cluster.ts';
 import { TaskState } from './store/objects.ts';
@@ -40,7 +43,7 @@ function createOn(cluster: Cluster, host: string, seconds: number): void {
 const stateOf = (cluster: Cluster): number | undefined =>
   [...(cluster.machines[0]!.swarm.manager?.store.all('task') ?? [])][0]?.status.state;
 
-test('orders by way of a manager that is just being restarted', () => {
+test('assignments relayed by a manager that is restarting', () => {
   const cluster = swarm(6);
   // The leader is node1.
   const worker = cluster.machines.find(({ name, swarm }) => name > 'node3' && swarm.agent!.sessionWith === 'node2')!;
@@ -55,7 +58,7 @@ const WAYS = [
   ['reports of', 'node4', 'node1'],
 ] as const;
 
-test.each(WAYS)('%s a worker behind a wire that was cut for a moment', (_, from, to) => {
+test.each(WAYS)('%s a worker whose link was cut briefly', (_, from, to) => {
   const cluster = swarm();
   createOn(cluster, 'node4', from === 'node1' ? 0.05 : 0.3);
   for (const manager of ['node1', 'node2', 'node3']) {
@@ -72,14 +75,14 @@ test.each(WAYS)('%s a worker behind a wire that was cut for a moment', (_, from,
   expect(stateOf(cluster)).toBe(TaskState.running);
 });
 
-test('a port that is closed on a worker stops no answers: they come on connections of its own', () => {
+test("a closed port on a worker does not block replies, which use the worker's own connections", () => {
   const cluster = swarm();
   cluster.fault({ kind: 'port-close', machine: 'node4', port: 2377, protocol: 'tcp' });
   createOn(cluster, 'node4', 10);
   expect(stateOf(cluster)).toBe(TaskState.running);
 });
 
-test('a worker that hears no manager is down, though they could hear it: no connection opens without a way back', () => {
+test('a worker that cannot receive from any manager is down, because no connection opens without a return path', () => {
   const cluster = swarm();
   for (const manager of ['node1', 'node2', 'node3']) cluster.fault({ kind: 'link-cut', from: manager, to: 'node4' });
   cluster.advance(cluster.now + 60 * SECOND);
@@ -91,11 +94,11 @@ test('a worker that hears no manager is down, though they could hear it: no conn
   expect(isDown()).toBe(false);
 });
 
-test('what a leader answers to a daemon that was restarted meanwhile is no answer to its next request', () => {
+test("the leader's reply to a daemon that has since restarted is not taken as the reply to its next request", () => {
   const cluster = swarm();
   const create = (Name: string): number =>
     cluster.request('node2', { method: 'POST', path: '/secrets/create', body: { Name, Data: 'eA==' } });
-  // Both requests are the first of their life.
+  // Each request is the first one after a daemon start.
   cluster.fault({ kind: 'daemon-restart', machine: 'node2' });
   cluster.advance(cluster.now + 20 * SECOND);
   cluster.fault({ kind: 'link-clog', from: 'node1', to: 'node2' });

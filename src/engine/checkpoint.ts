@@ -1,21 +1,21 @@
 /**
- * A world, kept: a copy of its state that shares with it what is never edited once made. So a moment of a small cluster takes a
- * millisecond and some hundred kilobytes, and a history of them can be held in memory.
+ * A checkpoint is a copy of the simulation's state that shares immutable objects with the original. For a small cluster
+ * it takes a millisecond and a few hundred kilobytes, so a history of checkpoints fits in memory.
  */
 import { copyState } from './kernel/copy-state.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { Machine } from './machine.ts';
 
-/** Opaque to everybody but `Cluster`. Plain data: it can be structured-cloned. */
+/** Opaque to everything but `Cluster`. It is plain data and can be structured-cloned. */
 export interface Checkpoint<State = unknown> {
   readonly state: State;
-  /** What the state has in common with the world it was taken of, with all that hangs on it. */
+  /** The objects that the copy shares with the original, including everything reachable from them. */
   readonly shared: readonly object[];
-  /** How many objects it holds for itself: what it takes of memory. */
+  /** The number of objects copied, as a measure of memory use. */
   readonly weight: number;
 }
 
-/** Copies the state of a world. */
+/** Copies the state of a simulation. */
 export function takeCheckpoint<State>(state: State, kernel: Kernel, machines: readonly Machine[]): Checkpoint<State> {
   const shared = [...neverEdited(kernel, machines)];
   for (const part of shared) remember(part);
@@ -23,13 +23,13 @@ export function takeCheckpoint<State>(state: State, kernel: Kernel, machines: re
   return { state: copy, shared, weight };
 }
 
-/** State for a new world; the checkpoint can be used again. */
+/** Returns the state for a new simulation. The checkpoint stays reusable. */
 export function stateOf<State>({ state, shared }: Checkpoint<State>): State {
   for (const part of shared) remember(part);
   return copyState(state, fixed).copy;
 }
 
-/** Events of the trace, entries of Raft's logs, objects of the replicated store, what nodes know of each other. */
+/** Yields the immutable objects: trace events, Raft log entries, store objects and the nodes' records of each other. */
 function* neverEdited({ state }: Kernel, machines: readonly Machine[]): Generator<object> {
   yield* state.trace.ring.events;
   for (const { swarm, network } of machines) {
@@ -41,7 +41,9 @@ function* neverEdited({ state }: Kernel, machines: readonly Machine[]): Generato
   }
 }
 
-/** Objects known to be never edited. What somebody else holds of one (a task's spec) has to stay the same object, too. */
+/**
+ * Objects known to be immutable. A part of one that is referenced elsewhere (a task's spec) must keep its identity too.
+ */
 const fixed = new WeakSet<object>();
 
 function remember(root: object): void {

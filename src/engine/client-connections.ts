@@ -1,6 +1,8 @@
 /**
- * Connections from outside the engine into the simulated network: those of programs in hosts' shells and of browser windows.
- * Each is a flow; its end, and what is pushed on it, become replies with the id that was given when it was opened.
+ * Connections into the simulated network from outside the engine: from programs in host shells and from browser
+ * windows.
+ * Each connection is a flow. Its result, and any data pushed on it, become replies with the id given when it was
+ * opened.
  */
 import type {
   CallOrigin,
@@ -18,13 +20,13 @@ import type { Fabric } from './network/flows/fabric.ts';
 import { callResultOf, lookUpResultOf } from './runtime/programs/client-calls.ts';
 import type { ResolveResult } from './runtime/programs/sockets.ts';
 
-/** Kind of the replies that come here. */
+/** The kind of the replies that this module handles. */
 const KIND = 'connection';
 const LOOK_UP = 'connection.look-up';
-/** A look-up of a host: its own files, or a server beside it. */
+/** Time for a host to resolve a name, from its own files or a nearby server. */
 const LOOK_UP_TIME = milliseconds(1);
 
-/** Plain data: flows by connection. */
+/** Flows by connection. Plain data. */
 export interface ConnectionsState {
   flows: Map<number, number>;
 }
@@ -97,7 +99,7 @@ export class Connections {
     this.kernel.cause = 0;
   }
 
-  /** The client gives up. */
+  /** Closes a connection from the client's side. */
   close(id: number): void {
     const flow = this.state.flows.get(id);
     this.state.flows.delete(id);
@@ -106,7 +108,7 @@ export class Connections {
 
   private answered(id: number, result: CallResult): void {
     this.host.reply({ type: 'answered', id, result });
-    // A held connection goes on; of any other nothing more comes.
+    // A held connection stays open; any other is finished.
     const flow = this.state.flows.get(id);
     if (!result.ok || (flow !== undefined && !this.fabric.state.flows.has(flow))) this.state.flows.delete(id);
   }
@@ -116,7 +118,7 @@ export class Connections {
     this.host.reply({ type: 'closed', id });
   }
 
-  /** A machine without power asks nobody. */
+  /** Fails a call from a machine that is powered off. */
   private refuse(id: number, call: NetworkCall): void {
     if (call.kind === 'look-up')
       return this.host.reply({ type: 'looked-up', id, result: { ok: false, name: call.name, reason: 'no answer' } });
@@ -142,7 +144,7 @@ function flowOrigin(origin: CallOrigin): FlowOrigin {
   return container === undefined ? { kind: 'host', machine } : { kind: 'container', machine, container };
 }
 
-/** What a host knows of its own network. */
+/** Returns a host's view of its own network. */
 export function hostNetworkInfo(machine: Machine): HostNetworkInfo {
   const { address } = machine.hardwareState;
   const router = address.replace(/\.\d+$/, '.1');
@@ -172,7 +174,7 @@ export function hostNetworkInfo(machine: Machine): HostNetworkInfo {
 
 type HostSocket = HostNetworkInfo['listening'][number];
 
-/** Ports of the host's own processes: SSH, and what the daemon needs for the swarm. */
+/** Returns the sockets of the host's own processes: SSH and the daemon's swarm ports. */
 function ownSockets(machine: Machine): HostSocket[] {
   const ssh: HostSocket = { protocol: 'tcp', address: '0.0.0.0', port: 22, process: 'sshd' };
   const { localState } = machine.swarm.state;
@@ -186,12 +188,12 @@ function ownSockets(machine: Machine): HostSocket[] {
   return [ssh, ...(machine.swarm.manager ? [own('tcp', 2377)] : []), own('tcp', 7946), own('udp', 7946)];
 }
 
-/** Which process of the host itself takes what comes to a port; null: none. */
+/** Returns the host process that listens on a port, or null if there is none. */
 export function hostProcess(machine: Machine, port: number, protocol: string): string | null {
   return ownSockets(machine).find((one) => one.port === port && one.protocol === protocol)?.process ?? null;
 }
 
-/** Ports that are open on the host. */
+/** Returns the host's open ports. */
 function listening(machine: Machine): HostSocket[] {
   const all = ownSockets(machine);
   if (!machine.answers) return all;

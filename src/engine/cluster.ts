@@ -1,9 +1,9 @@
 /**
- * The composition root: a whole world as one deterministic simulation. Inputs (requests, faults) go in, events and state come
- * out; the same seed and the same inputs at the same moments give the same events, however the time is sliced.
+ * The composition root: the whole cluster as one deterministic simulation. Requests and faults go in; events and state
+ * come out. The same seed and the same inputs at the same times give the same events, however time is sliced.
  *
- * `checkpoint` is a copy of all state, `restore` builds a world around one; code is put together anew, no event is
- * lost, because pending events are data.
+ * `checkpoint` copies all state, and `restore` builds a simulation around such a copy. The objects are reassembled and
+ * no event is lost, because pending events are data.
  */
 import type { ApiRequest, Peeked } from '../protocol/api.ts';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
@@ -41,7 +41,7 @@ import { httpGet } from './runtime/programs/sockets.ts';
 import { initialRegistry } from './runtime/registry.ts';
 import { messageView, SnapshotBuilder } from './snapshot-builder.ts';
 
-/** All that a world is: plain data. */
+/** The complete state of a simulation. Plain data. */
 export interface ClusterState {
   kernel: KernelState;
   hardware: HardwareState;
@@ -55,7 +55,7 @@ export interface ClusterState {
   start: Start;
 }
 
-/** Where `advance` stops before its time is over. */
+/** Conditions on which `advance` stops early. */
 export interface AdvanceOptions {
   stopOnReply?: boolean;
   stopOnHop?: boolean;
@@ -64,13 +64,13 @@ export interface AdvanceOptions {
   stopOn?: (event: TraceEvent) => boolean;
 }
 
-/** 2026-01-01T00:00:00Z: the world's own epoch, so that a seed gives the same screens on any day. */
+/** 2026-01-01T00:00:00Z: a fixed epoch, so that a seed gives the same output on any day. */
 export const SIMULATION_EPOCH_MS = 1_767_225_600_000;
 
-/** A quiet swarm may go on without an event of note for ever: a step looks so far ahead. */
+/** How far `step` looks ahead. An idle swarm may never emit another trace event. */
 const STEP_HORIZON: Micros = 10_000_000;
 
-/** Events kept for `takeEvents` between two calls; older ones are only in the trace. */
+/** The most events buffered between two calls of `takeEvents`. Older ones remain only in the trace. */
 const FRESH_EVENTS = 20_000;
 
 const MAX_REJECTED_IDS = 2000;
@@ -79,7 +79,7 @@ export class Cluster {
   readonly kernel: Kernel;
   readonly hardware: Hardware;
   readonly machines: Machine[];
-  /** Packets: flows between clients, containers and machines. */
+  /** The data plane: flows between clients, containers and machines. */
   readonly fabric: Fabric;
   private readonly connections: Connections;
   private readonly state: ClusterState;
@@ -109,8 +109,9 @@ export class Cluster {
   }
 
   /**
-   * Makes a world from a start: hosts with power, a swarm formed by the very requests a user would send, services created, and
-   * everything given the virtual time it needs to run. Throws if that fails: a start is ours, so that is our mistake.
+   * Creates a simulation from a scenario: powers on the hosts, forms the swarm with the requests a user would send,
+   * creates the services and advances until they run. Throws if that fails, which is a bug in the scenario or the
+   * engine.
    */
   static create(start: Start, onFormed?: OnFormed): Cluster {
     const cluster = Cluster.blank(start);
@@ -118,7 +119,7 @@ export class Cluster {
     return cluster;
   }
 
-  /** Hosts with power whose daemons answer, in no swarm. */
+  /** Creates hosts whose daemons are up and in no swarm. */
   static blank({ decisions, ...start }: Start): Cluster {
     const kernelState = initialKernel(start.seed);
     const state: ClusterState = {
@@ -146,7 +147,7 @@ export class Cluster {
     return cluster;
   }
 
-  /** The world of that moment; the checkpoint stays as it is. */
+  /** Restores the simulation from a checkpoint, which stays unchanged. */
   static restore(checkpoint: Checkpoint): Cluster {
     return new Cluster(stateOf(checkpoint as Checkpoint<ClusterState>));
   }
@@ -163,7 +164,7 @@ export class Cluster {
     return this.state.epochMs;
   }
 
-  /** Sets all hosts' clocks, as a time server does: what has happened happened as long ago as before. */
+  /** Sets the clocks of all hosts, as a time server does. Past events keep their age. */
   set epochMs(epochMs: number) {
     const byMs = epochMs - this.state.epochMs;
     this.state.epochMs = epochMs;
@@ -183,7 +184,7 @@ export class Cluster {
     return hex32(this.state.kernel.trace.hash) + this.state.kernel.executed.toString(16);
   }
 
-  /** The newest event of the trace. */
+  /** Id of the newest trace event. */
   get lastEventId(): EventId {
     return this.state.kernel.trace.lastId;
   }
@@ -193,7 +194,7 @@ export class Cluster {
     return this.state.kernel.executed;
   }
 
-  /** A machine, for whoever looks at it or does something to it. */
+  /** Returns the machine with this name, if there is one. */
   machine(name: string): Machine | undefined {
     const machine = this.byName.get(name);
     if (machine) machine.activity++;
@@ -203,10 +204,10 @@ export class Cluster {
   // ---- time
 
   /**
-   * Runs every event up to and including `until`, and lets time pass to it. It stops before, at the time of the event it ran last:
-   * with `stopOnReply` right after an event that gave an answer, with `stopOnHop` after one that moved a watched packet, with
-   * `untilEvent` after the trace has this event, with `limit` after so many events, with `stopOn` after an event of the trace of
-   * which that says yes. Returns how many events ran.
+   * Runs every event up to and including `until`, and advances the clock to it. Returns how many events ran.
+   * It stops early, at the time of the last event run: with `stopOnReply` after an event that produced a reply, with
+   * `stopOnHop` after one that moved a watched packet, with `untilEvent` once the trace has that event, with `limit`
+   * after that many events, and with `stopOn` after a trace event for which it returns true.
    */
   advance(until: Micros, options: AdvanceOptions = {}): number {
     const { trace } = this.state.kernel;
@@ -228,7 +229,7 @@ export class Cluster {
     return ran;
   }
 
-  /** How often a packet of a watched flow has moved since this world was made or restored. */
+  /** How often a packet of a watched flow has moved since this simulation was created or restored. */
   get watchedMoves(): number {
     return this.fabric.moves;
   }
@@ -243,8 +244,8 @@ export class Cluster {
   }
 
   /**
-   * Runs queue events until one has left something in the trace, at most `STEP_HORIZON` ahead; returns its first trace event, or
-   * null if so long nothing of note happens.
+   * Runs queue events until one emits a trace event, for at most `STEP_HORIZON`. Returns the first such trace event, or
+   * null if there was none.
    */
   step(): TraceEvent | null {
     const { trace } = this.state.kernel;
@@ -264,7 +265,7 @@ export class Cluster {
       this.replies.push({ type: 'refused', id });
       return id;
     }
-    // Looking changes nothing and is no event of note.
+    // A read changes nothing, so it is not traced.
     if (request.method === 'GET' || request.method === 'HEAD') this.kernel.cause = 0;
     else
       this.kernel.begin('input.request', host, [`machine:${host}`], { method: request.method, path: request.path }, 0);
@@ -279,7 +280,7 @@ export class Cluster {
     return peek(this, host, request);
   }
 
-  /** The client of a streamed request writes to it; null: it will write nothing more. */
+  /** Passes on input from the client of a streamed request. Null ends the input. */
   requestInput(id: number, text: string | null): void {
     this.kernel.cause = 0;
     for (const machine of this.machines) {
@@ -288,7 +289,7 @@ export class Cluster {
     }
   }
 
-  /** The client of a request has gone away. */
+  /** Cancels a request whose client has disconnected. */
   cancelRequest(id: number): void {
     for (const machine of this.machines) {
       machine.activity++;
@@ -296,7 +297,7 @@ export class Cluster {
     }
   }
 
-  /** All clients go away at once: their requests and connections with them. */
+  /** Disconnects all clients, which ends their requests and connections. */
   abandonClients(): void {
     for (let id = 1; id < this.state.nextRequest; id++) {
       this.cancelRequest(id);
@@ -305,19 +306,24 @@ export class Cluster {
     this.replies = [];
   }
 
-  /** A program on a host, or a client outside the cluster, opens a connection. Returns its id; replies come with the others. */
+  /**
+   * Opens a connection from a program on a host or a client outside the cluster. Returns its id; replies come through
+   * `takeReplies`.
+   */
   openConnection(origin: CallOrigin, call: NetworkCall): number {
     const id = this.state.nextRequest++;
     this.connections.open(id, origin, call);
     return id;
   }
 
-  /** It gives the connection up. */
+  /** Closes a connection from the client's side. */
   closeConnection(id: number): void {
     this.connections.close(id);
   }
 
-  /** Begins a load generator outside the cluster: requests that go the way of any other, and are counted. Returns its number. */
+  /**
+   * Starts a load generator outside the cluster. Its requests are routed like any other, and counted. Returns its id.
+   */
   startLoad({ targets, path, perSecond, timeoutMs, ambient }: LoadOrder): number {
     return this.kernel.because(0, () =>
       this.fabric.startLoad({
@@ -340,18 +346,18 @@ export class Cluster {
     return this.byName.has(host) ? this.hardware.wallClock(host) - this.now : 0;
   }
 
-  /** What a host knows of its own network; looking changes nothing. */
+  /** Returns a host's view of its own network, without changing anything. */
   hostNetwork(host: string): HostNetworkInfo {
     const machine = this.byName.get(host);
     return machine ? hostNetworkInfo(machine) : { interfaces: [], nameserver: '', listening: [] };
   }
 
-  /** Makes something go wrong, or right again. */
+  /** Injects a fault or repairs one. */
   fault(fault: Fault): FaultResult {
     return applyFault(this, fault);
   }
 
-  /** A machine with an empty disk, in no swarm, that gets power now. */
+  /** Adds a machine with an empty disk, in no swarm, and powers it on. */
   addMachine(name: string, address: string, cpus: number, memoryBytes: number): void {
     const state = initialMachine(name, this.state.start.profile, this.kernel);
     state.runtime.registry = this.state.machines[0]?.runtime.registry ?? initialRegistry();
@@ -414,17 +420,17 @@ export class Cluster {
     return this.hardware.takePassed().map(messageView);
   }
 
-  /** A remembered event by id. */
+  /** Returns an event by id if the trace still retains it. */
   event(id: number): TraceEvent | undefined {
     return findEvent(this.state.kernel.trace, id);
   }
 
-  /** Remembered events, oldest first. */
+  /** The retained events, oldest first. */
   events(): Iterable<TraceEvent> {
     return retainedEvents(this.state.kernel.trace);
   }
 
-  /** The picture of now. Rows that did not change are the same objects as in the picture before. */
+  /** Returns a snapshot of the current state. Unchanged rows are the same objects as in the previous snapshot. */
   snapshot(): Snapshot {
     return this.builder.build();
   }
@@ -450,7 +456,7 @@ export class Cluster {
     return fabric;
   }
 
-  /** The machine at which something happens now. */
+  /** Returns the machine on which an event runs, and counts the activity. */
   private acting(name: string): Machine {
     const machine = this.byName.get(name)!;
     machine.activity++;
@@ -475,11 +481,11 @@ export class Cluster {
     return machine;
   }
 
-  /** Connects kinds of events to the parts that handle them. */
+  /** Registers the handler of each event kind. */
   private register(): void {
     const { kernel, hardware } = this;
     const at = (name: string): Machine => this.acting(name);
-    // No container is another one for these, and they are most of what happens in a large swarm.
+    // These events change no container, and they are most of what happens in a large swarm.
     const idle = (name: string): Machine => this.byName.get(name)!;
     hardware.onMessage = (envelope) => (envelope.kind.startsWith('gossip.') ? idle : at)(envelope.to).receive(envelope);
     hardware.onRefused = (envelope) => at(envelope.from).refused(envelope);

@@ -1,4 +1,6 @@
-/** The small door: what each fault does to the world. Every fault that takes is an input, and the cause of what follows. */
+/**
+ * Applies faults to the simulation. Every accepted fault is an input, and the cause of the events that follow from it.
+ */
 
 import type { ObjectRef } from '../protocol/events.ts';
 import type { Fault, FaultResult } from '../protocol/faults.ts';
@@ -30,10 +32,10 @@ export function applyFault(cluster: Cluster, fault: Fault): FaultResult {
   return { ok: true };
 }
 
-/** Of machines that there are. */
+/** The faults that apply to existing machines. */
 type FaultOfMachines = Exclude<Fault, { kind: 'machine-create' }>;
 
-/** A world cannot grow for ever: what is drawn and simulated of one machine is a lot. */
+/** Each machine is costly to simulate and draw, so their number is limited. */
 const MAX_MACHINES = 200;
 
 function createMachine(cluster: Cluster, order: Extract<Fault, { kind: 'machine-create' }>): FaultResult {
@@ -72,7 +74,7 @@ function refused(kind: 'not-found' | 'invalid', message: string): FaultResult {
   return { ok: false, error: { kind, message } };
 }
 
-/** Bounds of what a fault can be given. */
+/** The allowed range of each numeric fault parameter. */
 const BOUNDS: Readonly<Record<string, { least: number; most: number }>> = {
   rate: { least: 0.1, most: 10 },
   seconds: { least: -1e9, most: 1e9 },

@@ -1,6 +1,6 @@
 /**
- * Brings a new world to its start: forms the swarm and creates the services by the very requests a user would send, and lets
- * virtual time pass until all of it runs.
+ * Sets up a new simulation from its scenario: forms the swarm and creates the services with the requests a user would
+ * send, and advances virtual time until everything runs.
  */
 import type { ApiResponse } from '../protocol/api.ts';
 import type { Node, ServiceSpec } from '../protocol/engine-api.ts';
@@ -9,12 +9,15 @@ import type { Cluster } from './cluster.ts';
 import { milliseconds, seconds } from './kernel/time.ts';
 import { TaskState } from './store/objects.ts';
 
-/** A start that has not come about after so much virtual time never will. */
+/** A scenario that is not running after this much virtual time has failed. */
 const FORMATION_TIMEOUT = seconds(300);
 const POLL = milliseconds(100);
-/** So long services of another swarm may take to come up. */
+/** The time that services imported from another swarm get to come up. */
 const SETTLING_TIME = seconds(15);
-/** Up to so many workers join one after the other, more of them in groups: else gossip would tell everybody of each of them alone. */
+/**
+ * Up to this many workers join one by one. More join in groups, because gossip would otherwise announce each to
+ * everyone separately.
+ */
 const MAX_SERIAL_JOINS = 50;
 const MANY_AT_ONCE = 100;
 
@@ -27,7 +30,7 @@ interface DaemonRequest {
   readonly query?: Record<string, string>;
 }
 
-/** How much of a start has come about, from 0 to 1: machines that have joined count as much as tasks that run. */
+/** Reports the progress of the setup from 0 to 1. Joined machines and running tasks count equally. */
 export type OnFormed = (share: number) => void;
 
 export function formCluster(cluster: Cluster, start: Start, onFormed: OnFormed = () => {}): void {
@@ -54,7 +57,7 @@ export function formCluster(cluster: Cluster, start: Start, onFormed: OnFormed =
   for (const host of start.hosts) if (host.labels || host.availability) describeNode(cluster, first.name, host);
   for (const service of start.services) must(cluster, first.name, 'POST', '/services/create', serviceBody(service));
   if (start.requests) makeObjects(cluster, first.name, start.requests);
-  // What was taken from elsewhere may wait for ever, as it does there.
+  // Imported services may stay pending forever, as they did in their own swarm.
   if (start.requests) cluster.advance(cluster.now + SETTLING_TIME);
   else
     waitFor(cluster, () => {
@@ -64,7 +67,7 @@ export function formCluster(cluster: Cluster, start: Start, onFormed: OnFormed =
     });
 }
 
-/** Gives a node the labels and the availability that it begins with. */
+/** Gives a node its initial labels and availability. */
 function describeNode(
   cluster: Cluster,
   manager: string,
@@ -84,7 +87,7 @@ function describeNode(
   );
 }
 
-/** Makes networks, secrets, configs and services; what the daemon refuses is told and left out. */
+/** Creates networks, secrets, configs and services. An object that the daemon rejects is reported and skipped. */
 function makeObjects(cluster: Cluster, manager: string, requests: readonly StartRequest[]): void {
   const ids = new Map<string, string>();
   for (const { method, path, body } of requests) {
@@ -109,7 +112,7 @@ function makeObjects(cluster: Cluster, manager: string, requests: readonly Start
   }
 }
 
-/** A service's spec with the ids that its secrets and configs have here. */
+/** Returns a service's spec with the ids that its secrets and configs have in this swarm. */
 function withIds(body: unknown, ids: ReadonlyMap<string, string>): unknown {
   const spec = structuredClone(body) as ServiceSpec;
   const container = spec.TaskTemplate?.ContainerSpec;
@@ -120,7 +123,7 @@ function withIds(body: unknown, ids: ReadonlyMap<string, string>): unknown {
   return spec;
 }
 
-/** How much of what services should run does; 1 only when every node is there, too. */
+/** Returns the fraction of desired tasks that are running. It is 1 only when every node is ready too. */
 function runningShare(cluster: Cluster): number {
   const leader = cluster.machines.find((machine) => machine.swarm.manager?.isLeading)?.swarm.manager;
   if (!leader) return 0;
@@ -168,7 +171,7 @@ function must(
   return mustAll(cluster, [{ host, method, path, body, ...(query && { query }) }])[0];
 }
 
-/** As `must`, several at once. */
+/** Like `must`, for several requests at once. */
 function mustAll(cluster: Cluster, asks: readonly DaemonRequest[]): unknown[] {
   return askAll(cluster, asks).map(({ status, body }, i) => {
     const { host, method, path } = asks[i]!;

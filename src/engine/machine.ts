@@ -1,7 +1,7 @@
 /**
- * One host put together: its hardware, the container runtime, the daemon with its API, and its part in a swarm.
- * The daemon runs while the power is on and nobody has stopped it; when it stops, all that ran in memory is gone, and what
- * comes back comes from the disk.
+ * Assembles one host: its hardware, the container runtime, the daemon with its API, and the swarm node.
+ * The daemon runs while the power is on, unless it was stopped. When it stops, its memory is lost, and it restarts from
+ * what is on disk.
  */
 import type { ApiChunk, ApiRequest, ApiResponse } from '../protocol/api.ts';
 import type { Micros } from '../protocol/events.ts';
@@ -47,7 +47,7 @@ export interface MachineState {
   attachments: AttachmentsState;
 }
 
-/** Where answers of the daemon go. */
+/** Receives the daemon's responses. */
 export interface MachineOutlet {
   readonly epochMs: number;
   readonly preVote: boolean;
@@ -56,9 +56,9 @@ export interface MachineOutlet {
   end(id: number, error?: string): void;
 }
 
-/** From power to a daemon that answers. */
+/** Time from power-on until the daemon responds. */
 const BOOT_TIME = { least: milliseconds(450), most: milliseconds(700) };
-/** What an answer of the daemon takes, its client's part included. */
+/** The latency of a daemon response, including the client's share. */
 export const ANSWER_TIME: Micros = milliseconds(1);
 
 const ENGINE_VERSION = '28.2.2';
@@ -93,8 +93,8 @@ export function initialMachine(name: string, profile: TimingProfile, kernel: Ker
 export class Machine {
   readonly state: MachineState;
   /**
-   * How often anything has happened here that could change a container: all but gossip and heartbeats. Counted by `Cluster`, for whoever
-   * would else look through tens of thousands of containers for each picture; no part of the state.
+   * Counts the events on this machine that could change a container: all but gossip and heartbeats. `Cluster`
+   * increments it, so that a snapshot need not scan tens of thousands of containers. Not part of the state.
    */
   activity = 0;
   readonly runtime: Runtime;
@@ -152,7 +152,7 @@ export class Machine {
       healthChanged: (container) => this.executor.healthChanged(container),
       event: (event) => this.dockerd.runtimeEvent(event),
       logged: (container, line) => {
-        // A daemon that is held still passes it on when it goes on.
+        // A paused daemon passes it on when it resumes.
         if (kernel.isFrozen(name))
           kernel.schedule(0, 'machine.logged', name, { machine: name, id: container.id, line });
         else this.logged(container, line);
@@ -206,14 +206,14 @@ export class Machine {
     return this.hardware.machine(this.name);
   }
 
-  /** Does the daemon answer. */
+  /** True if the daemon responds to requests. */
   get answers(): boolean {
     return this.state.daemon === 'running';
   }
 
   // ---- power and daemon
 
-  /** Power on: the daemon comes up after a while. */
+  /** Powers the machine on. The daemon starts after the boot time. */
   powerOn(): void {
     this.hardware.powerOn(this.name);
     this.runtime.foundAfterPowerLoss(this.kernel.now);
@@ -221,7 +221,7 @@ export class Machine {
     this.startDaemon();
   }
 
-  /** The daemon is held still; containers run on. */
+  /** Pauses the daemon. Containers keep running. */
   pauseDaemon(): void {
     this.kernel.begin('daemon.paused', this.name, [`machine:${this.name}`], {});
     this.hardware.silence(this.name, this.kernel.cause);
@@ -234,7 +234,7 @@ export class Machine {
     this.kernel.thaw(this.name);
   }
 
-  /** The machine goes off, if it is on, and has another disk when it comes back: an empty one, or one without Raft's files. */
+  /** Powers the machine off and erases its disk, or only Raft's files. */
   loseDisk(what: 'everything' | 'raft'): void {
     if (this.hardwareState.power) this.powerOff();
     this.kernel.begin('disk.lost', this.name, [`machine:${this.name}`], { what });
@@ -260,8 +260,9 @@ export class Machine {
   }
 
   /**
-   * The daemon is stopped in good order: its agent first, so that nobody hears how its tasks end, then the containers.
-   * Simplified: at once. A real one waits for containers up to their grace period, and 8 s for connections with machines that are gone.
+   * Stops the daemon cleanly: first the agent, so that the exits of its tasks go unreported, then the containers.
+   * Simplified: this is instant. A real daemon waits for containers up to their grace period, and 8 s for connections
+   * to dead machines.
    */
   stopDaemon(): void {
     this.kernel.begin('daemon.stopped', this.name, [`machine:${this.name}`], {});
@@ -284,7 +285,7 @@ export class Machine {
     this.dockerd.begin();
   }
 
-  /** Nothing of the daemon is in memory any more; open requests break off. */
+  /** Discards the daemon's in-memory state and aborts open requests. */
   private halt(): void {
     this.state.daemon = 'stopped';
     this.swarm.halt();
@@ -309,7 +310,7 @@ export class Machine {
   // ---- what reaches the machine
 
   request(id: number, request: ApiRequest): void {
-    // The connection is taken by the system; a daemon that is held still reads from it when it goes on.
+    // The operating system accepts the connection; a paused daemon reads from it when it resumes.
     if (this.kernel.isFrozen(this.name))
       this.kernel.schedule(0, 'machine.request', this.name, { machine: this.name, id, request });
     else this.dockerd.handle(id, request);
@@ -319,7 +320,7 @@ export class Machine {
     this.dockerd.input(id, text);
   }
 
-  /** The host's clock has been put forward by so much. */
+  /** Called when the host's clock has jumped forward by `byMs`. */
   clockSet(byMs: number): void {
     this.dockerd.clockSet(byMs);
   }
@@ -336,7 +337,7 @@ export class Machine {
     else this.swarm.receive(envelope);
   }
 
-  /** What was sent will not arrive, however often it is sent again. */
+  /** Handles a message that is lost despite retransmission. */
   dropped(envelope: Envelope): void {
     if (this.answers) this.swarm.dropped(envelope);
   }
@@ -347,7 +348,7 @@ export class Machine {
     else if (this.answers) this.swarm.refused(envelope);
   }
 
-  /** A scheduled event of this machine that is not of a kind of its own. */
+  /** Dispatches the machine's scheduled events that have no handler of their own. */
   event(kind: string, data: MachineEvent): void {
     switch (kind) {
       case 'machine.booted':
@@ -387,9 +388,11 @@ export class Machine {
   }
 
   /**
-   * The agent removes those that have ended, with their anonymous volumes; the daemon kills the others, and leaves their volumes.
+   * The agent removes exited task containers with their anonymous volumes; the daemon kills the others and leaves their
+   * volumes.
    * `swarmkit: agent/agent.go Leave`, `moby: daemon/cluster/swarm.go Leave`
-   * Simplified: the daemon always wins the race for those that run; a real agent may get some that stop at once.
+   * Simplified: the daemon always wins the race for running containers. A real agent may remove some that stop
+   * immediately.
    */
   private removeTaskContainers(): void {
     for (const container of [...this.runtime.state.containers.values()]) {
@@ -398,7 +401,7 @@ export class Machine {
     Object.assign(this.state.executor, initialTaskExecutor());
   }
 
-  /** Containers of users go on without the swarm's networks; nobody is told, the swarm is not there any more. */
+  /** Standalone containers keep running without the swarm's networks. There is no swarm left to notify. */
   private leaveNetworks(): void {
     for (const container of this.runtime.state.containers.values()) {
       const { swarmEndpoints = {}, config } = container;
@@ -418,7 +421,7 @@ export class Machine {
     this.network.sessionChanged(agent.networks, agent.node);
   }
 
-  /** The swarm part of the daemon, and whatever else the host runs. */
+  /** Returns true if the daemon's swarm component or another host process listens on the port. */
   private listensOn(port: number, protocol: string): boolean {
     if (port === 22) return protocol === 'tcp';
     if (!['active', 'pending'].includes(this.swarm.state.localState)) return false;
@@ -495,7 +498,7 @@ export class Machine {
         return swarm.state.localState;
       },
       get nodeId() {
-        // It stands in the certificate, which a locked node has not opened.
+        // It comes from the certificate, which a locked node has not decrypted.
         return swarm.state.localState === 'locked' ? '' : (swarm.state.identity?.nodeId ?? '');
       },
       get nodeAddress() {
@@ -525,7 +528,7 @@ export class Machine {
     };
   }
 
-  /** Host of the leader as this manager knows it. */
+  /** Returns the hostname of the leader that this manager knows. */
   private leaderMachine(): string | null {
     const { manager } = this.swarm;
     return manager?.isLeading ? this.name : (manager?.raftNode.leaderMachine() ?? null);

@@ -1,4 +1,4 @@
-/** What an agent does with its tasks, seen from outside: a whole world runs, and the trace tells when. */
+/** Black-box tests of the agent's task handling: a whole cluster runs, and the trace gives the timing. */
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '../../protocol/events.ts';
 import { Cluster } from '../cluster.ts';
@@ -24,7 +24,7 @@ function worldWithWeb(): Cluster {
 const timesOf = (events: readonly TraceEvent[], kind: string) =>
   events.filter((event) => event.kind === kind).map(({ at }) => at);
 
-it('begins to stop a running task one second after it was told to, since the wait for its end is given up first', () => {
+it('starts stopping a running task one second after the order, because it cancels its wait first', () => {
   const world = worldWithWeb();
   const told = world.now;
   world.request('node1', { method: 'DELETE', path: '/services/web' });
@@ -35,7 +35,7 @@ it('begins to stop a running task one second after it was told to, since the wai
   for (const end of ends) expect((end - told) / 1e6).toBeLessThan(1.6);
 });
 
-it('sees what ended with the power before a manager answers: such a task has failed', () => {
+it('marks tasks that died in a power cut as failed before a manager replies', () => {
   const world = worldWithWeb();
   world.fault({ kind: 'power-off', machine: 'node2' });
   world.advance(world.now + seconds(20));
@@ -46,12 +46,12 @@ it('sees what ended with the power before a manager answers: such a task has fai
   expect(first?.data).toMatchObject({ state: 'failed', err: 'task: non-zero exit (255)' });
 });
 
-it('takes no answer to an attempt that it has given up for a session', () => {
+it('ignores the reply to a session attempt that it has abandoned', () => {
   const world = worldWithWeb();
   world.fault({ kind: 'link-clog', from: 'node1', to: 'node2' });
   world.advance(world.now + seconds(25));
   world.takeEvents();
-  // All that was said meanwhile arrives at once: the answers to five attempts.
+  // Everything sent in the meantime arrives at once: the replies to five attempts.
   world.fault({ kind: 'link-unclog', from: 'node1', to: 'node2' });
   world.advance(world.now + seconds(8));
   const events = world.takeEvents();
@@ -62,7 +62,7 @@ it('takes no answer to an attempt that it has given up for a session', () => {
 
 const TIMEOUT = 60_000;
 
-it('asks no manager again that gave no answer while there are others', { timeout: TIMEOUT }, () => {
+it('does not retry an unresponsive manager while there are others', { timeout: TIMEOUT }, () => {
   for (let seed = 1; seed <= 12; seed++) {
     const hosts = [1, 2, 3, 4, 5, 6].map((i) => ({ name: `node${i}`, address: `192.168.99.10${i}` }));
     const start = { name: 'agent', title: 'agent', profile: 'docker', managers: 5, workers: 1, services: [] } as const;
@@ -78,7 +78,7 @@ it('asks no manager again that gave no answer while there are others', { timeout
   }
 });
 
-it('gives up on a manager whose machine is not there as soon as nobody answers for its address', () => {
+it('gives up on an unreachable manager as soon as ARP for its address fails', () => {
   const hosts = [1, 2, 3, 4].map((i) => ({ name: `node${i}`, address: `192.168.99.10${i}` }));
   const start = { name: 'agent', title: 'agent', profile: 'docker', managers: 3, workers: 1 } as const;
   const world = Cluster.create({ ...start, seed: 1, hosts, services: [] });
@@ -86,6 +86,6 @@ it('gives up on a manager whose machine is not there as soon as nobody answers f
   world.advance(world.now + seconds(60));
   const all = world.takeEvents().filter(({ machine }) => machine === 'node4');
   const failed = timesOf(all, 'agent.session.closed').slice(1);
-  // Up to 8 s of back-off, during which it dials already, and then 3 s at the most.
+  // Up to 8 s of backoff, during which it is already dialling, and then at most 3 s.
   expect(failed.length).toBeGreaterThan(6);
 });

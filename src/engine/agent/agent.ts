@@ -1,9 +1,11 @@
 /**
- * The agent of one node: its session with a manager, its heartbeats, the tasks assigned to it, and what it reports of them.
- * `swarmkit: agent/agent.go, session.go, worker.go, task.go, reporter.go`; steps of a task: `agent/exec/controller.go Do`.
+ * A node's agent: it holds the session with a manager, sends heartbeats, runs the assigned tasks and reports their
+ * status.
+ * `swarmkit: agent/agent.go, session.go, worker.go, task.go, reporter.go`; task steps: `agent/exec/controller.go Do`.
  *
- * A task's state only rises. The agent pauses at READY while nothing more is wanted; PREPARING, STARTING and RUNNING run to
- * their end. Agents that lose their manager keep their tasks running, look for another manager, and report everything anew.
+ * A task's state only moves forward. The agent pauses at READY until the desired state is higher; PREPARING, STARTING
+ * and RUNNING run to completion. An agent that loses its manager keeps its tasks running, finds another manager and
+ * reports every status again.
  */
 
 import type { EventId, Micros } from '../../protocol/events.ts';
@@ -44,25 +46,28 @@ import type { Executor, OperationResult, TaskOperation } from './executor.ts';
 import { type ResourceCall, ResourceClient, type ResourceClientState } from './resource-client.ts';
 import { sessionEndText } from './session-end.ts';
 
-/** So long a machine is asked for its hardware address before it counts as not there, and gRPC's pause before it dials again. */
+/** How long ARP tries before a machine counts as unreachable, and gRPC's pause before it dials again. */
 const ARP_TIME: Micros = seconds(3);
-/** Until an address that was known is asked for anew. Measured; calls have timed out by then. */
+/** How long a cached ARP entry lasts. Measured; calls have timed out by then. */
 const ARP_KNOWN_TIME: Micros = seconds(12);
 const REDIAL = { pause: seconds(1), growth: 1.6 };
 
-/** `swarmkit: agent/agent.go`: first wait, ceiling and growth of the reconnect back-off. */
+/** `swarmkit: agent/agent.go`: initial wait, maximum and growth of the reconnect backoff. */
 const BACKOFF_BASE: Micros = milliseconds(100);
 const BACKOFF_MAX: Micros = seconds(8);
 /** `swarmkit: agent/session.go dispatcherRPCTimeout` */
 const RPC_TIMEOUT: Micros = seconds(5);
-/** Between two steps of a task: what the agent's own book-keeping takes. */
+/** The agent's own overhead between two steps of a task. */
 const STEP_TIME: Micros = milliseconds(2);
-/** Until a TLS connection to a manager is there. */
+/** Time to establish a TLS connection to a manager. */
 const DIAL_TIME: Micros = milliseconds(20);
-/** `swarmkit: agent/task.go`: wait before an operation with a temporary error is tried again. */
+/** `swarmkit: agent/task.go`: delay before an operation that failed with a temporary error is retried. */
 const RETRY_DELAY: Micros = seconds(1);
 
-/** Weight of a manager that was heard of, taken away from one that fails; and what the worst of them still has. `swarmkit: remotes/remotes.go` */
+/**
+ * The weight that a manager gains when it is announced and loses when it fails, and the minimum weight. `swarmkit:
+ * remotes/remotes.go`
+ */
 const KNOWN = 10;
 const BIAS = 0.001;
 
@@ -70,25 +75,25 @@ const BIAS = 0.001;
 export interface TaskRun {
   task: Task;
   status: TaskStatus;
-  /** Operation under way. */
+  /** The operation in progress. */
   operation: TaskOperation | null;
-  /** A step is scheduled. */
+  /** True if a step is scheduled. */
   stepping: boolean;
-  /** Its object is gone: to be removed once it has stopped. */
+  /** True if the task object was deleted: the task is removed once it has stopped. */
   removing: boolean;
 }
 
 export interface AgentState {
   nodeId: string;
-  /** Certificate's role. */
+  /** The managers that the agent can connect to. */
   managers: RemoteManager[];
-  /** How well machines of managers have answered of late. `swarmkit: remotes/remotes.go` */
+  /** By machine, how reliably each manager has responded recently. `swarmkit: remotes/remotes.go` */
   weights: Record<string, number>;
-  /** Open session, or one being opened (`id` empty). */
+  /** The open session, or the one being opened (`id` is empty). */
   session: { id: string; with: string; attempt: number; dialled: Micros; asked: Micros; broken?: true } | null;
-  /** The manager that the next session will be with: it is dialled while the back-off runs. */
+  /** The manager chosen for the next session. It is dialled during the backoff. */
   next: { with: string | null; dialled: Micros } | null;
-  /** Since when machines of managers have not answered the dial of a session. */
+  /** By machine, the time since which a manager has not responded to a dial. */
   silent: Record<string, Micros>;
   attempts: number;
   backoff: Micros;
@@ -100,26 +105,26 @@ export interface AgentState {
   tasks: Map<string, TaskRun>;
   secrets: Record<string, Secret>;
   configs: Record<string, Config>;
-  /** Statuses that the dispatcher has not been sent yet. */
+  /** Statuses not yet sent to the dispatcher. */
   unreported: Map<string, { status: TaskStatus; cause: EventId }>;
   reporting: boolean;
   saving: boolean;
   resources: ResourceClientState;
 }
 
-/** What the agent's machine offers it. */
+/** The services and callbacks that the machine provides to its agent. */
 export interface AgentHost {
   describe(): NodeDescription;
-  /** Host name of this machine if a manager runs on it: its agent talks to that one. */
+  /** Returns this machine's hostname if it runs a manager, which the agent then prefers. */
   localManager(): string | null;
-  /** The session has told of this node (again): its role or availability may have changed. */
+  /** Called when the session delivers this node's object. Its role or availability may have changed. */
   nodeChanged(node: Node): void;
-  /** The root certificate that the managers trust. */
+  /** Called with the root certificate that the managers trust. */
   rootCaChanged(rootCa: RootCertificate): void;
-  /** The first session message has come: the node is part of the swarm. */
+  /** Called on the first session message: the node is now part of the swarm. */
   sessionOpened(): void;
   managersChanged(managers: readonly RemoteManager[]): void;
-  /** The resource API has answered. */
+  /** Called with the reply of the resource API. */
   resourceDone(token: string, result: ResourceReply['result']): void;
 }
 
@@ -165,7 +170,7 @@ export class Agent {
   private readonly owner: string;
   private readonly executor: Executor;
   private readonly host: AgentHost;
-  /** Places on networks for containers outside services. */
+  /** Network attachments for standalone containers. */
   readonly resources: ResourceClient;
 
   constructor(
@@ -189,7 +194,7 @@ export class Agent {
     });
   }
 
-  /** Begins: takes up the tasks that its database has, and looks for a manager. */
+  /** Restores the tasks from the database and looks for a manager. */
   start(): void {
     const saved = this.hardware.machine(this.machine).disk.durable[DISK_KEY] as readonly SavedTask[] | undefined;
     for (const { task, status } of saved ?? []) {
@@ -197,18 +202,19 @@ export class Agent {
       this.state.tasks.set(id, { task, status, operation: null, stepping: false, removing: false });
       this.step(id);
     }
-    // What ended with the power is seen before a manager has answered: such tasks have failed, whatever is wanted of them now.
+    // Tasks that died in a power cut are noticed before a manager replies, so they fail whatever their desired state is
+    // now.
     this.kernel.schedule(DIAL_TIME, 'agent.connect', this.owner, this.machine);
   }
 
-  /** Host name of the manager that the open session is with. */
+  /** Hostname of the manager that holds the open session. */
   get sessionWith(): string | null {
     return this.state.session?.id ? this.state.session.with : null;
   }
 
   // ---- session
 
-  /** Opens a session with some manager: the local one if there is one, else one at random. */
+  /** Opens a session with the local manager if there is one, otherwise with a random one. */
   connect(): void {
     const { with: target, dialled } = this.state.next ?? this.choose();
     this.state.next = null;
@@ -232,7 +238,7 @@ export class Agent {
     if (session && session.attempt === attempt && session.id === '') this.closeSession({ code: 'no-answer' });
   }
 
-  /** Sends a beat, if the session of this attempt is still open. */
+  /** Sends a heartbeat if this attempt's session is still open. */
   heartbeat(attempt: number): void {
     const { session } = this.state;
     if (!session?.id || session.attempt !== attempt) return;
@@ -248,7 +254,7 @@ export class Agent {
     if (this.state.session?.attempt === attempt) this.closeSession({ code: 'heartbeat-unanswered' });
   }
 
-  /** A message for the agent. */
+  /** Handles a message addressed to the agent. */
   receive(envelope: Envelope): void {
     const kind = envelope.kind as ManagerMessageKind;
     const { session } = this.state;
@@ -268,12 +274,15 @@ export class Agent {
     } else if (kind === 'dispatcher.assignments') this.assign(envelope.payload as Assignments);
   }
 
-  /** Nobody listens where a message of ours went: the session is broken. */
+  /** Handles a message that found nobody listening, which breaks the session. */
   refused(envelope: Envelope): void {
     if (this.state.session?.with === envelope.to) this.closeSession({ code: 'connection-refused' });
   }
 
-  /** A report is lost, and with it the connection: the next beat finds out, and the new session reports everything anew. */
+  /**
+   * A lost report breaks the connection. The next heartbeat detects that, and the new session reports every status
+   * again.
+   */
   dropped({ kind, payload, to }: Envelope): void {
     const { session } = this.state;
     const { sessionId, via } = payload as { sessionId?: string; via?: string };
@@ -294,14 +303,14 @@ export class Agent {
       session.broken = true;
   }
 
-  /** The local manager has started or stopped: the session moves. */
+  /** Moves the session after the local manager has started or stopped. */
   reconnect(): void {
     if (this.state.session) this.closeSession({ code: 'manager-changed' });
   }
 
-  /** What the node tells of itself has changed: a new session tells it, at once. `swarmkit: agent/agent.go updateNode` */
+  /** Opens a new session immediately to report a changed node description. `swarmkit: agent/agent.go updateNode` */
   reregister(reason: SessionEnd): void {
-    // One that is being opened has told already what is no longer so.
+    // A session that is still being opened has already sent the outdated description.
     if (!this.state.session) return;
     this.endSession(reason);
     this.kernel.schedule(DIAL_TIME, 'agent.connect', this.owner, this.machine);
@@ -309,7 +318,7 @@ export class Agent {
 
   private sessionMessage(message: SessionMessage): void {
     const { session } = this.state;
-    // An answer to an attempt that was given up comes over a connection that is no more.
+    // The reply to an abandoned attempt belongs to a connection that no longer exists.
     if (!session || (message.first ? session.asked !== message.asked : session.id !== message.sessionId)) return;
     this.state.managers = [...message.managers];
     this.nameManagers();
@@ -396,7 +405,10 @@ export class Agent {
     return this.hardware.machineAt(address.slice(0, address.lastIndexOf(':')))?.name ?? null;
   }
 
-  /** Who has failed is not chosen again while there are others; who is named by a manager is as good as before. */
+  /**
+   * Adjusts a manager's weight. One that failed is avoided while there are others; one that a manager announces
+   * recovers.
+   */
   private observe(machine: string, weight: number): void {
     this.state.weights[machine] = ((this.state.weights[machine] ?? KNOWN) + weight) / 2;
   }
@@ -454,14 +466,14 @@ export class Agent {
     }
   }
 
-  /** A secret or config has come, for a task that needs it. */
+  /** Stores a secret or config that a task needs. */
   private addDependency(file: Secret | Config): void {
     const files: Record<string, Secret | Config> = this.filesOf(file.kind);
     if (!files[file.id]) this.traceFile(file, 'delivered');
     files[file.id] = file;
   }
 
-  /** No task here needs it any more. */
+  /** Drops a secret or config that no task on this node needs any more. */
   private removeDependency(kind: 'secret' | 'config', id: string): void {
     const files = this.filesOf(kind);
     const file = files[id];
@@ -483,11 +495,11 @@ export class Agent {
     if (!run) {
       this.state.tasks.set(task.id, { task, status: task.status, operation: null, stepping: false, removing: false });
     } else {
-      // What is wanted comes from the manager; what is comes from here.
+      // The desired state comes from the manager; the current status stays local.
       const isWantedElse = task.desiredState !== run.task.desiredState;
       run.task = task;
-      // What is under way is given up, and as every failure it is followed by a pause: a task that runs (its operation is the
-      // wait for its end) begins to stop a second after it was told to. `swarmkit: agent/task.go run`, `ErrTaskRetry`
+      // The operation in progress is cancelled and, like any failure, followed by a pause. So a running task (whose
+      // operation is `wait`) starts stopping one second after the order. `swarmkit: agent/task.go run`, `ErrTaskRetry`
       if (isWantedElse && run.operation !== null && run.operation !== 'shutdown') {
         run.operation = null;
         return this.stepLater(run);
@@ -496,7 +508,7 @@ export class Agent {
     this.step(task.id);
   }
 
-  /** The task object is gone: stop it if need be, and remove its container. */
+  /** Handles a deleted task object: stops the task if necessary and removes its container. */
   private dropTask(id: string): void {
     const run = this.state.tasks.get(id);
     if (!run || run.removing) return;
@@ -515,14 +527,14 @@ export class Agent {
     this.kernel.schedule(STEP_TIME, 'agent.step', this.owner, { machine: this.machine, id });
   }
 
-  /** The next step after a pause. */
+  /** Schedules the next step after a pause. */
   private stepLater(run: TaskRun): void {
     run.stepping = true;
     const { id } = run.task;
     this.kernel.schedule(RETRY_DELAY, 'agent.step', this.owner, { machine: this.machine, id });
   }
 
-  /** One step. `swarmkit: agent/exec/controller.go Do` */
+  /** Runs one step of a task. `swarmkit: agent/exec/controller.go Do` */
   runStep(id: string): void {
     const run = this.state.tasks.get(id);
     if (!run) return;
@@ -558,7 +570,7 @@ export class Agent {
     } else this.executor[operation](task);
   }
 
-  /** An operation has ended. */
+  /** Handles the result of an executor operation. */
   done(id: string, operation: TaskOperation, result: OperationResult): void {
     const run = this.state.tasks.get(id);
     if (!run || run.operation !== operation) return;
@@ -625,7 +637,7 @@ export class Agent {
     this.send('dispatcher.status', { origin: this.machine, nodeId: this.state.nodeId, sessionId: session.id, updates });
   }
 
-  /** Writes the task database soon: changes of one moment are one write. */
+  /** Schedules a write of the task database, so that simultaneous changes become one write. */
   private save(): void {
     if (this.state.saving) return;
     this.state.saving = true;
@@ -641,12 +653,14 @@ export class Agent {
   }
 }
 
-/** Forgets the task database: the node has left. */
+/** Deletes the task database when the node leaves the swarm. */
 export function forgetAgent(hardware: Hardware, machine: string): void {
   diskSet(hardware.machine(machine).disk, DISK_KEY, undefined);
 }
 
-/** How long a call waits for its end on a connection that has been dialled for so long to a machine that is not there. */
+/**
+ * Returns the time until a call fails on a connection that has been dialling an unreachable machine for `dialledFor`.
+ */
 function untilNoRoute(dialledFor: Micros): Micros {
   let left = dialledFor;
   for (let { pause } = REDIAL; ; pause *= REDIAL.growth) {

@@ -1,6 +1,7 @@
 /**
- * What an agent asks of whatever runs its tasks. `swarmkit: agent/exec/controller.go`
- * Every operation takes virtual time; its end comes back through `Agent.done`. The agent never looks at a container itself.
+ * The interface through which an agent runs its tasks. `swarmkit: agent/exec/controller.go`
+ * Every operation takes virtual time and reports its result through `Agent.done`. The agent never inspects a container
+ * itself.
  */
 import type { Task, TaskStatus } from '../store/objects.ts';
 
@@ -18,13 +19,13 @@ export type OperationResult =
     };
 
 export interface Executor {
-  /** Gets the image and creates the container. */
+  /** Pulls the image and creates the container. */
   prepare(task: Task): void;
-  /** Starts the container; done when it runs (and is healthy, if it has a check). */
+  /** Starts the container. Completes when it is running, and healthy if it has a health check. */
   start(task: Task): void;
-  /** Done when the container has exited: `ok` for exit code 0. Safe to call again after a restart of the daemon. */
+  /** Completes when the container has exited, with `ok` for exit code 0. Safe to call again after a daemon restart. */
   wait(task: Task): void;
-  /** Stops the container with its signal and grace period. Breaks off a `prepare`, `start` or `wait` under way. */
+  /** Stops the container with its signal and grace period. Cancels a `prepare`, `start` or `wait` in progress. */
   shutdown(task: Task): void;
   /** Removes the container and what belongs to it. */
   remove(task: Task): void;

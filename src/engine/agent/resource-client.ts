@@ -1,6 +1,7 @@
 /**
- * What an agent asks of the resource API for its machine: places on networks, and giving them back. Calls need a session and wait
- * for one; what was sent into a session that broke is asked again in the next. `swarmkit: agent/resource.go, agent.go withSession`
+ * The agent's client of the resource API, which attaches standalone containers to networks and detaches them. Calls
+ * wait for a session, and a call sent on a session that broke is repeated on the next one. `swarmkit:
+ * agent/resource.go, agent.go withSession`
  *
  * Invariant: every call is answered at most once, by its token.
  */
@@ -8,7 +9,7 @@ import type { EventId } from '../../protocol/events.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { ResourceReply } from '../manager/messages.ts';
 
-/** A call without what the agent itself adds. */
+/** A call without the fields that the agent adds. */
 export type ResourceCall =
   | {
       readonly kind: 'resource.attach';
@@ -18,13 +19,13 @@ export type ResourceCall =
     }
   | { readonly kind: 'resource.detach'; readonly attachmentId: string };
 
-/** Plain data: calls without an answer, by token. */
+/** Unanswered calls, by token. Plain data. */
 export interface ResourceClientState {
   calls: Record<string, { call: ResourceCall; sent: boolean; cause: EventId }>;
 }
 
 export interface ResourceClientHost {
-  /** Sends into the open session; false if there is none. */
+  /** Sends the call on the open session. Returns false if there is none. */
   send(call: ResourceCall, token: string): boolean;
   done(token: string, result: ResourceReply['result']): void;
 }
@@ -44,12 +45,12 @@ export class ResourceClient {
     this.state.calls[token] = { call, sent: this.host.send(call, token), cause: this.kernel.cause };
   }
 
-  /** Nobody waits for the answer any more: what has not been sent is not sent. */
+  /** Cancels a call. If it has not been sent yet, it never will be. */
   forget(token: string): void {
     if (this.state.calls[token]?.sent === false) delete this.state.calls[token];
   }
 
-  /** A session has been opened: what waits for one is asked. */
+  /** Sends the calls that were waiting for a session. */
   sessionOpened(): void {
     for (const [token, asked] of Object.entries(this.state.calls)) {
       if (asked.sent) continue;

@@ -1,4 +1,4 @@
-/** The text of why a session ended, as its event has it beside the code. */
+/** Formats the reason why a session ended. Events carry this text next to the code. */
 import type { SessionEnd } from '../../protocol/reasons.ts';
 
 const TEXTS = {

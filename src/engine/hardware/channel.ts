@@ -1,20 +1,24 @@
-/** How messages of one sort go over the wires. */
+/** The transport properties of one class of messages. */
 
 export interface Channel {
   readonly protocol: 'tcp' | 'udp';
-  /** Too frequent to be of note: the page does not draw them, and their loss leaves no trace event. */
+  /** True for routine traffic: the page does not draw it, and its loss emits no trace event. */
   readonly quiet: boolean;
-  /** Stream of dice for delay and loss, so that this traffic leaves the dice of other messages as they were. */
+  /**
+   * The random stream for delay and loss. A separate one keeps this traffic from shifting the draws of other messages.
+   */
   readonly randomStream: string;
-  /** Each is a call of its own, which others may overtake. */
+  /** True if each message is a separate call that others may overtake. */
   readonly unordered: boolean;
-  /** Each opens a connection: without a way back there is no handshake, and it is never sent. */
+  /**
+   * True if each message opens a connection. Without a return path the handshake fails and the message is never sent.
+   */
   readonly dials: boolean;
-  /** A connection of the sender's that outlives a broken wire: what is sent waits with it for its next attempt afterwards. */
+  /** True if the connection outlives a broken link. After the repair, messages wait for its next retransmission. */
   readonly persistent: boolean;
 }
 
-/** A TCP connection that is open, but for what is said. */
+/** Creates a channel. The defaults describe an open TCP connection. */
 export function channel({
   protocol = 'tcp',
   quiet = false,

@@ -19,7 +19,7 @@ describe("a machine's clock", () => {
     expect([monotonicTime(clock, 1000), wallTime(clock, 1000), isClockTrue(clock)]).toEqual([1000, 300, false]);
   });
 
-  it('shows true wall time once mended, and its monotonic time never goes back', () => {
+  it('shows true wall time once reset, and its monotonic time never goes back', () => {
     const clock = trueClock();
     setClockRate(clock, 2, 0);
     jumpClock(clock, 50);

@@ -1,11 +1,11 @@
 /**
- * A machine's clock, which may run fast or slow, or be set wrong. Two readings of it, as in every system: monotonic time, by which
- * timers are set and which only runs at a wrong rate, and wall time, which jumps too when somebody sets it (`clock_gettime(2)`).
+ * A machine's clock, which may run fast or slow or be set wrong. It has the usual two readings (`clock_gettime(2)`):
+ * monotonic time, which drives timers and can only drift, and wall time, which also jumps when the clock is set.
  */
 import type { Micros } from '../../protocol/events.ts';
 
 export interface ClockState {
-  /** Seconds of this clock in a true second. */
+  /** Seconds on this clock per true second. */
   rate: number;
   /** The monotonic reading at `since`. */
   base: Micros;
@@ -26,19 +26,19 @@ export function wallTime(clock: ClockState, now: Micros): Micros {
   return monotonicTime(clock, now) + clock.offset;
 }
 
-/** From now on the clock runs at another rate. */
+/** Changes the clock's rate from now on. */
 export function setClockRate(clock: ClockState, rate: number, now: Micros): void {
   clock.base = monotonicTime(clock, now);
   clock.since = now;
   clock.rate = rate;
 }
 
-/** Somebody sets the wall clock forward or back. */
+/** Sets the wall clock forward or back. */
 export function jumpClock(clock: ClockState, by: Micros): void {
   clock.offset += by;
 }
 
-/** A time server sets it right: true rate, true wall time; monotonic time goes on from where it is. */
+/** Restores the true rate and wall time, as a time server does. Monotonic time continues from its current value. */
 export function resetClock(clock: ClockState, now: Micros): void {
   setClockRate(clock, 1, now);
   clock.offset = now - clock.base;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { diskAppend, diskFlush, diskLosePower, diskSet, diskSynced, diskWipe, emptyDisk } from './disk.ts';
 
-describe('a disk keeps exactly what was synced before the power went', () => {
+describe('a disk keeps exactly what was synced before a power cut', () => {
   it('loses what was written later', () => {
     const disk = emptyDisk();
     diskSet(disk, 'vote', 'n1');
@@ -12,7 +12,7 @@ describe('a disk keeps exactly what was synced before the power went', () => {
     expect(disk.durable).toEqual({ vote: 'n1' });
   });
 
-  it('cuts a tail before it appends', () => {
+  it('truncates a tail before it appends', () => {
     const disk = emptyDisk();
     diskAppend(disk, 'log', [1, 2, 3]);
     diskAppend(disk, 'log', [9], 2);
@@ -20,7 +20,7 @@ describe('a disk keeps exactly what was synced before the power went', () => {
     expect(disk.durable.log).toEqual([1, 2, 9]);
   });
 
-  it('has all that a process wrote when only the process ends, and later syncs count from there', () => {
+  it('keeps all writes when only the process ends, and later syncs count from there', () => {
     const disk = emptyDisk();
     diskSet(disk, 'term', 1);
     disk.covered = 1;
@@ -31,7 +31,7 @@ describe('a disk keeps exactly what was synced before the power went', () => {
     expect(disk.durable.term).toBe(2);
   });
 
-  it('may have got the first of the later writes, never a later one without those before it', () => {
+  it('may keep a prefix of the unsynced writes, but never one without its predecessors', () => {
     const disk = emptyDisk();
     diskAppend(disk, 'log', [1]);
     diskAppend(disk, 'log', [2]);
@@ -41,7 +41,7 @@ describe('a disk keeps exactly what was synced before the power went', () => {
     expect(disk.durable.term).toBeUndefined();
   });
 
-  it('may have got a part of an append: a torn write', () => {
+  it('may keep part of an append (a torn write)', () => {
     const disk = emptyDisk();
     diskAppend(disk, 'log', [1, 2, 3]);
     diskAppend(disk, 'log', [7, 8, 9], 1);
@@ -50,7 +50,7 @@ describe('a disk keeps exactly what was synced before the power went', () => {
     expect(disk).toMatchObject({ durable: { log: [1, 7, 8] }, pending: [] });
   });
 
-  it('takes nothing when it is full, but deletes', () => {
+  it('rejects writes when it is full, but allows deletes', () => {
     const disk = emptyDisk();
     diskSet(disk, 'term', 1);
     diskSynced(disk, 1);
@@ -64,7 +64,7 @@ describe('a disk keeps exactly what was synced before the power went', () => {
     expect(disk.durable).toEqual({});
   });
 
-  it('is empty when another is put in, or lacks what was lost', () => {
+  it('is empty after a wipe, or lacks only the keys that were lost', () => {
     const disk = emptyDisk();
     disk.durable = { 'raft.log': [1], identity: 'n1' };
     diskSet(disk, 'identity', 'n2');

@@ -1,7 +1,7 @@
 /**
- * A machine's disk: keeps exactly what was synced before the power went, and of later writes the first few.
- * Values are immutable data; `append` grows a list (a write-ahead log), cutting a tail first if told to.
- * Writes are visible to the machine at once and durable when a later `sync` has ended. A full disk takes none.
+ * A machine's disk. After a power cut it holds everything that was synced, plus a prefix of the later writes.
+ * Values are immutable. `append` extends a list (a write-ahead log), optionally truncating it first.
+ * A write is visible to the machine at once, and durable when a later `sync` completes. A full disk rejects writes.
  */
 import type { Micros } from '../../protocol/events.ts';
 
@@ -10,17 +10,17 @@ type Write =
   | { op: 'append'; key: string; keep: number | null; items: readonly unknown[] };
 
 export interface DiskState {
-  /** What would be found after a power cut now. */
+  /** The contents that would survive a power cut now. */
   durable: Record<string, unknown>;
   /** Written, not yet synced, oldest first. */
   pending: Write[];
-  /** How many of `pending` are covered by syncs under way (syncs end in the order of their calls). */
+  /** How many of `pending` are covered by syncs in progress. Syncs complete in call order. */
   covered: number;
   /** No space is left: writes fail, only deletions succeed. */
   full: boolean;
-  /** What a sync takes. */
+  /** Duration of one sync. */
   syncTime: Micros;
-  /** When the syncs under way will have ended. */
+  /** When the syncs in progress will have completed. */
   busyUntil: Micros;
 }
 
@@ -39,8 +39,8 @@ export function diskSet(disk: DiskState, key: string, value: unknown): boolean {
 }
 
 /**
- * Appends items to the list under a key, first cutting it to `keep` items if given (not durable yet). Returns whether there was
- * space.
+ * Appends items to the list under a key, first truncating it to `keep` items if given. The write is not durable yet.
+ * Returns false if the disk is full.
  */
 export function diskAppend(
   disk: DiskState,
@@ -53,7 +53,7 @@ export function diskAppend(
   return true;
 }
 
-/** The first `count` pending writes have reached the platter. */
+/** Makes the first `count` pending writes durable. */
 export function diskSynced(disk: DiskState, count: number): void {
   disk.covered -= count;
   for (const write of disk.pending.splice(0, count)) {
@@ -68,15 +68,15 @@ export function diskSynced(disk: DiskState, count: number): void {
   }
 }
 
-/** A process ends, not the machine: the system writes out what it has; nobody waits for it any more. */
+/** Makes all pending writes durable, as the operating system does when a process exits. No sync is awaited any more. */
 export function diskFlush(disk: DiskState): void {
   diskSynced(disk, disk.pending.length);
   disk.covered = 0;
 }
 
 /**
- * The power goes: of what was not synced only the `survivors` oldest writes had reached the platter, and of the next one, if it
- * appends, a part (0..1) of its items: a torn write.
+ * Simulates a power cut. Only the `survivors` oldest unsynced writes persist, plus a fraction (0..1) of the next one's
+ * items if it is an append (a torn write).
  */
 export function diskLosePower(disk: DiskState, survivors: number, part = 0): void {
   diskSynced(disk, survivors);
@@ -90,7 +90,7 @@ export function diskLosePower(disk: DiskState, survivors: number, part = 0): voi
   disk.covered = 0;
 }
 
-/** Another disk is put in: empty, or without what `isLost` names. */
+/** Erases the disk, or only the keys for which `isLost` returns true. */
 export function diskWipe(disk: DiskState, isLost: (key: string) => boolean): void {
   for (const key of Object.keys(disk.durable)) if (isLost(key)) delete disk.durable[key];
   disk.pending.length = 0;

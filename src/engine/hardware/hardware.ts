@@ -1,15 +1,16 @@
 /**
- * Machines and the wires between them: power, disk, clock, cable, closed ports; links with delay, jitter, loss, duplication,
- * reordering, cuts and clogs. A message is sent once and arrives, or is dropped at a named place. What a machine does with a message,
- * and what starts when its power comes on, is decided by whoever listens (`onMessage`, `onRefused`); the hardware knows no Swarm.
+ * Machines (power, disk, clock, cable, closed ports) and the links between them (delay, jitter, loss, duplication,
+ * reordering, cuts and clogs). A message either arrives or is dropped with a reason. The hardware knows nothing of
+ * Swarm: listeners (`onMessage`, `onRefused`) decide what a machine does with a message and what starts when it is
+ * powered on.
  *
- * Simplified: TCP is a message that keeps its order on the pair and is sent again when lost (as later arrival); there are
- * no segments or windows, and of connections only the pauses of those that last (`lasting-connections.ts`). A broken wire gives no error
- * to the sender, as in reality before a time-out.
+ * Simplified: a TCP message keeps its order between two machines, and its loss shows as a later arrival
+ * (retransmission). There are no segments or windows, and the only connection state is the stall of a persistent
+ * connection (`tcp-stalls.ts`). A broken link gives the sender no error, as in reality before a timeout.
  *
- * What may arrive twice or out of order: datagrams, both. Bytes of a TCP connection, neither: dispatcher sessions, control calls and
- * log streams keep their order. Messages marked `unordered` are calls of their own on one connection (each raft message is a gRPC
- * stream), handled side by side where they arrive: one of them can be overtaken, none is doubled.
+ * Datagrams may be duplicated or reordered. TCP data may not, so dispatcher sessions, control calls and log streams
+ * keep their order. Messages marked `unordered` are separate calls on one connection (each Raft message is a gRPC
+ * stream) that the receiver handles concurrently: they can be reordered but not duplicated.
  */
 
 import type { EventId, Micros } from '../../protocol/events.ts';
@@ -24,7 +25,7 @@ import { type DiskState, diskFlush, diskLosePower, diskSynced, diskWipe, emptyDi
 import { linkFailureText } from './link-failure.ts';
 import { endConnections, isStalled, restoreLink, type Stalls, stall } from './tcp-stalls.ts';
 
-/** What a machine is made of and the state it is in. */
+/** A machine's hardware and its current state. */
 export interface MachineHardware {
   name: string;
   address: string;
@@ -32,17 +33,17 @@ export interface MachineHardware {
   downSince: Micros | null;
   cable: boolean;
   closedPorts: { port: number; protocol: 'tcp' | 'udp' }[];
-  /** The event since which nothing is heard of the machine (power or daemon off, cable out); 0 while it can be heard. */
+  /** The event that made the machine unreachable (power or daemon off, cable unplugged); 0 while it is reachable. */
   silencedBy: EventId;
-  /** Something listens on the machine's ports (its daemon runs). */
+  /** True while the daemon runs and listens on the machine's ports. */
   listening: boolean;
   cpus: number;
   memoryBytes: number;
   disk: DiskState;
   clock: ClockState;
-  /** What its daemon was told of it. Absent: nothing. */
+  /** The daemon's settings, if any were configured. */
   engine?: EngineSettings;
-  /** It was taken away; its name may be used again. */
+  /** True if the machine was removed. Its name may be reused. */
   removed?: boolean;
 }
 
@@ -54,7 +55,7 @@ export interface LinkQuality {
   loss: number;
   duplication: number;
   reordering: number;
-  /** What is sent waits until the link is free again. */
+  /** True if messages queue up until the link is unclogged. */
   clogged: boolean;
 }
 
@@ -70,21 +71,21 @@ export interface Envelope {
   departs: Micros;
   arrives: Micros;
   cause: EventId;
-  /** Set when it is known that it will not arrive. */
+  /** Set once the message is known to be lost. */
   dropped: { at: Micros; reason: string; reasonCode: LinkFailure } | null;
-  /** What the page shows of it besides its kind. */
+  /** The details that the page shows besides the kind. */
   label: MessageLabel;
-  /** Too frequent to be of note: its loss leaves no trace event, and the page does not draw it. */
+  /** True for routine traffic: its loss emits no trace event, and the page does not draw it. */
   quiet: boolean;
-  /** Waits in a clogged link; `arrives` is not known yet. */
+  /** True while it is queued in a clogged link; `arrives` is not known yet. */
   waiting: boolean;
 }
 
-/** What a sender tells of a message for the picture. */
+/** The details of a message that its sender supplies for the snapshot. */
 export type MessageLabel = Pick<MessageView, 'term' | 'note' | 'ok'>;
 const NO_LABEL: MessageLabel = {};
 
-/** What a sender gives. */
+/** A message as its sender supplies it. */
 export interface Outgoing {
   from: string;
   to: string;
@@ -98,12 +99,14 @@ export interface HardwareState {
   machines: Record<string, MachineHardware>;
   /** By sender, then receiver; absent means `DEFAULT_LINK`. */
   links: Map<string, Map<string, LinkQuality>>;
-  /** Messages to be drawn, and all that wait in a clogged link. Other quiet ones are in the kernel's queue only. */
+  /**
+   * Messages to be drawn, and all that are queued in a clogged link. Other quiet ones exist only in the kernel's queue.
+   */
   inFlight: Map<number, Envelope>;
   nextMessage: number;
-  /** Last arrival of TCP by sender, then receiver, so that order is kept. */
+  /** The last TCP arrival time by sender, then receiver. It keeps messages in order. */
   lastArrival: Map<string, Map<string, Micros>>;
-  /** Lasting connections that wait for their next attempt. */
+  /** Persistent connections that are waiting for their next retransmission. */
   stalls: Stalls;
 }
 
@@ -128,17 +131,17 @@ function isDefaultLink(link: LinkQuality): boolean {
 const RETRANSMIT: Micros = milliseconds(200);
 /** A TCP message lost this often in a row is given up. */
 const MAX_RETRANSMITS = 5;
-/** What overtakes is ahead by up to so many of the link's own delays, and at most this much more. */
+/** The limit on reordering: this many times the link's delay, plus a fixed extra. */
 const REORDERING = { delays: 4, extra: milliseconds(20) };
-/** A clogged link holds so many messages of one direction; the buffers in between are full then. */
+/** The most messages that a clogged link buffers in one direction. */
 const CLOG_CAPACITY = 4096;
-/** What a clogged link has held leaves it one after the other. */
+/** The gap between messages when a clogged link drains. */
 const CLOG_SPACING: Micros = 5;
-/** Kinds of events that are not the daemon's doing: the programs in containers have their own timers. */
+/** Event kinds that do not belong to the daemon: programs in containers have their own timers. */
 export const PROGRAM_EVENTS: readonly string[] = ['runtime.timer'];
 /** How long a dropped message stays in the list, so that its end can be drawn. */
 const DROPPED_DISPLAY_TIME: Micros = seconds(1);
-/** Arrived messages kept for the next picture. */
+/** The most delivered messages kept for the next snapshot. */
 const MAX_PASSED_MESSAGES = 100;
 
 export function initialHardware(): HardwareState {
@@ -148,17 +151,17 @@ export function initialHardware(): HardwareState {
 export class Hardware {
   readonly kernel: Kernel;
   readonly state: HardwareState;
-  /** A message leaves: for those who look on. What becomes of it is not known yet. */
+  /** Notifies observers that a message was sent. Its outcome is not known yet. */
   onSent: (envelope: Envelope) => void = () => {};
-  /** A message has reached a listening machine. */
+  /** Called when a message reaches a listening machine. */
   onMessage: (envelope: Envelope) => void = () => {};
-  /** A message found nobody listening; called for the sender one way later. */
+  /** Called for the sender, one link delay after a message found nobody listening. */
   onRefused: (envelope: Envelope) => void = () => {};
-  /** A message will not arrive: told when that is known, which the sender's software is not. */
+  /** Called as soon as a message is known to be lost. Real software would not learn this. */
   onDropped: (envelope: Envelope) => void = () => {};
-  /** Messages that have arrived lately, for the picture; no part of the state. */
+  /** Recently delivered messages, for the snapshot. Not part of the state. */
   private passed: Envelope[] = [];
-  /** Names of machines by the `ip:port` that others know of them: addresses never change. */
+  /** Caches machine names by `ip:port`. Addresses never change. */
   private readonly hosts = new Map<string, string>();
   private readonly byName = new Map<string, MachineHardware>();
   private readonly byAddress = new Map<string, MachineHardware>();
@@ -174,7 +177,7 @@ export class Hardware {
     kernel.on<number>('net.forget', (id) => state.inFlight.delete(id));
     kernel.on<SyncEvent>('disk.synced', (data) => {
       diskSynced(this.machine(data.machine).disk, data.count);
-      // A process that is held still hears of it when it goes on.
+      // A frozen process is notified when it resumes.
       if (kernel.isFrozen(data.machine)) kernel.schedule(0, 'disk.told', data.machine, data);
       else this.notifySynced(data);
     });
@@ -240,7 +243,7 @@ export class Hardware {
     return name ?? null;
   }
 
-  /** Everything on the machine stops at once; of unsynced writes at most the first few have reached the disk. */
+  /** Stops everything on the machine at once. At most a prefix of the unsynced writes survives. */
   powerOff(name: string): void {
     const machine = this.machine(name);
     machine.power = false;
@@ -254,7 +257,7 @@ export class Hardware {
     this.endProcesses(name);
   }
 
-  /** All that was due on the machine is void; nobody waits for its disk. */
+  /** Cancels all pending events of the machine, including its disk syncs. */
   endProcesses(name: string): void {
     this.kernel.endIncarnation(name);
     this.kernel.endIncarnation(diskOwner(name));
@@ -262,23 +265,23 @@ export class Hardware {
     endConnections(this.state.stalls, name);
   }
 
-  /** A process has ended in good order: all that it wrote is durable, nobody waits for it. */
+  /** Makes all writes durable after a clean process exit. No sync is awaited any more. */
   flush(name: string): void {
     this.kernel.endIncarnation(diskOwner(name));
     diskFlush(this.machine(name).disk);
   }
 
-  /** Another disk is put in: empty, or without what `isLost` names. */
+  /** Erases the disk, or only the keys for which `isLost` returns true. */
   wipeDisk(name: string, isLost: (key: string) => boolean = () => true): void {
     diskWipe(this.machine(name).disk, isLost);
   }
 
-  /** What the machine's clock shows: true time, unless the clock goes wrong or was set wrong. */
+  /** Returns the machine's wall time, which is the true time unless its clock drifts or was set. */
   wallClock(name: string): Micros {
     return wallTime(this.machine(name).clock, this.kernel.now);
   }
 
-  /** Time as the machine measures it for its own timers: it never jumps. */
+  /** Returns the time that the machine uses for its timers. It never jumps. */
   monotonicClock(name: string): Micros {
     return monotonicTime(this.machine(name).clock, this.kernel.now);
   }
@@ -290,19 +293,19 @@ export class Hardware {
   }
 
   /**
-   * Tells since which event a machine is silent, or that it can be heard again (0). Only for the trace: so that what others
-   * conclude from silence has its true cause. Nobody acts on it.
+   * Records the event that made a machine unreachable, or 0 when it is reachable again. Only the trace uses this, to
+   * give timeouts on other machines their true cause.
    */
   silence(name: string, event: EventId): void {
     this.machine(name).silencedBy = event;
   }
 
-  /** The event that made one of two machines silent to the other, or 0. */
+  /** Returns the event that made two machines unreachable to each other, or 0. */
   silenceBetween(a: string, b: string): EventId {
     return this.state.machines[a]?.silencedBy || this.state.machines[b]?.silencedBy || 0;
   }
 
-  /** Registers what runs when a `sync` asked for under this name has ended. */
+  /** Registers the handler that runs when a `sync` with this handler name completes. */
   onSynced(handler: string, run: (machine: string, token: unknown) => void): void {
     this.syncHandlers.set(handler, run);
   }
@@ -334,13 +337,13 @@ export class Hardware {
     this.linkChanged(from, to);
   }
 
-  /** Pulls a machine's cable out, or puts it in. */
+  /** Unplugs a machine's cable or plugs it in. */
   plug(name: string, isIn: boolean): void {
     this.machine(name).cable = isIn;
     for (const other in this.state.machines) this.linkChanged(other, name);
   }
 
-  /** Lasting connections over a wire that is whole again go on with their next attempt. */
+  /** Lets persistent connections over a repaired link resume at their next retransmission. */
   private linkChanged(from: string, to: string): void {
     if (!this.isCut(from, to)) restoreLink(this.state.stalls, from, to, this.kernel.now);
   }
@@ -349,18 +352,18 @@ export class Hardware {
     return !this.machine(to).cable || this.link(from, to).cut;
   }
 
-  /** Links of these machines are as they were made. */
+  /** Resets the links of these machines to the default quality. */
   resetLinks(machines: ReadonlySet<string>): void {
     for (const [from, links] of this.state.links)
       for (const to of links.keys()) if (machines.has(from) || machines.has(to)) this.setLink(from, to, DEFAULT_LINK);
   }
 
-  /** Links that are not as they were made, by sender, then receiver. */
+  /** Yields the links that differ from the default, by sender, then receiver. */
   *changedLinks(): Generator<{ from: string; to: string; link: LinkQuality }> {
     for (const [from, links] of this.state.links) for (const [to, link] of links) yield { from, to, link };
   }
 
-  /** What waited in a clogged link goes on: all late, now at once, in its order. */
+  /** Delivers the messages that were queued in a clogged link, in order. */
   private release(from: string, to: string): void {
     let ahead = 0;
     for (const envelope of this.state.inFlight.values()) {
@@ -379,7 +382,7 @@ export class Hardware {
     if ((last.get(to) ?? 0) < arrives) last.set(to, arrives);
   }
 
-  /** Does a machine answer when another one in the same network asks who has its address? */
+  /** Returns true if `to` would answer an ARP request from `from`. */
   answersArp(from: string, to: string): boolean {
     return this.machine(to).power && !this.isCut(from, to) && !this.isCut(to, from);
   }
@@ -389,7 +392,7 @@ export class Hardware {
     return obstacle(this.machine(from), this.link(from, to), this.machine(to), port, protocol);
   }
 
-  /** Sends a message. It arrives later, or is dropped where the wire is broken. Returns its id. */
+  /** Sends a message and returns its id. It arrives later, or is dropped if the link is broken. */
   send(channel: Channel, outgoing: Outgoing): number {
     const { kernel } = this;
     const envelope = this.envelope(channel, outgoing);
@@ -429,15 +432,15 @@ export class Hardware {
     return envelope.id;
   }
 
-  /** Why a lasting connection over a whole wire takes nothing yet, or null. */
+  /** Returns why a persistent connection is still stalled although its link works, or null. */
   private stalled(from: string, to: string): LinkFailure | null {
     if (!isStalled(this.state.stalls, from, to, this.kernel.now)) return null;
     return { code: 'backoff', from, to };
   }
 
   /**
-   * Nobody acknowledges what goes into a wire that is broken further on. A system whose own cable is out sees that, and tries every half
-   * second; one without power comes back as another, whose refusal ends the connection.
+   * Data sent into a link that is broken further along is never acknowledged. A sender whose own cable is out notices
+   * and retries every half second; a peer without power comes back without the connection and resets it.
    */
   private noteStall(from: string, to: string): void {
     const { stalls, lastArrival } = this.state;
@@ -445,7 +448,7 @@ export class Hardware {
       stall(stalls, from, to, this.kernel.now, lastArrival.get(from)?.get(to) ?? 0);
   }
 
-  /** A message that departs now; the time of its way is still to be added. */
+  /** Creates a message that departs now. The caller adds the transit time. */
   private envelope(channel: Channel, outgoing: Outgoing): Envelope {
     const { state } = this;
     const envelope: Envelope = {
@@ -469,7 +472,7 @@ export class Hardware {
     return envelope;
   }
 
-  /** Into a clogged link; no further than to its buffers, which end. */
+  /** Queues a message in a clogged link, or drops it if the buffers are full. */
   private wait(envelope: Envelope): void {
     const { from, to } = envelope;
     const { inFlight } = this.state;
@@ -492,7 +495,7 @@ export class Hardware {
     if (!envelope.quiet) this.state.inFlight.delete(envelope.id);
     if (from !== to && !envelope.quiet) this.passed.push(envelope);
     if (this.passed.length > 2 * MAX_PASSED_MESSAGES) this.passed.splice(0, MAX_PASSED_MESSAGES);
-    // The system's buffers keep for a process that is held still what is meant for it; packets between containers pass it by.
+    // The operating system buffers messages for a frozen process. Packets between containers bypass it.
     if (this.kernel.isFrozen(to) && !envelope.kind.startsWith('packet.'))
       this.kernel.schedule(0, 'net.deliver', to, envelope);
     else this.deliver(envelope, receiver);
@@ -531,12 +534,12 @@ interface SyncEvent {
   token: unknown;
 }
 
-/** The disk is no process of the machine's system: neither its clock nor a stop of the daemon makes it faster or slower. */
+/** The disk is not a process of the machine, so neither clock drift nor a paused daemon changes its speed. */
 function diskOwner(machine: string): string {
   return `disk:${machine}`;
 }
 
-/** What a table of pairs has of one sender; made if there is nothing. */
+/** Returns one sender's row of a table of pairs, and creates it if it is missing. */
 function rowOf<T>(table: Map<string, Map<string, T>>, from: string): Map<string, T> {
   let row = table.get(from);
   if (!row) table.set(from, (row = new Map()));

@@ -1,4 +1,4 @@
-/** The text of a lost message's reason, as events and snapshots have it beside the code. */
+/** Formats the reason why a message was lost. Events and snapshots carry this text next to the code. */
 import type { LinkFailure } from '../../protocol/reasons.ts';
 
 export function linkFailureText(failure: LinkFailure): string {

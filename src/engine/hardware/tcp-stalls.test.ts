@@ -2,8 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { seconds } from '../kernel/time.ts';
 import { isStalled, nextAttempt, restoreLink, type Stalls, stall } from './tcp-stalls.ts';
 
-describe('a connection over a wire that was broken', () => {
-  // Measured: two hosts that say something every second; new leaders that had asked the old one, cut off, for a vote.
+describe('a connection over a link that was broken', () => {
+  // Measured between two hosts that send every second, and on new leaders that had asked the partitioned old leader for
+  // a vote.
   test.each([
     { wasIdle: false, asked: 0.5, cut: 10, heard: 13.9 },
     { wasIdle: false, asked: 0.5, cut: 20, heard: 27.1 },
@@ -21,13 +22,13 @@ describe('a connection over a wire that was broken', () => {
       expect(nextAttempt({ since: 0, wasIdle: true }, seconds(cut)) - seconds(cut)).toBeLessThanOrEqual(seconds(120));
   });
 
-  test('is free at once if nothing was sent into the broken wire', () => {
+  test('is not stalled if nothing was sent while the link was broken', () => {
     const stalls: Stalls = {};
     restoreLink(stalls, 'a', 'b', seconds(9));
     expect(isStalled(stalls, 'a', 'b', seconds(9))).toBe(false);
   });
 
-  test('waits on when the wire breaks again before the next attempt', () => {
+  test('stays stalled if the link breaks again before the next attempt', () => {
     const stalls: Stalls = {};
     stall(stalls, 'a', 'b', seconds(10), 0);
     restoreLink(stalls, 'a', 'b', seconds(20));

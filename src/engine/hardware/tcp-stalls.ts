@@ -1,29 +1,32 @@
 /**
- * TCP connections that outlive a broken wire. What was sent into it is sent again after pauses that double, so the connection goes on
- * only some time after the wire is whole: after a long cut, as long again at the worst. (RFC 6298 5.5)
+ * TCP connections that outlive a broken link. Lost data is retransmitted with exponential backoff (RFC 6298 5.5), so a
+ * connection resumes only some time after the repair: at worst as long again as the cut lasted.
  */
 import type { Micros } from '../../protocol/events.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
 
-/** A connection on which something sent is not acknowledged, because the wire was broken. */
+/** A connection with unacknowledged data, because the link was broken. */
 export interface Stall {
-  /** Since then the oldest of it waits. */
+  /** When the oldest unacknowledged data was sent. */
   since: Micros;
   wasIdle: boolean;
-  /** The next attempt after the wire was mended: what gets through. Null while it is broken. */
+  /** The first retransmission after the repair, which gets through. Null while the link is broken. */
   resumes: Micros | null;
 }
 
 /** By sender, then receiver. */
 export type Stalls = Record<string, Record<string, Stall>>;
 
-/** What Linux waits first on a connection in use, and on one that was idle, as measured between managers; the longest is `TCP_RTO_MAX`. */
+/**
+ * Linux's first retransmission timeout on a busy and on an idle connection, measured between managers. The maximum is
+ * `TCP_RTO_MAX`.
+ */
 const FIRST_PAUSE = { busy: milliseconds(208), idle: milliseconds(300) };
-/** Nothing has come through for so long: an idle connection. */
+/** A connection without traffic for this long is idle. */
 const IDLE_TIME: Micros = seconds(2);
 const LONGEST_PAUSE: Micros = seconds(120);
 
-/** When that which waits is sent again for the first time at `from` or later. */
+/** Returns the time of the first retransmission at or after `from`. */
 export function nextAttempt({ since, wasIdle }: Pick<Stall, 'since' | 'wasIdle'>, from: Micros): Micros {
   let pause = wasIdle ? FIRST_PAUSE.idle : FIRST_PAUSE.busy;
   let at = since + pause;
@@ -34,27 +37,27 @@ export function nextAttempt({ since, wasIdle }: Pick<Stall, 'since' | 'wasIdle'>
   return at;
 }
 
-/** Something was sent into the broken wire; `last`: when something came through for the last time. */
+/** Records data sent into a broken link. `last` is the time of the last successful delivery. */
 export function stall(stalls: Stalls, from: string, to: string, now: Micros, last: Micros): void {
   const known = stalls[from]?.[to];
-  // Broken again before the connection went on: the same data still waits.
+  // The link broke again before the connection resumed, so the same data is still waiting.
   if (known && (known.resumes === null || known.resumes > now)) known.resumes = null;
   else (stalls[from] ??= {})[to] = { since: now, wasIdle: now - last > IDLE_TIME, resumes: null };
 }
 
-/** The wire is whole: the connection goes on with its next attempt. */
+/** Records that the link works again. The connection resumes at its next retransmission. */
 export function restoreLink(stalls: Stalls, from: string, to: string, now: Micros): void {
   const known = stalls[from]?.[to];
   if (known && known.resumes === null) known.resumes = nextAttempt(known, now);
 }
 
-/** The machine's processes have ended, and their connections with them. */
+/** Drops a machine's connections when its processes end. */
 export function endConnections(stalls: Stalls, machine: string): void {
   delete stalls[machine];
   for (const from in stalls) delete stalls[from]![machine];
 }
 
-/** Whether what is sent now over the whole wire still has to wait behind what was lost. */
+/** Returns true if data sent now must wait behind lost data, although the link works. */
 export function isStalled(stalls: Stalls, from: string, to: string, now: Micros): boolean {
   const known = stalls[from]?.[to];
   if (!known) return false;

@@ -15,7 +15,7 @@ describe('copyState', () => {
     expect(copy).not.toBe(state);
   });
 
-  it('keeps what is one thing one thing, also in circles', () => {
+  it('preserves shared references and cycles', () => {
     const member = { id: 'm1', self: null as unknown };
     member.self = member;
     const { copy } = copyState({ first: member, second: member, by: new Map([['m1', member]]) });
@@ -39,7 +39,7 @@ describe('copyState', () => {
     expect([...copy.map.keys()]).toEqual(['z', 'a']);
   });
 
-  it('shares what it is told to share, wherever it is', () => {
+  it('shares the given objects wherever they occur', () => {
     const entry = { data: { deep: [1] } };
     const { copy, weight } = copyState({ log: [entry], applied: { last: entry } }, new Set([entry]));
     expect(weight).toBe(3);

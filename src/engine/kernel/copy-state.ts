@@ -1,7 +1,7 @@
 /**
- * A copy of a world's state, faster and smaller than a structured clone: state is plain data (objects, arrays, maps, sets, typed
- * arrays), and what is never edited once made (trace events, log entries, objects of the store) need not be copied but can be
- * shared. Two references to one thing are two references to one thing in the copy, too.
+ * Copies simulation state faster, and into less memory, than a structured clone. State is plain data (objects, arrays,
+ * maps, sets, typed arrays), and immutable objects (trace events, log entries, store objects) are shared instead of
+ * copied. Two references to the same object still refer to one object in the copy.
  */
 import { byId } from './by-id.ts';
 
@@ -9,8 +9,8 @@ import { byId } from './by-id.ts';
 type Shared = Pick<WeakSet<object>, 'has'>;
 
 /**
- * Copies `state`; objects in `shared`, and all that hangs on them, stay the same objects. `weight` is how many objects were copied.
- * Throws at anything that is no plain data.
+ * Copies `state`. Objects in `shared`, and everything reachable from them, keep their identity. `weight` is the number
+ * of objects copied. Throws on anything that is not plain data.
  */
 export function copyState<State>(state: State, shared: Shared = new Set<object>()): { copy: State; weight: number } {
   const copier = new Copier(shared);
@@ -54,7 +54,7 @@ class Copier {
     });
   }
 
-  /** Known before it is filled: something inside may refer back to it. */
+  /** Registers the copy before filling it, because its contents may refer back to it. */
   private fill<Copy extends object>(original: object, copy: Copy, fill: (copy: Copy) => void): Copy {
     this.copies.set(original, copy);
     fill(copy);

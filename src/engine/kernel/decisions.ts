@@ -8,7 +8,10 @@ import { type Decisions, MAX_DECISIONS, MAX_DRAW_POSITION } from '../../protocol
 
 type Value = number | string;
 
-/** Topics that are no random streams. `leader`: by host, the milliseconds at which it won. `placement`: by task, its host. */
+/**
+ * Topics that are not random streams. `leader`: by host, the milliseconds at which it won. `placement`: by task, its
+ * host.
+ */
 export const LEADER = 'leader';
 export const PLACEMENT = 'placement';
 
@@ -44,7 +47,7 @@ export class DecisionLog {
     return this.state.steering !== null;
   }
 
-  /** How the next decision about this subject fell in the run that is being repeated. */
+  /** Returns the outcome of the next decision on this subject in the run being repeated. */
   expected(topic: string, subject: string): Value | undefined {
     const { steering, used } = this.state;
     if (!steering || this.count(topic) >= MAX_DECISIONS) return undefined;

@@ -1,35 +1,38 @@
 /**
- * The queue of pending events: binary heaps in (time, sequence) order over plain arrays, so that it can be cloned.
- * Two events of one time run in the order in which they were scheduled.
+ * The queue of pending events: binary heaps in (time, sequence) order, stored in plain arrays so that they can be
+ * cloned. Events with the same time run in the order in which they were scheduled.
  */
 import type { EventId, Micros } from '../../protocol/events.ts';
 
-/** Something that will happen: data only, dispatched by `kind`. */
+/** A scheduled event. It is data only and is dispatched by `kind`. */
 export interface PendingEvent {
   at: Micros;
   /** Order of scheduling; also the handle for `cancel`. */
   seq: number;
   kind: string;
-  /** Trace event that made it happen. */
+  /** The trace event that caused it. */
   cause: EventId;
-  /** Of the process that it belongs to: when that is over, the event is void. */
+  /** The incarnation of the process that owns it. The event is discarded once that has ended. */
   incarnation: Incarnation;
   data: unknown;
 }
 
-/** One life of a process, shared by all that it has scheduled. */
+/** One run of a process from start to end, shared by all events that it has scheduled. */
 export interface Incarnation {
   readonly group: string;
   isOver: boolean;
 }
 
-/** Most events are messages that arrive before any timer ends: in a heap of their own they need not pass all timers twice. */
+/**
+ * Most events are messages that arrive before any timer fires. A separate heap saves sifting them past all timers
+ * twice.
+ */
 export interface EventQueue {
   readonly soon: PendingEvent[];
   readonly later: PendingEvent[];
 }
 
-/** What is due within this is `soon`. Any value gives the same order. */
+/** Events due within this time go into `soon`. Any value gives the same order. */
 const SOON: Micros = 10_000;
 
 /** Adds an event at the time `now`. */
@@ -37,7 +40,7 @@ export function enqueue({ soon, later }: EventQueue, event: PendingEvent, now: M
   pushEvent(event.at - now < SOON ? soon : later, event);
 }
 
-/** The heap that begins with the earliest event; an empty one if there is none. */
+/** Returns the heap with the earliest event, or an empty heap if there is none. */
 export function earliestHeap({ soon, later }: EventQueue): PendingEvent[] {
   return later.length === 0 || (soon.length > 0 && before(soon[0]!, later[0]!)) ? soon : later;
 }

@@ -1,4 +1,7 @@
-/** Identifiers as swarm and docker make them. Source: `swarmkit: identity/randomid.go`; container ids are 64 hex digits. */
+/**
+ * Generates identifiers as Swarm and Docker do. Source: `swarmkit: identity/randomid.go`; container ids are 64 hex
+ * digits.
+ */
 import type { Random } from './random.ts';
 
 export const BASE36 = '0123456789abcdefghijklmnopqrstuvwxyz';
@@ -16,7 +19,7 @@ export function hexId(random: Random, length = 64): string {
 
 /** `length` characters drawn from `alphabet`. */
 export function letters(random: Random, alphabet: string, length: number): string {
-  // In one piece: a string that has grown letter by letter is slow to compare, and ids are compared all their lives.
+  // Builds the string in one piece: one that grew letter by letter is slow to compare, and ids are compared constantly.
   const codes: number[] = [];
   for (let i = 0; i < length; i++) codes.push(alphabet.charCodeAt(random.int(alphabet.length)));
   return String.fromCharCode(...codes);
@@ -24,7 +27,7 @@ export function letters(random: Random, alphabet: string, length: number): strin
 
 const HEX_BYTES = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
-/** The 32 bits of a number as eight hex digits. `toString(16)` takes many times as long for those that are no small integers. */
+/** Formats 32 bits as eight hex digits. `toString(16)` is many times slower for numbers that are not small integers. */
 export function hex32(bits: number): string {
   return (
     HEX_BYTES[bits >>> 24]! + HEX_BYTES[(bits >>> 16) & 255] + HEX_BYTES[(bits >>> 8) & 255] + HEX_BYTES[bits & 255]

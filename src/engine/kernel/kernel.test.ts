@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { initialKernel, Kernel } from './kernel.ts';
 
-/** A kernel that writes down what ran and when: `kind@time`. */
+/** Creates a kernel that logs each event it runs as `kind@time`. */
 function noting(): { kernel: Kernel; ran: string[]; runTo(time: number): void } {
   const kernel = new Kernel(initialKernel(1));
   const ran: string[] = [];
@@ -15,8 +15,8 @@ function noting(): { kernel: Kernel; ran: string[]; runTo(time: number): void } 
   return { kernel, ran, runTo };
 }
 
-describe('a group with a clock of its own', () => {
-  it('ends its timers early if fast, late if slow, those under way included', () => {
+describe('a group with its own clock', () => {
+  it('fires its timers early if fast and late if slow, including pending ones', () => {
     const { kernel, ran, runTo } = noting();
     kernel.schedule(1000, 'a', 'm', null);
     runTo(500);
@@ -30,7 +30,7 @@ describe('a group with a clock of its own', () => {
     expect(ran.at(-1)).toBe('a@2010');
   });
 
-  it('leaves others, and kinds that keep true time, alone', () => {
+  it('does not affect other groups or exempt event kinds', () => {
     const { kernel, ran, runTo } = noting();
     kernel.setRate('m', 0.5, ['own']);
     kernel.schedule(100, 'own', 'm', null);
@@ -41,8 +41,8 @@ describe('a group with a clock of its own', () => {
   });
 });
 
-describe('a group held still', () => {
-  it('does late, in order, what came due meanwhile', () => {
+describe('a frozen group', () => {
+  it('runs the events that came due in order when it thaws', () => {
     const { kernel, ran, runTo } = noting();
     kernel.schedule(100, 'a', 'm', null);
     kernel.schedule(300, 'b', 'm/part', null);
@@ -56,7 +56,7 @@ describe('a group held still', () => {
     expect(ran).toEqual(['own@200', 'a@500', 'b@500', 'a@900']);
   });
 
-  it('does nothing of a life that has ended meanwhile', () => {
+  it('discards the events of an incarnation that ended while it was frozen', () => {
     const { kernel, ran, runTo } = noting();
     kernel.schedule(100, 'a', 'm', null);
     kernel.freeze('m');

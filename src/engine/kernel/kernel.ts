@@ -1,11 +1,12 @@
 /**
- * The kernel of the simulation: a queue of pending events, a virtual clock, dice, and the trace.
- * It knows no word of Swarm. All of its state is plain data, so a world can be cloned whole; what to do for an event is
- * code, registered by kind when the world is put together, never stored in the queue.
+ * The simulation kernel: a queue of pending events, a virtual clock, random streams and the trace. It knows nothing of
+ * Swarm.
+ * All its state is plain data, so a simulation can be cloned. Handlers are registered by event kind when the simulation
+ * is assembled, and never stored in the queue.
  *
- * A *process* (owner) is something that can die: every pending event belongs to one life of one owner, and is void once
- * that life has ended (`endLife`), as the timers of a machine without power are. Owners `a`, `a/b` and `a/c` are of one *group*,
- * `a`, which has a clock of its own (`setRate`) and can be held still (`freeze`).
+ * A *process* (owner) is something that can die. Every pending event belongs to one incarnation of one owner and is
+ * discarded once that has ended (`endIncarnation`), like the timers of a machine that loses power. Owners `a`, `a/b`
+ * and `a/c` form one *group*, `a`, which has its own clock (`setRate`) and can be paused (`freeze`).
  */
 import type { EventPayloads } from '../../protocol/event-payloads.ts';
 import type { EventId, EventKind, EventOf, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
@@ -22,7 +23,7 @@ import {
 import { drawn, Random, type RandomState, seedStream, streamAt } from './random.ts';
 import { foldExecuted, initialTrace, record, type TraceState } from './trace.ts';
 
-/** All that the kernel remembers: plain data. */
+/** The kernel's complete state. Plain data. */
 export interface KernelState {
   now: Micros;
   seq: number;
@@ -30,34 +31,37 @@ export interface KernelState {
   seed: number;
   queue: EventQueue;
   cancelled: Set<number>;
-  /** The highest of them there has been: most events are younger, and need not be looked up. */
+  /** The highest handle ever cancelled. Most events are newer and need no lookup. */
   lastCancelled: number;
-  /** The present life of each owner that has scheduled something in it. */
+  /** The current incarnation of each owner that has scheduled an event in it. */
   incarnations: Map<string, Incarnation>;
   random: Record<string, RandomState>;
   decisions: DecisionState;
   trace: TraceState;
-  /** Groups whose clocks are not true. */
+  /** Groups whose clocks run fast or slow. */
   rates: Map<string, GroupRate>;
-  /** Groups that are held still. */
+  /** Groups that are paused. */
   frozen: Map<string, FrozenGroup>;
 }
 
 interface GroupRate {
-  /** Above 1 its timers end early, below 1 late. */
+  /** Above 1 the group's timers fire early, below 1 late. */
   rate: number;
   /** Kinds of events that keep true time. */
   except: readonly string[];
 }
 
 interface FrozenGroup {
-  /** Kinds of events that go on. */
+  /** Event kinds that keep running. */
   except: readonly string[];
-  /** What has come due meanwhile, in order. */
+  /** The events that came due while frozen, in order. */
   held: PendingEvent[];
 }
 
-/** What is done for an event of one kind. `data` is what was scheduled; the type is the scheduler's and handler's own agreement. */
+/**
+ * Handles events of one kind. `data` is what was scheduled; the compiler does not check that both sides agree on its
+ * type.
+ */
 export type Handler<Data> = (data: Data) => void;
 
 /** Draws that one id takes at most. */
@@ -92,9 +96,9 @@ function groupOf(owner: string): string {
 export class Kernel {
   readonly state: KernelState;
   readonly decisions: DecisionLog;
-  /** The event that everything done right now is caused by. */
+  /** The trace event that causes whatever is being done now. */
   cause: EventId = 0;
-  /** Kind of the event that ran last: for those who look on. */
+  /** The kind of the last event run, for observers. */
   lastKind = '';
   private readonly handlers = new Map<string, Handler<never>>();
   private readonly streams = new Map<string, Random>();
@@ -111,24 +115,24 @@ export class Kernel {
     return this.state.now;
   }
 
-  /** Registers the code for a kind of event. Each kind has exactly one. */
+  /** Registers the handler of an event kind. Each kind has exactly one. */
   on<Data>(kind: string, handler: Handler<Data>): void {
     if (this.handlers.has(kind)) throw new Error(`kernel: two handlers for ${kind}`);
     this.handlers.set(kind, handler);
   }
 
-  /** Hears every trace event as it is emitted. */
+  /** Subscribes to every trace event as it is emitted. */
   onEvent(listener: Listener): void {
     this.listeners.push(listener);
   }
 
-  /** Hears the trace events of one kind, after those who hear all. */
+  /** Subscribes to trace events of one kind. These listeners run after those of `onEvent`. */
   onEventOf<Kind extends EventKind>(kind: Kind, listener: (event: EventOf<Kind>) => void): void {
     this.listenersOfKind.set(kind, [...(this.listenersOfKind.get(kind) ?? []), listener as Listener]);
   }
 
   /**
-   * Schedules an event `delay` microseconds from now for the present life of `owner`, caused by what happens now.
+   * Schedules an event `delay` microseconds from now for the current incarnation of `owner`, with the current cause.
    * Returns a handle for `cancel`.
    */
   schedule(delay: Micros, kind: string, owner: string, data: unknown, cause: EventId = this.cause): number {
@@ -141,22 +145,20 @@ export class Kernel {
     return seq;
   }
 
-  /** Makes a scheduled event void. Harmless if it has run. */
+  /** Cancels a scheduled event. Does nothing if it has already run. */
   cancel(handle: number): void {
     const { state } = this;
     if (handle > 0) state.cancelled.add(handle);
     if (handle > state.lastCancelled) state.lastCancelled = handle;
   }
 
-  /** Ends the present life of an owner: all its pending events are void. */
+  /** Ends the owner's current incarnation, which discards all its pending events. */
   endIncarnation(owner: string): void {
     this.incarnationOf(owner).isOver = true;
     this.state.incarnations.delete(owner);
   }
 
-  /**
-   * Lets a group's timers run by a clock of its own, those under way included; 1 is true time. Kinds in `except` keep true time.
-   */
+  /** Sets the speed of a group's timers, including pending ones; 1 is true time. Kinds in `except` keep true time. */
   setRate(group: string, rate: number, except: readonly string[] = []): void {
     const { state } = this;
     const before = this.rateOf(group);
@@ -175,7 +177,7 @@ export class Kernel {
     return this.state.rates.get(group)?.rate ?? 1;
   }
 
-  /** Holds a group still: what comes due waits for `thaw`, but for kinds in `except`. */
+  /** Pauses a group. Its events wait for `thaw`, apart from the kinds in `except`. */
   freeze(group: string, except: readonly string[] = []): void {
     if (!this.isFrozen(group)) this.state.frozen.set(group, { except, held: [] });
   }
@@ -185,7 +187,7 @@ export class Kernel {
     return frozen.size > 0 && frozen.has(group);
   }
 
-  /** The group goes on: what waited happens now, in its order. */
+  /** Resumes a group. The events that were held run now, in order. */
   thaw(group: string): void {
     const { frozen, queue, now } = this.state;
     for (const event of frozen.get(group)?.held ?? []) {
@@ -207,7 +209,7 @@ export class Kernel {
     return clock && !clock.except.includes(kind) ? delay / clock.rate : delay;
   }
 
-  /** Puts an event of a frozen group aside. Returns whether it is one. */
+  /** Holds an event back if its group is frozen. Returns true if it did. */
   private hold(event: PendingEvent): boolean {
     const frozen = this.state.frozen.get(event.incarnation.group);
     if (!frozen || frozen.except.includes(event.kind)) return false;
@@ -244,7 +246,7 @@ export class Kernel {
     return stream;
   }
 
-  /** Records that something happened, caused by what is going on now. Returns its id. */
+  /** Records a trace event with the current cause. Returns its id. */
   emit<Kind extends EventKind>(
     kind: Kind,
     machine: string | undefined,
@@ -259,7 +261,7 @@ export class Kernel {
     return event.id;
   }
 
-  /** As `emit`, and all that follows while this queue event is handled is caused by it. */
+  /** Like `emit`, and makes the new event the cause of everything else that the current queue event does. */
   begin<Kind extends EventKind>(
     kind: Kind,
     machine: string | undefined,
@@ -271,7 +273,7 @@ export class Kernel {
     return this.cause;
   }
 
-  /** Runs `work` with another cause in force. */
+  /** Runs `work` with a different current cause. */
   because<T>(cause: EventId, work: () => T): T {
     const outer = this.cause;
     this.cause = cause;
@@ -311,7 +313,9 @@ export class Kernel {
     if (time > this.state.now) this.state.now = time;
   }
 
-  /** The heap that begins with the next event to run, or an empty one. What is void or held before it is taken out. */
+  /**
+   * Returns the heap with the next event to run, or an empty heap. Cancelled and held events ahead of it are removed.
+   */
   private nextHeap(): PendingEvent[] {
     const { queue, cancelled, lastCancelled, frozen } = this.state;
     for (;;) {

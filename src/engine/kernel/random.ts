@@ -1,14 +1,14 @@
 /**
  * Splittable seeded randomness with a plain, serialisable state.
  * Generator: xoshiro128** (Blackman and Vigna); seeding: splitmix32 over the seed and the stream's name.
- * Streams are split by purpose (elections, latency, placement ...), so that one more die rolled in one of them
- * leaves the dice of all others as they were.
+ * Streams are split by purpose (elections, latency, placement ...), so that an extra draw from one does not shift the
+ * others.
  */
 
 /** Four 32-bit words, never all zero, and the number of draws so far. */
 export type RandomState = [number, number, number, number, number];
 
-/** One stream of dice. It works on `state` in place, so a copy of the state is a copy of the stream. */
+/** One random stream. It updates `state` in place, so a copy of the state is a copy of the stream. */
 export class Random {
   readonly state: RandomState;
 
@@ -57,7 +57,7 @@ export class Random {
   }
 }
 
-/** The first state of the stream called `name` of the world with this seed. */
+/** Returns the initial state of the stream called `name` for this seed. */
 export function seedStream(seed: number, name: string): RandomState {
   let h = (seed ^ 0x9e3779b9) >>> 0;
   for (let i = 0; i < name.length; i++) h = Math.imul(h ^ name.charCodeAt(i), 0x01000193) >>> 0;
@@ -76,7 +76,7 @@ export function drawn(state: RandomState): number {
   return state[4];
 }
 
-/** A stream as it is after this many draws. */
+/** Returns a stream as it is after this many draws. */
 export function streamAt(seed: number, name: string, position: number): Random {
   const stream = new Random(seedStream(seed, name));
   stream.skipTo(position);

@@ -1,4 +1,7 @@
-/** Virtual time: whole microseconds since the world began. A day is 8.64e10, far from the limit of exact integers. */
+/**
+ * Virtual time is whole microseconds since the simulation started. A day is 8.64e10, far below the limit of exact
+ * integers.
+ */
 import type { Micros } from '../../protocol/events.ts';
 
 export type { Micros };

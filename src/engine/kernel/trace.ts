@@ -1,20 +1,20 @@
 /**
- * The trace: what happened, each event with the event that caused it, in a ring of fixed size.
- * Routine (heartbeats, messages that arrive) leaves no event, so that a quiet hour does not push a failure out of
- * memory. An event hash over everything makes two runs comparable.
+ * The trace records what happened, each event with its cause, in a ring buffer of fixed size.
+ * Routine activity (heartbeats, delivered messages) emits no event, so that a quiet hour does not push a failure out of
+ * the buffer. A hash over all events makes two runs comparable.
  */
 import type { EventPayloads } from '../../protocol/event-payloads.ts';
 import type { EventId, EventKind, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 
-/** Events kept. Older ones are forgotten, oldest first: the stated cap on the history of a world. */
+/** The most events retained, which caps a simulation's history. The oldest are dropped first. */
 export const TRACE_CAPACITY = 40_000;
 
 /** A ring of the newest events: plain data. */
 interface Ring {
   events: TraceEvent[];
-  /** It grows to so many events. */
+  /** The maximum number of events. */
   capacity: number;
-  /** Where the next one goes once the ring is full. */
+  /** The index to overwrite next once the ring is full. */
   next: number;
 }
 
@@ -55,7 +55,7 @@ export function record<Kind extends EventKind>(
   return event;
 }
 
-/** For those who hear events as they come, and ask for none afterwards: the trace grows no further. */
+/** Stops the ring from growing. For callers that consume events as they are emitted and never look them up later. */
 export function stopGrowing({ ring }: TraceState): void {
   ring.capacity = Math.max(1, ring.events.length);
 }
@@ -65,7 +65,7 @@ export function foldExecuted(state: TraceState, at: Micros, seq: number, kindLen
   state.hash = mixNumber(mixNumber(state.hash, at), seq * 31 + kindLength);
 }
 
-/** The event with this id, if it is still remembered. Ids are ascending in the ring, so this is a binary search. */
+/** Returns the event with this id if it is still retained. Ids ascend in the ring, so this is a binary search. */
 export function findEvent(state: TraceState, id: EventId): TraceEvent | undefined {
   const { events, next } = state.ring;
   let low = 0;
@@ -80,13 +80,13 @@ export function findEvent(state: TraceState, id: EventId): TraceEvent | undefine
   return undefined;
 }
 
-/** Remembered events, oldest first. */
+/** Yields the retained events, oldest first. */
 export function* retainedEvents(state: TraceState): Generator<TraceEvent> {
   const { events, next } = state.ring;
   for (let i = 0; i < events.length; i++) yield events[(next + i) % events.length]!;
 }
 
-/** Names begin alike and differ at their ends: their lengths and so many of their last characters go into the hash. */
+/** Names share prefixes and differ at the end, so only their length and this many final characters are hashed. */
 const HASHED_TAIL = 4;
 
 function mix(hash: number, text: string): number {

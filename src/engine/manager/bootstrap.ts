@@ -1,5 +1,6 @@
 /**
- * The first transaction of a new swarm: cluster object, the founder's node object, and the networks that are always there.
+ * The first transaction of a new swarm. It creates the cluster object, the first node's object and the predefined
+ * networks.
  * `swarmkit: manager/manager.go becomeLeader`
  */
 import { swarmId } from '../kernel/ids.ts';
@@ -10,7 +11,7 @@ import { newJoinToken } from './ca/root-certificate.ts';
 import { newUnlockKey } from './ca/unlock-key.ts';
 import { DEFAULT_CLUSTER_SPEC } from './controlapi/defaults.ts';
 
-/** What `docker swarm init` decides. */
+/** The options of `docker swarm init`. */
 export interface BootstrapOptions {
   readonly nodeId: string;
   readonly hostname: string;
@@ -20,7 +21,7 @@ export interface BootstrapOptions {
   readonly defaultAddressPool: readonly string[];
   readonly subnetSize: number;
   readonly dataPathPort: number;
-  /** Made before the manager starts: the founder signs its own first certificate. */
+  /** Created before the manager starts, because the first node signs its own certificate. */
   readonly rootCa: RootCertificate;
 }
 

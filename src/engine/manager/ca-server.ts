@@ -1,9 +1,9 @@
 /**
- * The certificate authority: who joins gets a node object and a certificate with the role that its token stands for; who is
- * known already gets a certificate with the role that the store has for it now. `swarmkit: ca/server.go IssueNodeCertificate`
+ * The certificate authority. A joining node gets a node object and a certificate with its token's role; a known node
+ * gets a certificate with its current role in the store. `swarmkit: ca/server.go IssueNodeCertificate`
  *
- * Simplified: a certificate is its role, its dates and its issuer; nothing is signed. The life of new ones is what the cluster's
- * spec says now; the real CA takes a changed one up with the next root or the next leader.
+ * Simplified: a certificate is only a role, dates and an issuer; nothing is signed. New certificates get the lifetime
+ * in the current cluster spec, whereas the real CA picks up a change only with the next root or leader.
  */
 
 import type { Cluster, Node, NodeCertificate, NodeRole } from '../store/objects.ts';
@@ -16,14 +16,14 @@ import type { CertificateReply, CertificateRequest } from './messages.ts';
 import type { Subsystem } from './subsystem.ts';
 
 interface CaState {
-  /** What came of turns under way, by `origin`: an answer, or the node whose certificate is to be signed next. */
+  /** The outcomes of turns in progress, by `origin`: a reply, or the node whose certificate is to be signed next. */
   answers: Record<string, CertificateReply | { sign: string }>;
-  /** A root rotation goes on, and its next step is due at some time. */
+  /** True while a root rotation is in progress and its next step is scheduled. */
   rotating: boolean;
 }
 
 export const BAD_TOKEN = 'A valid join token is necessary to join this cluster';
-/** What TLS says to a client whose certificate has run out. */
+/** The TLS error that a client with an expired certificate gets. */
 const EXPIRED = 'remote error: tls: expired certificate';
 
 const LOST: CertificateReply = {
@@ -31,12 +31,15 @@ const LOST: CertificateReply = {
   message: 'raft: failed to process the request: node lost leader status',
 };
 
-/** A turn of its own: a step of a root rotation. */
+/** The write turn for one step of a root rotation. */
 const ROTATE = 'rotate';
-/** Another: what the leader before was asked for and has not signed. `swarmkit: ca/server.go reconcileNodeCertificates` */
+/**
+ * The write turn that signs the requests left by the previous leader. `swarmkit: ca/server.go
+ * reconcileNodeCertificates`
+ */
 const LEFT_OVER = 'left over';
 
-/** A turn of its own: what was asked for in the turn before is signed. `swarmkit: ca/server.go signNodeCert` */
+/** The write turn that signs the request recorded in the previous turn. `swarmkit: ca/server.go signNodeCert` */
 interface Signing {
   readonly request: CertificateRequest;
   readonly sign: string;
@@ -89,7 +92,7 @@ export class CaServer implements Subsystem<CaState> {
 
   // ---- root rotation
 
-  /** Takes the first step of a rotation that has just begun, or that an earlier leader has left. */
+  /** Takes the first step of a rotation that has just begun or was left by an earlier leader. */
   private rotate(): void {
     if (this.state.rotating || !this.cluster().rootRotation) return;
     this.state.rotating = true;
@@ -157,7 +160,7 @@ export class CaServer implements Subsystem<CaState> {
     return this.granted(signed, cluster);
   }
 
-  /** Nobody waits for these: who wants one still asks again. */
+  /** These get no reply: a node that still needs its certificate asks again. */
   private signLeftOver(transaction: Transaction): void {
     for (const node of [...transaction.all('node')].filter(isPending))
       transaction.update({ ...node, certificate: this.certificate(node.role, this.cluster(transaction)) });

@@ -4,8 +4,8 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { LeaderContext } from './subsystem.ts';
 
 /**
- * What of a `LeaderContext` is another each time it is asked for. A class, since an object literal with getters is a hash table to V8,
- * and subsystems read their context all the time.
+ * The members of `LeaderContext` that change between reads. It is a class because V8 stores an object literal with
+ * getters as a hash table, and subsystems read their context constantly.
  */
 export class ContextClock implements Pick<LeaderContext, 'now' | 'wallClock' | 'cause'> {
   private readonly kernel: Kernel;

@@ -1,9 +1,9 @@
-/** Says in a few words what a raft entry changes, for the log strips: `web 3 → 5`, `2 running`, `node4 down`, `+ node3`. */
+/** Summarises a Raft entry for the log view: `web 3 → 5`, `2 running`, `node4 down`, `+ node3`. */
 import type { Entry } from '../raft/types.ts';
 import { type Node, type Service, type StoreObject, type Task, taskStateName } from '../store/objects.ts';
 import type { Store, StoreChange } from '../store/store.ts';
 
-/** What these changes do to the store as it is now. At most one phrase: the change of most weight, or a count. */
+/** Describes these changes to the current store in one phrase: the most important change, or a count. */
 export function describeChanges(changes: readonly StoreChange[], store: Store): string {
   const services = changes.filter((change) => kindOf(change) === 'service');
   if (services.length > 0) return describeService(services[0]!, store);
@@ -15,7 +15,7 @@ export function describeChanges(changes: readonly StoreChange[], store: Store): 
   return first ? `${first.action} ${kindOf(first)}` : '';
 }
 
-/** The words of any entry: changes of the membership and a leader's first entry have their own. */
+/** Describes any entry, including membership changes and a leader's first, empty entry. */
 export function entryNote(entry: Entry, hostOf: (nodeId: string) => string | null): string {
   if (entry.type === 'conf') {
     const sign = { add: '+', remove: '−', update: '~' }[entry.change.type];

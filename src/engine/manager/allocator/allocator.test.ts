@@ -26,7 +26,7 @@ const addresses = (l: TestLeader, id: string): string[] =>
   l.store.get('task', id)!.networks.flatMap((network) => network.addresses);
 
 describe('networks', () => {
-  test('ingress gets the first subnet and VNI, others follow, also when one was freed; a new leader looks for the first free one', () => {
+  test('ingress gets the first subnet and VNI, later networks skip freed ones, and a new leader starts at the first free one', () => {
     const l = leader().put(testNetwork('back')).run(seconds(1)).put(testNetwork('front')).run(seconds(1));
     expect(l.store.get('network', 'ingress')!.allocated).toEqual({
       configs: [{ subnet: '10.0.0.0/24', range: '', gateway: '10.0.0.1' }],
@@ -40,7 +40,7 @@ describe('networks', () => {
     expect(subnet(l, 'fourth')).toBe('10.0.1.0/24');
   });
 
-  test('a subnet that is asked for is given, unless it overlaps; then it comes when the other has gone', () => {
+  test('a requested subnet is granted unless it overlaps, in which case it waits until the other is removed', () => {
     const ipam = { driver: 'default', configs: [{ subnet: '10.0.0.0/16', range: '', gateway: '' }] };
     const own = { driver: 'default', configs: [{ subnet: '172.30.0.0/16', range: '', gateway: '172.30.0.9' }] };
     const l = leader()
@@ -74,7 +74,7 @@ describe('networks', () => {
 });
 
 describe('addresses', () => {
-  test('in the order in which they are needed: VIP, tasks, then the nodes', () => {
+  test('are allocated in the order of need: VIP, tasks, then nodes', () => {
     const l = leader().put(testNode('n1'), testNode('n2'), testNetwork('back')).run(seconds(1));
     l.put(testService('web', { networks: ['back'], replicas: 2 })).run(seconds(1));
     l.put(fresh('t1', l, 'web'), fresh('t2', l, 'web')).run(seconds(1));
@@ -107,7 +107,7 @@ describe('addresses', () => {
     expect(vips(l, 'web')).toEqual(['10.0.0.2/24']);
   });
 
-  test('are serial: those given back are not the next ones, until the end is reached', () => {
+  test('are serial: released ones are not reused until the end of the subnet is reached', () => {
     const ipam = { driver: 'default', configs: [{ subnet: '10.9.0.0/29', range: '', gateway: '' }] };
     const l = leader()
       .put(testNetwork('tiny', { ipam }))
@@ -129,13 +129,13 @@ describe('addresses', () => {
     expect(addresses(l, 'g')).toEqual(['10.9.0.4/29']);
   });
 
-  test('no network, no VIP; dnsrr, no VIP', () => {
+  test('there is no VIP without a network or with dnsrr', () => {
     const l = leader().put(testNetwork('back')).run(seconds(1));
     l.put(testService('plain'), testService('rr', { networks: ['back'], endpointMode: 'dnsrr' })).run(seconds(1));
     expect([l.service('plain').endpoint, vips(l, 'rr')]).toEqual([null, []]);
   });
 
-  test('the VIP stays through updates and goes with the network', () => {
+  test('the VIP survives updates and is released with the network', () => {
     const l = leader().put(testNetwork('back'), testNetwork('front')).run(seconds(1));
     l.put(testService('web', { networks: ['back'] }))
       .run(seconds(1))
@@ -151,7 +151,7 @@ describe('addresses', () => {
 });
 
 describe('published ports', () => {
-  test('given, or serially from 30000, per protocol', () => {
+  test('are as requested, or serial from 30000, per protocol', () => {
     const l = leader();
     l.put(testService('a', { ports: [{ publishedPort: 80 }, { targetPort: 81 }] })).run(seconds(1));
     l.put(testService('b', { ports: [{}, { protocol: 'udp' }] })).run(seconds(1));
@@ -161,7 +161,7 @@ describe('published ports', () => {
     ]);
   });
 
-  test('an automatic one is kept over updates; freed ones are not the next', () => {
+  test('an automatic port survives updates, and freed ones are not reused next', () => {
     const l = leader()
       .put(testService('a', { ports: [{}] }))
       .run(seconds(1))
@@ -174,7 +174,7 @@ describe('published ports', () => {
     expect(published(l, 'b')).toEqual([30001]);
   });
 
-  test('one that is in use is waited for; the tasks stay NEW', () => {
+  test('a service waits for a port that is in use, and its tasks stay NEW', () => {
     const l = leader()
       .put(testService('a', { ports: [{ publishedPort: 80 }] }))
       .run(seconds(1));
@@ -192,7 +192,7 @@ describe('published ports', () => {
     expect([published(l, 'a'), published(l, 'b'), vips(l, 'a')]).toEqual([[80], [80], []]);
   });
 
-  test('a service that publishes no more gives port and VIP back', () => {
+  test('a service that stops publishing releases its port and VIP', () => {
     const l = leader()
       .put(testService('a', { ports: [{ publishedPort: 80 }] }))
       .run(seconds(1));
@@ -204,7 +204,7 @@ describe('published ports', () => {
 });
 
 describe('a new leader', () => {
-  test('gives nothing that is in use (swarmkit 5fd25d2bf, 1f6ed9752)', () => {
+  test('allocates nothing that is in use (swarmkit 5fd25d2bf, 1f6ed9752)', () => {
     const l = leader().put(testNode('n1'), testNode('n2'), testNetwork('back')).run(seconds(1));
     l.put(testService('a', { networks: ['back'], ports: [{}] })).run(seconds(1));
     l.put(fresh('t1', l, 'a', { nodeId: 'n1' }), fresh('t2', l, 'a', { nodeId: 'n2' })).run(seconds(1));
@@ -232,7 +232,7 @@ describe('a new leader', () => {
   });
 });
 
-test('what a deleted node or service held can be had again (swarmkit 54c72000f, 8467e6a43)', () => {
+test('the allocations of a deleted node or service can be reused (swarmkit 54c72000f, 8467e6a43)', () => {
   const ipam = { driver: 'default', configs: [{ subnet: '10.0.0.0/29', range: '', gateway: '' }] };
   const l = new TestLeader({ only: ['allocator'], agents: false })
     .put(testNetwork('ingress', { ipam }))

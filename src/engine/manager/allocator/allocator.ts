@@ -1,12 +1,13 @@
 /**
- * The allocator: subnets and VNIs of networks, virtual IPs and published ports of services, addresses of tasks, and a
- * load-balancer address per node and network. Source: `swarmkit: manager/allocator/network.go`.
+ * The allocator assigns subnets and VNIs to networks, virtual IPs and published ports to services, addresses to tasks,
+ * and a load balancer address per node and network. Source: `swarmkit: manager/allocator/network.go`.
  *
- * A task leaves NEW for PENDING once its service and its own addresses are allocated. What cannot be had now is tried again
- * when something was freed, or at the first commit more than five minutes later.
+ * A task moves from NEW to PENDING once its service and its own addresses are allocated. A failed allocation is retried
+ * when something is freed, or at the first commit more than five minutes later.
  *
- * The books (who owns what) follow from the store: they are read from it when first needed and then follow each commit, so
- * no address in use is ever given. Owners: VIPs of services, tasks up to RUNNING, attachments of nodes, gateways.
+ * The allocation tables are derived from the store: they are built on first use and then follow each commit, so an
+ * address in use is never assigned again. The owners are service VIPs, tasks up to RUNNING, node attachments and
+ * gateways.
  */
 
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
@@ -34,7 +35,7 @@ import { PortAllocator, type PortCursors, portsAllocated } from './port-allocato
 const RETRY_INTERVAL: Micros = seconds(5 * 60);
 const FIRST_VNI = 4096;
 const LAST_VNI = 2 ** 24 - 1;
-/** Pools and subnet size of a cluster that was given none. `moby: daemon/libnetwork/ipamutils/utils.go` */
+/** The default address pools and subnet size. `moby: daemon/libnetwork/ipamutils/utils.go` */
 export const DEFAULT_POOLS: readonly string[] = ['10.0.0.0/8'];
 const DEFAULT_SUBNET_SIZE = 24;
 
@@ -45,15 +46,15 @@ const ORDER: readonly Allocated[] = ['network', 'node', 'service', 'task'];
 export interface AllocatorState {
   cursors: Cursors;
   portCursors: PortCursors;
-  /** Last VNI given. */
+  /** The last VNI assigned. */
   vniCursor: number;
-  /** Where the search for a subnet begins, counted from the first of the pools: behind the last one given. */
+  /** Where the next subnet search starts, counted from the start of the pools: just after the last subnet assigned. */
   subnetCursor: number;
-  /** What is to be looked at in the next turn, with the event that asks for it. */
+  /** The objects to check in the next turn, each with its cause. */
   dirty: Record<Allocated, Map<string, EventId>>;
-  /** What could not be had. */
+  /** The objects whose allocation failed. */
   waiting: Record<Allocated, Map<string, EventId>>;
-  /** Something was freed since the last try. */
+  /** True if something was freed since the last attempt. */
   freed: boolean;
   lastRetry: Micros;
 }
@@ -104,7 +105,7 @@ export class Allocator implements Subsystem<AllocatorState> {
   }
 
   write(transaction: Transaction): void {
-    // Each returns why it has to wait, or null.
+    // Each returns the reason why the object must wait, or null.
     const work: Record<Allocated, (id: string, cause: EventId) => Blocked | null> = {
       network: (id, cause) => this.allocateNetwork(transaction, id, cause),
       node: (id, cause) => this.allocateNode(transaction, id, cause),
@@ -157,7 +158,7 @@ export class Allocator implements Subsystem<AllocatorState> {
       dirty.task.set(task.id, cause);
     const used = old !== undefined && old.nodeId !== '' && !isTerminal(old);
     const uses = !removed && task.nodeId !== '' && !isTerminal(task);
-    // Its addresses may come after its node: global tasks have the one from the start.
+    // A task may get its addresses after its node: global tasks have a node from the start.
     if (
       task.nodeId !== '' &&
       task.networks.length > 0 &&
@@ -166,7 +167,7 @@ export class Allocator implements Subsystem<AllocatorState> {
       dirty.node.set(task.nodeId, cause);
   }
 
-  /** A network that others wait for can be used. */
+  /** Retries the objects that were waiting for this network. */
   private networkReady(network: Network): void {
     this.retryWaiting();
     if (network.spec.ingress)
@@ -198,7 +199,7 @@ export class Allocator implements Subsystem<AllocatorState> {
     return allocations;
   }
 
-  /** Keeps the books in step with a change of the store. */
+  /** Updates the allocation tables after a store change. */
   private follow({ action, object, old }: StoreEvent): void {
     const { allocations } = this;
     if (object.kind === 'network') {
@@ -247,7 +248,7 @@ export class Allocator implements Subsystem<AllocatorState> {
     return null;
   }
 
-  /** The subnets of a network: those asked for, else the next free one. Or why there is none. */
+  /** Returns the network's requested subnets, or else the next free one, or the reason why there is none. */
   private subnetsFor(transaction: Transaction, network: Network): readonly IpamConfig[] | Blocked {
     const used: Subnet[] = [];
     for (const other of transaction.all('network'))
@@ -305,7 +306,7 @@ export class Allocator implements Subsystem<AllocatorState> {
     const endpoint = this.endpointFor(transaction, service);
     if ('why' in endpoint) return endpoint;
     transaction.update({ ...service, endpoint });
-    // What it has given up is out of the books already: the commit will show nothing to strike.
+    // The released allocations are already out of the tables, so the commit will not show them as freed.
     if (service.endpoint) this.state.freed = true;
     const payload = {
       name: service.spec.annotations.name,
@@ -336,7 +337,7 @@ export class Allocator implements Subsystem<AllocatorState> {
     return [...new Set(ingress ? [ingress.id, ...own] : own)];
   }
 
-  /** What the service is to have, or why it cannot be had (then the books are as before). */
+  /** Returns the service's endpoint, or why it cannot be allocated. On failure the tables are unchanged. */
   private endpointFor(transaction: Transaction, service: Service): Endpoint | Blocked {
     const { addresses, ports: portBook } = this.allocations;
     const spec = service.spec.endpoint ?? DEFAULT_ENDPOINT;
@@ -395,7 +396,7 @@ export class Allocator implements Subsystem<AllocatorState> {
     return null;
   }
 
-  /** The task's attachments with an address on each network, or why not. */
+  /** Returns the task's attachments with an address on each network, or why they cannot be allocated. */
   private attach(
     transaction: Transaction,
     task: Task,
@@ -423,7 +424,7 @@ export class Allocator implements Subsystem<AllocatorState> {
     return networks;
   }
 
-  /** The address that is asked for, else the next one; null if it cannot be had. */
+  /** Returns the requested address, or else the next free one. Returns null if it is unavailable. */
   private addressFor(networkId: string, asked: string | undefined, owner: string): string | null {
     const { addresses } = this.allocations;
     return asked ? addresses.exactly(networkId, asked, owner) : addresses.next(networkId, owner, this.state.cursors);
@@ -466,7 +467,7 @@ export class Allocator implements Subsystem<AllocatorState> {
     }
     const ingress = this.ingress(reader);
     if (ingress) wanted.add(ingress.id);
-    // In order of networks, not of assignment.
+    // Ordered by network, not by assignment.
     return [...reader.all('network')]
       .map(({ id }) => id)
       .filter((id) => wanted.has(id) && this.allocations.addresses.has(id));
@@ -487,12 +488,12 @@ function ingressFirst(networks: Iterable<Network>): Network[] {
   return [...networks].toSorted((a, b) => Number(b.spec.ingress) - Number(a.spec.ingress));
 }
 
-/** Only overlays have addresses given by the manager. */
+/** The manager allocates addresses only on overlay networks. */
 function isNodeLocal(network: Network): boolean {
   return network.predefined || (network.spec.driver !== '' && network.spec.driver !== 'overlay');
 }
 
-/** Does the service use the routing mesh. */
+/** Returns true if the service uses the routing mesh. */
 function needsIngress(service: Service): boolean {
   return service.spec.endpoint?.ports.some((port) => port.publishMode === 'ingress') ?? false;
 }
@@ -520,7 +521,7 @@ function heldAddresses(object: StoreObject): (readonly [networkId: string, addre
   }
 }
 
-/** What an object holds is the very same as before: most writes are news of a task's state. */
+/** Returns true if the object's allocations are identical to before. Most writes only update a task's state. */
 function isUntouched(old: StoreObject, object: StoreObject): boolean {
   if (old.kind === 'task' && object.kind === 'task')
     return old.networks === object.networks && isTerminal(old) === isTerminal(object);
@@ -528,7 +529,7 @@ function isUntouched(old: StoreObject, object: StoreObject): boolean {
   return old.kind === 'service' && object.kind === 'service' && old.endpoint === object.endpoint;
 }
 
-/** Does the newer version hold all that the older one held, as far as a glance tells. */
+/** A cheap check that the new version holds everything that the old one held. */
 function holdsSame(old: StoreObject, object: StoreObject): boolean {
   const before: readonly ObjectRef[] = heldAddresses(old).map(([id, address]) => `${id}:${address}` as const);
   const after = new Set<ObjectRef>(heldAddresses(object).map(([id, address]) => `${id}:${address}` as const));
@@ -537,13 +538,13 @@ function holdsSame(old: StoreObject, object: StoreObject): boolean {
   return ports && before.every((key) => after.has(key));
 }
 
-/** Enters an object's holdings into the books. */
+/** Records an object's addresses and ports as allocated. */
 function claimAll({ addresses, ports }: Allocations, object: StoreObject): void {
   for (const [networkId, address, owner] of heldAddresses(object)) addresses.claim(networkId, address, owner);
   if (object.kind === 'service' && object.endpoint) ports.claim(object.endpoint.ports, object.id);
 }
 
-/** Strikes an object's holdings out. Returns whether there were any. */
+/** Releases an object's addresses and ports. Returns true if it had any. */
 function releaseAll({ addresses, ports }: Allocations, object: StoreObject): boolean {
   let struck = false;
   for (const [networkId, address, owner] of heldAddresses(object))

@@ -1,13 +1,14 @@
 /**
- * Who holds which address: the allocator's books of all networks, kept in step with the store.
- * Source: `moby: daemon/libnetwork/cnmallocator/networkallocator.go`, `bitmap/`. Addresses are given serially: the next free
- * one after the last given, wrapping; the first and last of a subnet stay free. Nothing is given that has an owner.
+ * IP address management: tracks the owner of each address on every network, in step with the store.
+ * Source: `moby: daemon/libnetwork/cnmallocator/networkallocator.go`, `bitmap/`. Allocation is serial: the next free
+ * address after the last one assigned, wrapping around. The first and last address of a subnet stay free, and an
+ * address with an owner is never assigned.
  *
  * Simplified: IPv4 only.
  */
 import type { IpamConfig, Network } from '../../store/objects.ts';
 
-/** Where the serial search of each network stands: last address given. Starts anew with each leader, as the real one. */
+/** The last address assigned on each network. As in SwarmKit, the cursors reset with each new leader. */
 export type Cursors = Map<string, number>;
 
 interface Pool {
@@ -24,7 +25,7 @@ interface NetworkAllocations {
 export class Ipam {
   private readonly networks = new Map<string, NetworkAllocations>();
 
-  /** Opens the book of an allocated network; its gateways are taken. */
+  /** Starts tracking an allocated network and reserves its gateways. */
   open(network: Network): void {
     if (!network.allocated || this.networks.has(network.id)) return;
     const pools = network.allocated.configs.map(poolOf);
@@ -41,19 +42,22 @@ export class Ipam {
     return this.networks.has(networkId);
   }
 
-  /** Notes that an address is in use. */
+  /** Marks an address as in use. */
   claim(networkId: string, address: string, owner: string): void {
     if (address) this.networks.get(networkId)?.owners.set(parseAddress(address), owner);
   }
 
-  /** Notes that an owner has given up an address. Returns whether it was its. */
+  /** Releases an address. Returns true if this owner held it. */
   release(networkId: string, address: string, owner: string): boolean {
     const owners = this.networks.get(networkId)?.owners;
     if (!address || owners?.get(parseAddress(address)) !== owner) return false;
     return owners.delete(parseAddress(address));
   }
 
-  /** Gives this very address, with its mask length; or null if it is taken or in no subnet of the network. */
+  /**
+   * Allocates exactly this address and returns it with its prefix length. Returns null if it is taken or outside the
+   * network's subnets.
+   */
   exactly(networkId: string, address: string, owner: string): string | null {
     const book = this.networks.get(networkId);
     const wanted = parseAddress(address);
@@ -65,7 +69,10 @@ export class Ipam {
     return `${formatAddress(wanted)}/${pool.subnet.bits}`;
   }
 
-  /** Gives the next free address with its mask length, or null if there is none. A network without pools has no addresses: "". */
+  /**
+   * Allocates the next free address and returns it with its prefix length, or null if there is none. Returns "" for a
+   * network without pools.
+   */
   next(networkId: string, owner: string, cursors: Cursors): string | null {
     const book = this.networks.get(networkId);
     if (!book) return null;
@@ -99,7 +106,7 @@ export function parseSubnet(text: string): Subnet {
   return { base: Math.floor(parseAddress(address!) / size) * size, bits };
 }
 
-/** Reads `10.0.1.5`, with or without a mask length. */
+/** Parses `10.0.1.5`, with or without a prefix length. */
 export function parseAddress(text: string): number {
   let [sum, part] = [0, 0];
   for (let i = 0; i < text.length && text[i] !== '/'; i++) {
@@ -123,7 +130,10 @@ export interface PooledSubnet {
   readonly index: number;
 }
 
-/** The next free subnet of the address pools from the one at `from` on, wrapping. `libnetwork: ipam/allocator.go getPredefinedPool` */
+/**
+ * Returns the next free subnet of the address pools, starting at index `from` and wrapping around. `libnetwork:
+ * ipam/allocator.go getPredefinedPool`
+ */
 export function freeSubnet(
   pools: readonly string[],
   bits: number,

@@ -1,13 +1,15 @@
 /**
- * Ports published through the routing mesh, per protocol. Source: `swarmkit: manager/allocator/portallocator.go`.
- * Any port may be asked for; automatic ones come serially from 30000 to 32767. Host-mode ports are not in these books.
+ * Allocates the ports published through the routing mesh, per protocol. Source: `swarmkit:
+ * manager/allocator/portallocator.go`.
+ * Any port may be requested; automatic ones are assigned serially from 30000 to 32767. Host-mode ports are not tracked
+ * here.
  */
 import type { Endpoint, EndpointSpec, PortConfig } from '../../store/objects.ts';
 
 const DYNAMIC_START = 30_000;
 const DYNAMIC_END = 32_767;
 
-/** Last automatic port given, per protocol. */
+/** The last automatic port assigned, per protocol. */
 export type PortCursors = Record<PortConfig['protocol'], number>;
 
 export class PortAllocator {
@@ -28,7 +30,9 @@ export class PortAllocator {
     return freed;
   }
 
-  /** Gives a service the ports of its spec, keeping automatic ones that it has. Null if one is not to be had. */
+  /**
+   * Allocates the ports of a service's spec, keeping its existing automatic ones. Returns null if one is unavailable.
+   */
   allocate(
     spec: EndpointSpec,
     before: Endpoint | null,
@@ -70,17 +74,17 @@ export class PortAllocator {
   }
 }
 
-/** Has every port of the spec its counterpart among those given, and none too many. */
+/** Returns true if the allocated ports match the spec's ports one to one. */
 export function portsAllocated(spec: EndpointSpec, endpoint: Endpoint | null): boolean {
   const given = [...(endpoint?.ports ?? [])];
   if (given.length !== spec.ports.length) return false;
-  // Those that ask for a number first, so that an automatic one does not stand for them.
+  // Explicit ports are matched first, so that an automatic port does not take their match.
   return explicitFirst(spec.ports).every((port) => take(given, port) !== undefined);
 }
 
 /**
- * What to ask for: with as many ports as before, an automatic port stays what it was; else all are given anew, as swarmkit
- * does.
+ * Returns the ports to request. If their number is unchanged, automatic ports keep their values; otherwise all are
+ * allocated again, as in SwarmKit.
  */
 function reconcilePorts(spec: EndpointSpec, before: Endpoint | null): readonly PortConfig[] {
   if (!before || before.ports.length !== spec.ports.length) return spec.ports;

@@ -10,13 +10,13 @@ const rng = (): Random => new Random(seedStream(1, 'certificates'));
 describe('a root certificate', () => {
   const root = newRootCertificate(rng(), JUNE);
 
-  test('is read back: its name, its key, twenty years of life', () => {
+  test('parses back with its name, its key and a lifetime of twenty years', () => {
     expect(readCertificates(root.certificate)).toEqual([
       { subject: 'MBMxETAPBgNVBAMTCHN3YXJtLWNh', publicKey: root.publicKey, notAfter: JUNE + 20 * 365 * 86_400_000 },
     ]);
   });
 
-  test('has the head that every key of the curve P-256 has', () => {
+  test('has the standard prefix of a P-256 public key', () => {
     expect(root.publicKey).toMatch(/^MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE[A-Za-z0-9+/]{86}==$/);
   });
 
@@ -26,7 +26,7 @@ describe('a root certificate', () => {
     expect(tokenDigestHex(token)).toBe(sha256(root.certificate));
   });
 
-  test('is the same whatever stands around it in the file', () => {
+  test('is the same whatever text surrounds it in the file', () => {
     expect(normalizePem(`a comment\r\n${root.certificate}\n\n`)).toBe(root.certificate);
   });
 });

@@ -1,5 +1,5 @@
 /**
- * The swarm's root certificate: made with the swarm, or when it is rotated; and the join tokens that name it.
+ * Creates the swarm's root certificate, at init or for a rotation, and the join tokens that identify it.
  * `swarmkit: ca/certificates.go CreateRootCA, CrossSignCACertificate`, `ca/config.go GenerateJoinToken`
  *
  * Simplified: there are no private keys; a certificate has the form, the names and the dates of a real one.
@@ -12,11 +12,11 @@ import { type ParsedCertificate, publicKeyOf, subjectOf, writeCertificate } from
 
 const ROOT_NAME = 'swarm-ca';
 const ROOT_DAYS = 20 * 365;
-/** Clocks that go slow must not find it too young. `CABackdate` */
+/** Backdating keeps a certificate valid on machines whose clocks are behind. `CABackdate` */
 const BACKDATE_MS = 3_600_000;
 const BASE36 = '0123456789abcdefghijklmnopqrstuvwxyz';
 
-/** A new root certificate; `unixMs` is the time of day. */
+/** Creates a root certificate. `unixMs` is the current wall time. */
 export function newRootCertificate(rng: Random, unixMs: number): RootCertificate {
   const point = bytes(rng, 64);
   const certificate = writeCertificate({
@@ -30,14 +30,15 @@ export function newRootCertificate(rng: Random, unixMs: number): RootCertificate
   return { certificate, digest: digestOf(certificate), subject: subjectOf(ROOT_NAME), publicKey: publicKeyOf(point) };
 }
 
-/** The root certificate that a user gave. */
+/** Wraps a root certificate that the user supplied. */
 export function givenRootCertificate(certificate: string, { subject, publicKey }: ParsedCertificate): RootCertificate {
   return { certificate, digest: digestOf(certificate), subject, publicKey };
 }
 
 /**
- * The new root's key, vouched for by the old root: who trusts the old one can check certificates that the new one has signed.
- * Simplified: its key is made of chance.
+ * Cross-signs the new root with the old one, so that nodes that trust the old root can verify certificates from the new
+ * one.
+ * Simplified: its key is random bytes.
  */
 export function crossSigned(rng: Random, unixMs: number): string {
   return writeCertificate({
@@ -55,7 +56,7 @@ export function newJoinToken(rootDigest: string, rng: Random): string {
   return `SWMTKN-1-${rootDigest}-${letters(rng, BASE36, 25)}`;
 }
 
-/** The digest that a token names its root by, as 64 hex digits. */
+/** Returns the root digest in a join token as 64 hex digits. */
 export function tokenDigestHex(token: string): string {
   let value = 0n;
   for (const digit of token.split('-').at(-2) ?? '') value = value * 36n + BigInt(BASE36.indexOf(digit));

@@ -1,9 +1,9 @@
 /**
- * Replaces the root certificate of a running swarm. `swarmkit: ca/reconciler.go rootRotationReconciler`
+ * Rotates the root certificate of a running swarm. `swarmkit: ca/reconciler.go rootRotationReconciler`
  *
- * While it goes on, nodes still trust the old root; new certificates are signed by the new one, whose key the old one vouches
- * for. Nodes are asked in batches to get a new certificate; when every node of the swarm has told of one, the new root takes the
- * old one's place, with new join tokens. A node that is down holds all this up until it comes back or is removed.
+ * During a rotation, nodes still trust the old root, and new certificates are signed by the cross-signed new root.
+ * Nodes are asked in batches to renew. Once every node has reported a new certificate, the new root replaces the old
+ * one and the join tokens change. A node that is down blocks this until it returns or is removed.
  */
 import { seconds } from '../../kernel/time.ts';
 import type { Cluster, Issuer, Node } from '../../store/objects.ts';
@@ -16,25 +16,28 @@ const BATCH = 30;
 /** `ca/server.go defaultRootReconciliationInterval` */
 export const ROTATION_INTERVAL = seconds(3);
 
-/** Who signs certificates now: the new root as soon as there is one. */
+/** Returns the current issuer of certificates, which is the new root as soon as there is one. */
 export function issuerOf({ rootCa, rootRotation }: Pick<Cluster, 'rootCa' | 'rootRotation'>): Issuer {
   const { subject, publicKey } = rootRotation?.to ?? rootCa;
   return { subject, publicKey };
 }
 
-/** Has the node told that its certificate is by this issuer? */
+/** Returns true if the node has reported a certificate from this issuer. */
 function hasIssuer(node: Node, issuer: Issuer): boolean {
   const issuerInfo = node.description?.tls?.issuer;
   return issuerInfo?.publicKey === issuer.publicKey && issuerInfo.subject === issuer.subject;
 }
 
-/** The nodes that still have a certificate by another issuer. */
+/** Returns the nodes whose certificate is still from another issuer. */
 export function unconvergedNodes(reader: StoreReader, cluster: Cluster): Node[] {
   const issuer = issuerOf(cluster);
   return [...reader.all('node')].filter((node) => !hasIssuer(node, issuer));
 }
 
-/** One step: asks the next nodes, or ends the rotation when none is left. Returns whether it goes on. */
+/**
+ * Asks the next batch of nodes to renew, or finishes the rotation if none is left. Returns true while the rotation
+ * continues.
+ */
 export function reconcileRotation(transaction: Transaction, cluster: Cluster, leader: LeaderContext): boolean {
   const { rootRotation } = cluster;
   if (!rootRotation) return false;

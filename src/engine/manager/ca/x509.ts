@@ -1,12 +1,12 @@
 /**
- * Certificates as text (PEM around X.509's DER): writes root certificates, and reads what a user gives to `docker swarm ca`.
+ * X.509 certificates as PEM text. Writes root certificates, and parses those that a user passes to `docker swarm ca`.
  * Sources: RFC 5280 section 4.1, ITU-T X.690; fields as `swarmkit: ca/certificates.go CreateRootCA` fills them.
  *
- * Simplified: the signature at the end is made of chance, and nobody checks one.
+ * Simplified: the signature is random bytes and is never verified.
  */
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 
-/** What the swarm looks at in a certificate. */
+/** The fields of a certificate that the swarm uses. */
 export interface ParsedCertificate {
   /** Its subject and its public key in base64, as Docker's JSON has them. */
   readonly subject: string;
@@ -52,7 +52,7 @@ const TAG = {
   extensions: 0xa3,
 } as const;
 
-/** A certificate of an authority, as PEM. */
+/** Writes a CA certificate as PEM. */
 export function writeCertificate(fields: CertificateFields): string {
   const algorithm = sequence(tlv(TAG.oid, ECDSA_WITH_SHA256));
   const body = sequence(
@@ -70,19 +70,22 @@ export function writeCertificate(fields: CertificateFields): string {
   return pem('CERTIFICATE', sequence(body, algorithm, signature));
 }
 
-/** The certificates in a PEM text; null if it is none. */
+/** Parses the certificates in a PEM text. Returns null if the text is invalid. */
 export function readCertificates(text: string): ParsedCertificate[] | null {
   const blocks = [...text.matchAll(/-----BEGIN CERTIFICATE-----([A-Za-z0-9+/=\s]*)-----END CERTIFICATE-----/g)];
   const read = blocks.map(([, base64]) => readCertificate(decodeBase64(base64!)));
   return read.length > 0 && read.every((certificate) => certificate !== null) ? read : null;
 }
 
-/** Is there a private key in this PEM text? */
+/** Returns true if the PEM text contains a private key. */
 export function holdsPrivateKey(text: string): boolean {
   return /-----BEGIN (?:EC |RSA )?PRIVATE KEY-----[A-Za-z0-9+/=\s]+-----END (?:EC |RSA )?PRIVATE KEY-----/.test(text);
 }
 
-/** Blocks as they are compared: nothing between them, one newline behind each. `swarmkit: ca/certificates.go NormalizePEMs` */
+/**
+ * Normalises PEM blocks for comparison: no text between them and one newline after each. `swarmkit: ca/certificates.go
+ * NormalizePEMs`
+ */
 export function normalizePem(text: string): string {
   const blocks = text.match(/-----BEGIN ([A-Z ]+)-----[\s\S]*?-----END \1-----/g) ?? [];
   return blocks.map((block) => `${block.replace(/\r/g, '')}\n`).join('');
@@ -173,7 +176,7 @@ function sequence(...parts: readonly Bytes[]): number[] {
   return tlv(TAG.sequence, parts.flat());
 }
 
-/** A positive number: a leading zero keeps its first bit from being a sign. */
+/** Encodes a positive integer. A leading zero keeps its first bit from being read as a sign. */
 function integer(bytes: Bytes): number[] {
   const significant = bytes.slice(
     Math.max(
@@ -193,7 +196,7 @@ function keyInfo(point: Bytes): number[] {
   return sequence(sequence(tlv(TAG.oid, EC_PUBLIC_KEY), tlv(TAG.oid, P256)), tlv(TAG.bits, [0, 4, ...point]));
 }
 
-/** Signs certificates and lists of revoked ones. */
+/** The key may sign certificates and revocation lists. */
 function keyUsage(): number[] {
   const critical = tlv(TAG.boolean, [0xff]);
   return sequence(tlv(TAG.oid, KEY_USAGE), critical, tlv(TAG.octets, tlv(TAG.bits, [1, 0x06])));

@@ -65,7 +65,7 @@ describe('matching', () => {
     expect(parsed.ok && nodeMatches(parsed.constraints, node)).toBe(false);
   });
 
-  test('a node that never told of itself has no hostname, platform and engine labels', () => {
+  test('a node without a description has no hostname, platform or engine labels', () => {
     const parsed = parseConstraints(['node.hostname!=x', 'node.platform.os!=linux', 'engine.labels.a!=b']);
     expect(parsed.ok && nodeMatches(parsed.constraints, { ...node, description: null })).toBe(true);
   });

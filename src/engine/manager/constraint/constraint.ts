@@ -15,7 +15,7 @@ export type ParsedConstraints =
   | { readonly ok: true; readonly constraints: readonly Constraint[] }
   | { readonly ok: false; readonly error: { readonly kind: 'invalid'; readonly message: string } };
 
-/** Where constraints and spread preferences on labels begin. */
+/** The prefixes of label keys in constraints and spread preferences. */
 export const NODE_LABEL_PREFIX = 'node.labels.';
 export const ENGINE_LABEL_PREFIX = 'engine.labels.';
 
@@ -23,7 +23,7 @@ const KEY = /^[a-z_][a-z0-9\-_.]+$/i;
 const VALUE = /^[a-z0-9:\-_\s.*()?+[\]\\^$|/]+$/i;
 const OPERATORS = ['==', '!='] as const;
 
-/** Reads a list of expressions; the first wrong one decides the error. */
+/** Parses a list of expressions. The first invalid one determines the error. */
 export function parseConstraints(expressions: readonly string[]): ParsedConstraints {
   const constraints: Constraint[] = [];
   for (const expression of expressions) {
@@ -39,18 +39,24 @@ export function parseConstraints(expressions: readonly string[]): ParsedConstrai
   return { ok: true, constraints };
 }
 
-/** Constraints of an accepted spec: it was checked by the control API, so what cannot be read does not constrain. */
+/**
+ * Parses the constraints of an accepted spec. The control API has validated them, so any that fail to parse are
+ * ignored.
+ */
 export function acceptedConstraints(expressions: readonly string[]): readonly Constraint[] {
   const parsed = parseConstraints(expressions);
   return parsed.ok ? parsed.constraints : [];
 }
 
-/** Does the node satisfy all constraints. An unknown key is never satisfied. */
+/** Returns true if the node satisfies all constraints. An unknown key is never satisfied. */
 export function nodeMatches(constraints: readonly Constraint[], node: Node): boolean {
   return constraints.every((constraint) => satisfies(constraint, node));
 }
 
-/** What a label descriptor (`node.labels.zone`) stands for on a node: "" if missing, undefined if it is no such descriptor. */
+/**
+ * Returns a node's value for a label descriptor (`node.labels.zone`): "" if the label is missing, undefined if the
+ * descriptor names no label.
+ */
 export function labelValue(descriptor: string, node: Node): string | undefined {
   if (startsWith(descriptor, NODE_LABEL_PREFIX))
     return ownValue(node.spec.annotations.labels, descriptor.slice(NODE_LABEL_PREFIX.length)) ?? '';
@@ -59,7 +65,7 @@ export function labelValue(descriptor: string, node: Node): string | undefined {
   return undefined;
 }
 
-/** What a node has where a constraint looks; empty if nothing. */
+/** Returns the node's value for a constraint's key, or "" if it has none. */
 export function constraintValue({ key }: Constraint, node: Node): string {
   switch (key.toLowerCase()) {
     case 'node.id':

@@ -1,8 +1,9 @@
 /**
- * What a cluster's wanted authority means for its root certificate: nothing, a new root that is made here, or a given one.
+ * Works out what a cluster's CA config means for its root certificate: no change, a newly generated root, or one that
+ * the user supplied.
  * `swarmkit: manager/controlapi/ca_rotation.go validateCAConfig`
  *
- * Simplified: no external authority can be reached from in here; whether a key fits its certificate is not checked.
+ * Simplified: external CAs are unreachable from the simulation, and a key is not checked against its certificate.
  */
 import { SIMULATION_EPOCH_MS } from '../../kernel/time.ts';
 import type { Cluster, ClusterSpec, RootCertificate } from '../../store/objects.ts';
@@ -18,7 +19,7 @@ const YEAR_MS = 365 * 86_400_000;
 const NO_EXTERNAL_CA = (which: string): ControlFailure =>
   invalid(`there must be at least one valid, reachable external CA corresponding to the ${which} CA certificate`);
 
-/** The cluster's root as it should be under this spec; a rotation that goes on is replaced by a newer one, or given up. */
+/** Returns the cluster's root under this spec. A rotation in progress is replaced by a newer one or abandoned. */
 export function validateCaConfig(cluster: Cluster, spec: ClusterSpec, leader: LeaderContext): RootResult {
   const certificate = normalizePem(spec.signingCaCert);
   if (spec.signingCaKey !== '' && certificate === '')

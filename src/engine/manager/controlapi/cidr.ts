@@ -1,4 +1,4 @@
-/** IPv4 addresses and address blocks, as far as specs are checked. Addresses are 32-bit numbers. */
+/** IPv4 addresses and CIDR blocks, for validating specs. Addresses are 32-bit numbers. */
 export interface Cidr {
   /** As written, host part included. */
   readonly address: number;
@@ -25,7 +25,7 @@ export function parseCidr(text: string): Cidr | null {
   return address === null ? null : { address, bits: Number(tail) };
 }
 
-/** Is the address inside the block? */
+/** Returns true if the address is inside the block. */
 export function contains(block: Cidr, address: number): boolean {
   const size = 2 ** (32 - block.bits);
   return Math.floor(block.address / size) === Math.floor(address / size);

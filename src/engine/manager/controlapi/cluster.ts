@@ -22,7 +22,7 @@ type Update = Extract<ControlRequest, { op: 'cluster.update' }>;
 
 const LEAST_CERT_EXPIRY = seconds(3600);
 
-/** The one cluster object, or undefined before it is there. */
+/** Returns the cluster object, or undefined before it exists. */
 export function theCluster(reader: StoreReader): Cluster | undefined {
   return reader.byName('cluster', CLUSTER_NAME);
 }
@@ -75,7 +75,7 @@ export function updateCluster({ tx, leader }: WriteContext, request: Update): Co
   return { ok: true, value: null };
 }
 
-/** What people set with `docker swarm update`, by name and as it holds: a duration of 0 stands for the usual one. */
+/** Returns the effective values of the `docker swarm update` settings, by name. A duration of 0 means the default. */
 export function settingsOf({
   autoLock,
   certExpiry,
@@ -96,7 +96,7 @@ export function settingsOf({
   };
 }
 
-/** The settings that are others now, for the trace. */
+/** Returns the settings that changed, for the trace. */
 function changes(old: ClusterSettings, now: ClusterSettings): SettingChanges {
   const keys = Object.keys(now) as (keyof ClusterSettings)[];
   return Object.fromEntries(

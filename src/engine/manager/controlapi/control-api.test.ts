@@ -1,4 +1,4 @@
-/** The control API on a store, case by case: what is accepted, what is refused, in docker's words. */
+/** Tests what the control API accepts and rejects, with Docker's error messages. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { serviceSpec, TestLeader, words } from '../../../testing/fixtures/manager/control-api-leader.ts';
 import { seconds } from '../../kernel/time.ts';
@@ -25,7 +25,7 @@ const health = (change: object) => ({
 
 const INVALID = 'rpc error: code = InvalidArgument desc = ';
 
-describe('a service spec that is wrong in itself', () => {
+describe('an invalid service spec', () => {
   const cases: [string, ServiceSpec, string][] = [
     ['no name', serviceSpec(''), 'meta: name must be provided'],
     ['bad name', serviceSpec('bad_name!'), 'name must be valid as a DNS name component'],
@@ -116,8 +116,8 @@ describe('a service spec that is wrong in itself', () => {
   });
 });
 
-describe('a service among others', () => {
-  it('has a name of its own, upper and lower case the same', () => {
+describe('a service and other objects', () => {
+  it('needs a unique name, ignoring case', () => {
     leader.service(serviceSpec('web'));
     expect(words(leader.write({ op: 'service.create', spec: serviceSpec('WEB') }))).toBe(
       'rpc error: code = AlreadyExists desc = name conflicts with an existing object: service WEB already exists',
@@ -164,7 +164,7 @@ describe('updating a service', () => {
     leader.write({ op: 'service.update', ref, spec, version, rollback });
   const scaled = (replicas: number) => serviceSpec('web', { mode: { kind: 'replicated', replicas } });
 
-  it('keeps the spec it replaces, names the new one by the version read, and forgets the last update', () => {
+  it('keeps the previous spec, labels the new one with the version read, and clears the last update status', () => {
     const id = leader.service(scaled(3));
     const version = leader.version(id);
     leader.change((tx) =>
@@ -251,7 +251,7 @@ describe('limits', () => {
     expect([...leader.store.all('config')]).toEqual([]);
   });
 
-  it('a simulation has no room for millions of tasks', () => {
+  it('the simulation rejects millions of tasks', () => {
     expect(words(leader.write({ op: 'service.create', spec: replicas(50_001) }))).toBe(`${FULL}50001`);
     expect(words(leader.write({ op: 'service.create', spec: replicas(2 ** 64) }))).toBe(`${FULL}18446744073709552000`);
     const id = leader.service(replicas(49_000));
@@ -324,18 +324,18 @@ describe('nodes', () => {
   };
   const FAILED = 'rpc error: code = FailedPrecondition desc = ';
 
-  it('are listed with their place in the raft group', () => {
+  it('are listed with their Raft status', () => {
     const result = leader.read({ op: 'node.list', filters: { role: ['manager'] } });
     expect(result.ok && result.value).toMatchObject([
       { node: { id: 'n1' }, manager: { leader: true, reachability: 'reachable', address: 'node1:2377' } },
     ]);
   });
 
-  it('the last manager stays one', () => {
+  it('the last manager cannot be demoted', () => {
     expect(words(demote('n1'))).toBe(`${FAILED}attempting to demote the last manager of the swarm`);
   });
 
-  it('a manager that the quorum needs stays one', () => {
+  it('a manager that the quorum needs cannot be demoted', () => {
     leader.addNode('n3', 'node3', 'manager');
     leader.quorumWouldHold = false;
     expect(words(demote('n1'))).toBe(
@@ -346,7 +346,7 @@ describe('nodes', () => {
     expect(leader.store.get('node', 'n1')!.spec.desiredRole).toBe('worker');
   });
 
-  it('are removed when they are down, or by force; managers not at all', () => {
+  it('can be removed when down or by force, but managers never', () => {
     expect(words(leader.write({ op: 'node.remove', ref: 'node2', force: false }))).toBe(
       `${FAILED}node n2 is not down and can't be removed`,
     );
@@ -434,7 +434,7 @@ describe('networks', () => {
     expect(words(create('net', { subnet, range, gateway }))).toBe(expected === 'ok' ? 'ok' : INVALID + expected);
   });
 
-  it('in use stay', () => {
+  it('cannot be removed while in use', () => {
     leader.addNetwork('net1', 'mydrupal');
     const id = leader.service(
       serviceSpec('psql', {}, { networks: [{ target: 'net1', aliases: [], driverOptions: {} }] }),
@@ -464,7 +464,7 @@ describe('secrets and configs', () => {
     expect(words(create(name, data))).toBe(expected === 'ok' ? 'ok' : INVALID + expected);
   });
 
-  it('have names of their own, do not tell what they hold, and stay while they are used', () => {
+  it('have unique names, hide secret data, and cannot be removed while in use', () => {
     create('db_pass');
     expect(words(create('db_pass'))).toBe('rpc error: code = AlreadyExists desc = secret db_pass already exists');
     const [secret] = [...leader.store.all('secret')];
@@ -479,7 +479,7 @@ describe('secrets and configs', () => {
     );
   });
 
-  it('change their labels only', () => {
+  it('allow only their labels to change', () => {
     create('s');
     const { id, meta, spec } = [...leader.store.all('secret')][0]!;
     const update = (data: string) =>
@@ -524,13 +524,13 @@ describe('the cluster', () => {
     expect(theCluster().unlockKey).toBe('');
   });
 
-  it('refuses short certificates', () => {
+  it('rejects a short certificate expiry', () => {
     expect(words(update({}, { ...DEFAULT_CLUSTER_SPEC, certExpiry: seconds(60) }))).toBe(
       `${INVALID}minimum certificate expiry time is: 1h0m0s`,
     );
   });
 
-  it('tells of itself', () => {
+  it('reports its info', () => {
     leader.addNode('n1', 'node1', 'manager');
     leader.addNode('n2', 'node2', 'worker');
     expect(leader.read({ op: 'info' })).toMatchObject({ value: { nodes: 2, managers: 1 } });
@@ -538,7 +538,7 @@ describe('the cluster', () => {
 });
 
 describe('a write whose entry was lost with the leadership', () => {
-  it('is answered as swarmkit does', () => {
+  it('gets the same error as in SwarmKit', () => {
     const data = { token: 'x', request: { op: 'service.create', spec: serviceSpec('web') } };
     leader.api.written(data, false);
     expect(words(leader.api.takeResult('x'))).toBe(

@@ -1,9 +1,9 @@
 /**
- * The leader's control API: reads answer from the store as it is applied, writes validate and change it in a turn of
- * their own, and are answered once their entry is committed. `swarmkit: manager/controlapi/server.go`
+ * The leader's control API. Reads are answered from the applied store. Each write is validated and made in its own
+ * turn, and answered once its entry is committed. `swarmkit: manager/controlapi/server.go`
  *
- * The manager calls `requestWrite('controlapi', { token, request })`, and takes the result by the token when the turn is
- * over (at once if it proposed nothing, else on commit).
+ * The manager calls `requestWrite('controlapi', { token, request })` and takes the result by token when the turn is
+ * over: at once if nothing was proposed, otherwise on commit.
  */
 import type { Transaction } from '../../store/store.ts';
 import type { LeaderContext, Subsystem } from '../subsystem.ts';
@@ -19,7 +19,7 @@ import { createService, listServices, removeService, updateService, withCounts }
 import { getTask, listTasks } from './task.ts';
 import type { WriteContext } from './write-context.ts';
 
-/** Plain data: results of writes that nobody has taken yet. */
+/** The results of writes that have not been collected yet. Plain data. */
 export interface ControlApiState {
   results: Record<string, ControlResult>;
 }
@@ -30,7 +30,7 @@ export interface ControlWrite {
   readonly request: ControlRequest;
 }
 
-/** Does this operation only read? */
+/** Returns true if the operation is read-only. */
 export function isRead(request: ControlRequest): boolean {
   return request.op === 'info' || request.op.endsWith('.list') || request.op.endsWith('.get');
 }
@@ -95,14 +95,14 @@ export class ControlApi implements Subsystem<ControlApiState> {
     this.state.results[token] = checkSize(request) ?? perform({ tx, leader: this.context }, request);
   }
 
-  /** The entry was lost with the leadership: nobody knows whether it will be committed, and the user is told so. */
+  /** If the entry was lost with the leadership, it may or may not be committed later, and the user gets an error. */
   written(data: unknown, committed: boolean): void {
     if (committed) return;
     const { token } = data as ControlWrite;
     this.state.results[token] = refuse('Unknown', 'raft: failed to process the request: node lost leader status');
   }
 
-  /** The result of the write turn with this token; it is forgotten here. */
+  /** Removes and returns the result of the write with this token. */
   takeResult(token: string): ControlResult {
     const result = this.state.results[token];
     if (!result) throw new Error(`controlapi: no result for ${token}`);

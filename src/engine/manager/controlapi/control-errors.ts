@@ -1,6 +1,6 @@
 /**
- * Expected refusals of the control API, as values. A manager's own words reach the user behind
- * `rpc error: code = CODE desc = `; what a daemon says after looking in vain is bare (`moby: daemon/cluster/helpers.go`).
+ * The control API's expected errors, as values. The user sees a manager's error after `rpc error: code = CODE desc = `,
+ * and a daemon's failed lookup without that prefix (`moby: daemon/cluster/helpers.go`).
  */
 import type { ControlCode, ControlError } from './control-request.ts';
 
@@ -9,22 +9,22 @@ export interface ControlFailure {
   readonly error: ControlError;
 }
 
-/** A refusal by the manager's control API. */
+/** An error from the manager's control API. */
 export function refuse(code: ControlCode, message: string): ControlFailure {
   return { ok: false, error: { code, message, wrapped: true } };
 }
 
-/** The manager refuses what it was given: by far the most frequent code. */
+/** An `InvalidArgument` error, by far the most frequent code. */
 export function invalid(message: string): ControlFailure {
   return refuse('InvalidArgument', message);
 }
 
-/** A refusal in the daemon's own words. */
+/** An error from the daemon itself, without the gRPC prefix. */
 export function refuseBare(code: ControlCode, message: string): ControlFailure {
   return { ok: false, error: { code, message, wrapped: false } };
 }
 
-/** The spec was read at another version than the object has now. `swarmkit: manager/state/store/memory.go` */
+/** The error for an update based on an outdated object version. `swarmkit: manager/state/store/memory.go` */
 export function outOfSequence(): ControlFailure {
   return refuse('Unknown', 'update out of sequence');
 }

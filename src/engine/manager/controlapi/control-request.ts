@@ -1,5 +1,5 @@
 /**
- * What a daemon asks of the leader's control API, as data: it travels over the network from managers that do not lead.
+ * A daemon's requests to the leader's control API. They are data, because followers forward them over the network.
  * Source: `swarmkit: api/control.proto`. Bodies are store specs, already converted from Docker's JSON.
  */
 import type {
@@ -79,7 +79,7 @@ export type ControlCode =
   | 'DeadlineExceeded'
   | 'Internal';
 
-/** A node with its place in the raft group, added when it is read. */
+/** A node with its Raft status, which is added on read. */
 export interface NodeWithStatus {
   readonly node: Node;
   readonly manager: {
@@ -104,7 +104,7 @@ export interface TasksWithNetworks {
   readonly networks: readonly Network[];
 }
 
-/** What `/info` shows of the cluster. */
+/** The cluster's part of `/info`. */
 export interface ControlInfo {
   readonly cluster: Cluster;
   readonly nodes: number;
@@ -112,7 +112,10 @@ export interface ControlInfo {
   readonly members: readonly { readonly nodeId: string; readonly address: string }[];
 }
 
-/** Values by operation: lists are arrays (but tasks, of which `get` gives a list of one); `create` gives the id; `update` and `remove` give null. */
+/**
+ * The result by operation. `list` gives an array, `create` the id, and `update` and `remove` null. Tasks are the
+ * exception: they come with their networks, and `get` gives a list of one.
+ */
 export type ControlValue =
   | NodeWithStatus
   | readonly NodeWithStatus[]
@@ -131,8 +134,8 @@ export type ControlValue =
   | null;
 
 /**
- * An expected refusal. `wrapped` tells whether the user sees `rpc error: code = CODE desc = ` before the message:
- * true for what a manager's control API says, false for what the daemon says itself.
+ * An expected error. If `wrapped` is true, the user sees `rpc error: code = CODE desc = ` before the message. That is
+ * the case for errors from a manager's control API, but not for the daemon's own.
  */
 export interface ControlError {
   readonly code: ControlCode;

@@ -1,6 +1,6 @@
 /** Equality of plain data, as Go's `reflect.DeepEqual`: order of object keys does not count, order of lists does. */
 
-/** Do two pieces of plain data say the same? */
+/** Returns true if two plain values are deeply equal. */
 export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;

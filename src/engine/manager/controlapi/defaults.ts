@@ -1,4 +1,7 @@
-/** What holds where a service spec says nothing. Source: `swarmkit: api/defaults/service.go`, `manager/manager.go`. */
+/**
+ * The defaults for fields that a service spec leaves unset. Source: `swarmkit: api/defaults/service.go`,
+ * `manager/manager.go`.
+ */
 import { seconds } from '../../kernel/time.ts';
 import type {
   ClusterSpec,
@@ -31,7 +34,7 @@ export const NO_PLACEMENT: Placement = { constraints: [], preferences: [], maxRe
 
 export const DEFAULT_ENDPOINT: EndpointSpec = { mode: 'vip', ports: [] };
 
-/** A container spec that says nothing but its image. */
+/** Returns a container spec with only the image set. */
 export function emptyContainerSpec(image: string): ContainerSpec {
   return {
     image,

@@ -19,7 +19,7 @@ const TAG = /^\w[\w.-]{0,127}$/;
 const DIGEST = /^[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,}$/;
 const BARE_ID = /^[a-f0-9]{64}$/;
 
-/** Reads a reference as users write it, or null if it is none. No tag and no digest stay empty. */
+/** Parses a reference as users write it. Returns null if it is invalid. A missing tag or digest stays empty. */
 export function parseImageReference(text: string): ImageReference | null {
   if (BARE_ID.test(text)) return null;
   const at = text.indexOf('@');
@@ -46,7 +46,7 @@ export function familiarName({ domain, path }: ImageReference): string {
   return path.startsWith('library/') ? path.slice('library/'.length) : path;
 }
 
-/** The familiar name with tag and digest, as far as there are any. */
+/** The familiar name with its tag and digest, if it has them. */
 export function familiarString(reference: ImageReference): string {
   const tag = reference.tag ? `:${reference.tag}` : '';
   const digest = reference.digest ? `@${reference.digest}` : '';

@@ -1,5 +1,5 @@
 /**
- * How much a swarm can hold: one change is one raft message, and a simulation has only so much room for tasks.
+ * Size limits: a change must fit in one Raft message, and the simulation can hold only so many tasks.
  * Source: `swarmkit: manager/state/store/memory.go`, `state/raft/raft.go ErrRequestTooLarge`.
  */
 import type { ServiceMode, ServiceSpec } from '../../store/objects.ts';
@@ -10,18 +10,22 @@ import type { ControlRequest } from './control-request.ts';
 /** `MaxTransactionBytes` */
 const MAX_MESSAGE_BYTES = 1.5 * 1024 * 1024;
 
-/** What a browser's tab has room for. */
+/** The most tasks that a browser tab can hold. */
 const MAX_TASKS = 50_000;
 
-/** Does what is asked for fit into one raft message? Simplified: measured in JSON, without the spec that it replaces. */
+/**
+ * Checks that the request fits in one Raft message. Simplified: it is measured as JSON, without the spec that it
+ * replaces.
+ */
 export function checkSize(request: ControlRequest): ControlFailure | null {
   if (!('spec' in request) || JSON.stringify(request.spec).length <= MAX_MESSAGE_BYTES) return null;
   return refuse('Unknown', "raft: raft message is too large and can't be sent");
 }
 
 /**
- * Is there room for the tasks that all services want, with this one as `spec` says? `own` is its id, if it exists.
- * Simplified: a real swarm takes any number, and runs out of memory.
+ * Checks that the desired tasks of all services, including this `spec`, stay within the limit. `own` is the service's
+ * id if it exists.
+ * Simplified: a real swarm accepts any number and runs out of memory.
  */
 export function checkTaskLimit(reader: StoreReader, spec: ServiceSpec, own = ''): ControlFailure | null {
   let wanted = desiredTaskCount(spec.mode);
@@ -30,7 +34,7 @@ export function checkTaskLimit(reader: StoreReader, spec: ServiceSpec, own = '')
   return refuse('ResourceExhausted', `this simulated swarm has room for ${MAX_TASKS} tasks, not for ${wanted}`);
 }
 
-/** Those of global services are as many as nodes, and nodes are few. */
+/** Global services are not counted: they have one task per node, and nodes are few. */
 function desiredTaskCount(mode: ServiceMode): number {
   if (mode.kind === 'replicated') return mode.replicas;
   return mode.kind === 'replicated-job' ? Math.min(mode.maxConcurrent, mode.totalCompletions) : 0;

@@ -6,19 +6,19 @@ import { ownValue } from '../../../lib/go-template/own-value.ts';
 import type { Labels } from '../../store/objects.ts';
 import type { Filters } from './control-request.ts';
 
-/** Is `value` among those asked for, or nothing asked for? */
+/** Returns true if `value` equals one of the filter's values, or if the filter is not set. */
 export function among(filters: Filters, key: string, value: string): boolean {
   const wanted = filters[key];
   return !wanted?.length || wanted.includes(value);
 }
 
-/** Does `value` start with one of those asked for, or nothing asked for? */
+/** Returns true if `value` starts with one of the filter's values, or if the filter is not set. */
 export function startsWith(filters: Filters, key: string, value: string): boolean {
   const wanted = filters[key];
   return !wanted?.length || wanted.some((prefix) => value.startsWith(prefix));
 }
 
-/** Does the object have all labels asked for? A label without a value asks for its key only. */
+/** Returns true if the object has all the filter's labels. A label without a value matches by key alone. */
 export function hasLabels(filters: Filters, key: string, labels: Labels): boolean {
   return (filters[key] ?? []).every((wanted) => {
     const at = wanted.indexOf('=');

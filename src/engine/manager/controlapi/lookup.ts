@@ -1,7 +1,7 @@
 /**
- * How a reference becomes an object: full id, else exact name, else unique id prefix.
- * Source: `moby: daemon/cluster/helpers.go`. Simplified: the daemon asks the manager up to three times for this; here
- * the manager does the three look-ups itself, in one request.
+ * Resolves a reference to an object: by full id, then exact name, then unique id prefix.
+ * Source: `moby: daemon/cluster/helpers.go`. Simplified: the real daemon makes up to three requests for this; here the
+ * manager does all three lookups in one.
  */
 import type { StoreObjects } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
@@ -13,7 +13,7 @@ export type ReferredKind = Exclude<keyof StoreObjects, 'cluster'>;
 
 type Found<K extends ReferredKind> = { readonly ok: true; readonly object: StoreObjects[K] } | ControlFailure;
 
-/** The one object that `ref` means, or docker's words for why there is none. */
+/** Returns the one object that `ref` identifies, or Docker's error. */
 export function find<K extends ReferredKind>(reader: StoreReader, kind: K, ref: string): Found<K> {
   const byId = reader.get(kind, ref);
   if (byId) return { ok: true, object: byId };
@@ -26,7 +26,7 @@ export function find<K extends ReferredKind>(reader: StoreReader, kind: K, ref: 
   return object ? { ok: true, object } : refuseBare('NotFound', `${kind} ${ref} not found`);
 }
 
-/** Secrets and configs are found by a name index that ignores case; the others' names are compared once more as written. */
+/** Secrets and configs use a case-insensitive name index. Other names must also match exactly. */
 const NAMED: { [K in ReferredKind]: (object: StoreObjects[K], name: string) => boolean } = {
   node: (node, name) => node.description?.hostname === name,
   service: (service, name) => service.spec.annotations.name === name,

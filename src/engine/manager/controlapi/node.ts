@@ -1,6 +1,6 @@
 /**
- * Nodes: list with their place in the raft group, change of role, availability and labels, removal.
- * `swarmkit: manager/controlapi/node.go`. A node's role here is what is wanted; the role manager brings it about.
+ * Node operations: list with Raft status, change role, availability and labels, and remove.
+ * `swarmkit: manager/controlapi/node.go`. An update sets only the desired role; the role manager applies it.
  */
 import type { NodeChanges } from '../../../protocol/event-payloads.ts';
 import { extended } from '../../kernel/extended.ts';
@@ -73,7 +73,7 @@ export function updateNode(context: WriteContext, { ref, version, spec }: Update
   return { ok: true, value: null };
 }
 
-/** A manager may go only if there is another, and if those who stay can still decide. */
+/** A manager can be demoted only if it is not the last one and the rest keep a quorum. */
 function checkDemotion({ tx, leader }: WriteContext, node: Node): ControlFailure | null {
   const managers = [...tx.all('node')].filter(({ role }) => role === 'manager');
   if (managers.length === 1 && managers[0]!.id === node.id)
@@ -85,7 +85,7 @@ function checkDemotion({ tx, leader }: WriteContext, node: Node): ControlFailure
   return null;
 }
 
-/** What changed, for the trace. */
+/** Returns the changes, for the trace. */
 function changes(old: NodeSpec, spec: NodeSpec): NodeChanges {
   const payload: NodeChanges = {};
   if (old.availability !== spec.availability) payload.availability = { from: old.availability, to: spec.availability };
@@ -112,7 +112,7 @@ export function removeNode({ tx, leader }: WriteContext, { ref, force }: Remove)
   return { ok: true, value: null };
 }
 
-/** Nobody will report on these tasks any more, so they end here and now. */
+/** No agent will report on these tasks again, so they are marked as orphaned at once. */
 function orphaned(task: Task, leader: LeaderContext): Task {
   return {
     ...task,

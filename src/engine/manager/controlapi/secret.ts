@@ -1,6 +1,6 @@
 /**
- * Secrets and configs: alike but for their size and for who may read them again (a secret's data never comes back).
- * Their data does not change; a change is a new object. `swarmkit: manager/controlapi/secret.go`, `config.go`
+ * Secrets and configs differ only in their size limit and in that a secret's data is never returned.
+ * Their data is immutable; changing it takes a new object. `swarmkit: manager/controlapi/secret.go`, `config.go`
  */
 import type { Config, Secret, Service } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
@@ -15,7 +15,7 @@ export type FileKind = 'secret' | 'config';
 type FileObject = Secret | Config;
 type Update = Extract<ControlRequest, { op: 'secret.update' | 'config.update' }>;
 
-/** Sizes from which on the data is too large, in bytes. */
+/** The size in bytes at which the data is too large. */
 const TOO_LARGE: Record<FileKind, number> = { secret: 512_000, config: 1_024_000 };
 
 export function listFiles<K extends FileKind>(reader: StoreReader, kind: K, filters: Filters): FileObject[] {
@@ -41,7 +41,7 @@ export function getFile(reader: StoreReader, kind: FileKind, ref: string): Contr
   return found.ok ? { ok: true, value: readable(found.object) } : found;
 }
 
-/** What leaves the manager. */
+/** Returns the object as clients may see it, without a secret's data. */
 function readable(file: FileObject): FileObject {
   return file.kind === 'secret' ? { ...file, spec: { ...file.spec, data: '' } } : file;
 }
@@ -69,7 +69,7 @@ function validateData(kind: FileKind, spec: Secret['spec'] | Config['spec']): Co
   return null;
 }
 
-/** Bytes that a base64 text stands for. */
+/** Returns the decoded size of a base64 text. */
 function base64Size(text: string): number {
   const padding = text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0;
   return Math.floor((text.length * 3) / 4) - padding;

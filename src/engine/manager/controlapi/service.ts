@@ -48,7 +48,7 @@ export function withCounts(reader: StoreReader, service: Service): ServiceWithCo
   };
 }
 
-/** Global services say nowhere how many tasks they want: count those that are wanted. */
+/** Global services have no replica count, so this counts their tasks by desired state. */
 function desiredTasks({ spec: { mode } }: Service, tasks: readonly Task[]): number {
   if (mode.kind === 'replicated') return mode.replicas;
   if (mode.kind === 'replicated-job') return mode.maxConcurrent;
@@ -158,13 +158,13 @@ function rolledBack({ leader }: WriteContext, old: Service): Service | ControlFa
   };
 }
 
-/** Every update of a job runs it anew. */
+/** Every update of a job runs it again. */
 function nextIteration(service: Service, now: number): Service {
   if (service.lastExecution === null) return service;
   return { ...service, jobIteration: service.jobIteration + 1, lastExecution: now };
 }
 
-/** What an update was about, for the trace. */
+/** Returns what an update changed, for the trace. */
 function changes(old: ServiceSpec, spec: ServiceSpec): SpecChanges {
   const payload: SpecChanges = {};
   if (old.mode.kind === 'replicated' && spec.mode.kind === 'replicated' && old.mode.replicas !== spec.mode.replicas)

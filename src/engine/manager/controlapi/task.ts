@@ -1,4 +1,7 @@
-/** Tasks are only read through the control API. `swarmkit: manager/controlapi/task.go`, `moby: daemon/cluster/tasks.go` */
+/**
+ * Task operations of the control API, which are read-only. `swarmkit: manager/controlapi/task.go`, `moby:
+ * daemon/cluster/tasks.go`
+ */
 import { type Network, type Task, taskStateName } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
 import { taskName } from '../../store/task-name.ts';
@@ -24,7 +27,7 @@ export function getTask(reader: StoreReader, ref: string): ControlResult<TasksWi
   return { ok: true, value: { tasks: [found.object], networks: networksOf(reader, [found.object]) } };
 }
 
-/** Filters name services and nodes as users do; tasks know ids. */
+/** Resolves the service and node references in filters to the ids that tasks store. */
 function resolve(
   reader: StoreReader,
   kind: 'service' | 'node',
@@ -39,14 +42,14 @@ function resolve(
   return { ids };
 }
 
-/** The smallest set that an index gives. */
+/** Returns the smallest set of tasks that an index offers for these filters. */
 function candidates(reader: StoreReader, services: readonly string[], nodes: readonly string[]): Task[] {
   if (services.length === 1) return reader.tasksOfService(services[0]!);
   if (nodes.length === 1) return reader.tasksOfNode(nodes[0]!);
   return [...reader.all('task')];
 }
 
-/** Attachments of containers outside services are in no list. `moby: daemon/cluster/tasks.go GetTasks` */
+/** The attachment tasks of standalone containers are never listed. `moby: daemon/cluster/tasks.go GetTasks` */
 function matches(reader: StoreReader, task: Task, filters: Filters): boolean {
   return (
     !task.spec.attachment &&
@@ -61,7 +64,7 @@ function matches(reader: StoreReader, task: Task, filters: Filters): boolean {
   );
 }
 
-/** Does the task run what its service says now? */
+/** Returns true if the task matches its service's current spec. */
 function isUpToDate(reader: StoreReader, task: Task): boolean {
   const service = reader.get('service', task.serviceId);
   return service !== undefined && !isTaskDirty(service, task, reader.get('node', task.nodeId));

@@ -1,10 +1,10 @@
-/** What a network spec must fulfil. Source: `swarmkit: manager/controlapi/network.go` `validateNetworkSpec`. */
+/** Validates a network spec. Source: `swarmkit: manager/controlapi/network.go` `validateNetworkSpec`. */
 import type { IpamConfig, NetworkSpec } from '../../store/objects.ts';
 import { type Cidr, contains, parseAddress, parseCidr } from './cidr.ts';
 import { type ControlFailure, invalid, refuse } from './control-errors.ts';
 import { validateAnnotations } from './validate-annotations.ts';
 
-/** Drivers of networks that a whole swarm can share. */
+/** The drivers allowed for swarm-scoped networks. */
 const DRIVERS = new Set(['', 'overlay', 'bridge', 'host', 'ipvlan', 'macvlan']);
 
 export function validateNetworkSpec(spec: NetworkSpec): ControlFailure | null {

@@ -1,12 +1,12 @@
 /**
- * What a service spec must fulfil among the other objects: networks, ports, secrets, configs.
+ * Validates a service spec against other objects: networks, ports, secrets and configs.
  * Source: `swarmkit: manager/controlapi/service.go` `validateNetworks`, `checkPortConflicts`, `checkSecretExistence`.
  */
 import type { PortConfig, Service, ServiceSpec } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
 import { type ControlFailure, invalid, refuse } from './control-errors.ts';
 
-/** Nobody attaches to the routing mesh's own network by name. */
+/** A service cannot attach to the ingress network explicitly. */
 export function checkNetworks(reader: StoreReader, spec: ServiceSpec): ControlFailure | null {
   for (const { target } of spec.task.networks) {
     const network = reader.get('network', target);
@@ -19,8 +19,8 @@ export function checkNetworks(reader: StoreReader, spec: ServiceSpec): ControlFa
 }
 
 /**
- * Ingress ports are the whole swarm's, so they conflict with each other and with host-mode ports. Two services with the
- * same host-mode port may live side by side: the scheduler keeps them apart. `own` is the service that is updated.
+ * Ingress ports are swarm-wide, so they conflict with each other and with host-mode ports. Two services may share a
+ * host-mode port, because the scheduler keeps them apart. `own` is the service being updated.
  */
 export function checkPorts(reader: StoreReader, spec: ServiceSpec, own?: string): ControlFailure | null {
   const wanted = new Map<string, Set<PortConfig['publishMode']>>();
@@ -55,7 +55,7 @@ function portKey(port: PortConfig): string {
   return `${port.publishedPort}/${port.protocol}`;
 }
 
-/** All secrets and configs of the spec exist, under the names it gives. */
+/** Checks that the spec's secrets and configs exist under the names it gives. */
 export function checkFiles(reader: StoreReader, spec: ServiceSpec): ControlFailure | null {
   const { secrets, configs } = spec.task.container;
   return missing(reader, 'secret', secrets) ?? missing(reader, 'config', configs);
@@ -73,14 +73,14 @@ function missing(
   return invalid(`${names.length === 1 ? kind : `${kind}s`} not found: ${names.join(', ')}`);
 }
 
-/** A service with ports on the routing mesh needs that network to be there. */
+/** A service that publishes through the routing mesh needs the ingress network to exist. */
 export function checkIngress(reader: StoreReader, spec: ServiceSpec): ControlFailure | null {
   if (!needsIngress(spec)) return null;
   for (const network of reader.all('network')) if (network.spec.ingress) return null;
   return refuse('FailedPrecondition', 'service needs ingress network, but no ingress network is present');
 }
 
-/** Does the service publish a port on the routing mesh? */
+/** Returns true if the service publishes a port through the routing mesh. */
 export function needsIngress({ endpoint }: ServiceSpec): boolean {
   return endpoint !== null && endpoint.mode !== 'dnsrr' && endpoint.ports.some((p) => p.publishMode === 'ingress');
 }

@@ -1,6 +1,6 @@
 /**
- * What a service spec must fulfil before it is stored. Order of the checks: `swarmkit: manager/controlapi/service.go`
- * `validateServiceSpec`, so that of two mistakes the user hears of the same one first.
+ * Validates a service spec before it is stored. The checks run in the order of `swarmkit:
+ * manager/controlapi/service.go` `validateServiceSpec`, so that a spec with two mistakes gets the same error.
  */
 import type { Privileges } from '../../../protocol/engine-api.ts';
 import { milliseconds } from '../../kernel/time.ts';
@@ -27,7 +27,7 @@ const SHORTEST_PROBE = milliseconds(1);
 const LEAST_MEMORY = 4 * 1024 * 1024;
 const LEAST_CPUS = 1e6;
 
-/** The first thing wrong with a spec in itself, or null. */
+/** Returns the first error in the spec itself, or null. */
 export function validateServiceSpec(spec: ServiceSpec): ControlFailure | null {
   return (
     validateAnnotations(spec.annotations) ??
@@ -38,7 +38,7 @@ export function validateServiceSpec(spec: ServiceSpec): ControlFailure | null {
   );
 }
 
-/** Is this a service whose tasks are meant to end? */
+/** Returns true if the service's tasks are meant to run to completion. */
 export function isJob(mode: ServiceMode): boolean {
   return mode.kind === 'replicated-job' || mode.kind === 'global-job';
 }
@@ -78,7 +78,7 @@ function validateRestart({ restart }: TaskSpec): ControlFailure | null {
   return null;
 }
 
-/** The constraint parser's error is no gRPC status: the user sees it as `Unknown`. */
+/** The constraint parser's error is not a gRPC status, so the user sees it as `Unknown`. */
 function validatePlacement({ placement }: TaskSpec): ControlFailure | null {
   const parsed = parseConstraints(placement.constraints);
   return parsed.ok ? null : refuse('Unknown', parsed.error.message);
@@ -107,7 +107,7 @@ function validateCredentialSpec({ container }: TaskSpec): ControlFailure | null 
   );
 }
 
-/** Templates are tried on a made-up task: what they make of it is held to the rules. */
+/** Templates are expanded for a placeholder task, and the result is validated. */
 function validateContainer(task: TaskSpec): ControlFailure | null {
   const expanded = expandContainerSpec(placeholderTask(task), MADE_UP_NODE);
   if (!expanded.ok) return invalid(expanded.message);

@@ -1,4 +1,4 @@
-/** What an operation that writes gets: its transaction, and the leader it runs on. */
+/** The context of a write operation: its transaction and the leader that it runs on. */
 import type { Transaction } from '../../store/store.ts';
 import type { LeaderContext } from '../subsystem.ts';
 

@@ -1,11 +1,11 @@
 /**
- * The dispatcher: sessions with agents, their heartbeats, what each has to run, and what they report.
+ * The dispatcher manages sessions with agents: their heartbeats, assignments and status reports.
  * `swarmkit: manager/dispatcher/dispatcher.go, nodes.go, assignments.go`
  *
- * A node is Ready while its beats come; silent for three periods it is Down. A new leader knows nobody: it marks every node
- * Unknown and gives each twice that grace to register again.
+ * A node is Ready while its heartbeats arrive, and Down after three missed periods. A new leader has no sessions, so it
+ * marks every node Unknown and gives each twice that grace period to register again.
  *
- * Simplified: an agent gets its assignments with its session instead of by a second stream.
+ * Simplified: an agent gets its assignments on its session instead of on a second stream.
  */
 
 import type { EventId, Micros } from '../../../protocol/events.ts';
@@ -35,38 +35,38 @@ import type { Subsystem } from '../subsystem.ts';
 
 /** `swarmkit: dispatcher.go, nodes.go` */
 const HEARTBEAT_EPSILON: Micros = milliseconds(500);
-/** `dispatcher.go DefaultHeartBeatPeriod`: where the spec says nothing. */
+/** `dispatcher.go DefaultHeartBeatPeriod`: used if the cluster spec sets none. */
 const DEFAULT_HEARTBEAT: Micros = seconds(5);
 const GRACE_PERIODS = 3;
 const GRACE_PERIODS_UNKNOWN = 6;
-/** Reports are written by a clock that ticks on whether there are any or not: a report waits half of it on average. */
+/** Reports are written on a fixed ticker, so a report waits half this interval on average. */
 const STATUS_BATCH: Micros = milliseconds(100);
 const ASSIGNMENT_BATCH: Micros = milliseconds(100);
 const RATE_LIMIT_COUNT = 3;
 const RATE_LIMIT_WINDOW: Micros = seconds(8);
-/** A node down for so long has its tasks orphaned. */
+/** The tasks of a node that is down for this long are orphaned. */
 const ORPHAN_TIMEOUT: Micros = seconds(24 * 3600);
 
 interface Session {
   id: string;
-  /** The agent's host, and the manager in between. */
+  /** The agent's host, and the manager that relays for it. */
   agent: Relayed;
-  /** Of the request that has opened it. */
+  /** The timestamp of the request that opened the session. */
   asked: Micros;
   /** False until its node has been written as Ready. */
   registered: boolean;
-  /** Its last beat, or that it was opened. */
+  /** The time of the last heartbeat, or of the session's start. */
   heardAt: Micros;
   expiresAt: Micros;
-  /** The timer that looks whether it has expired; never later than `expiresAt`. */
+  /** The timer that checks for expiry. It never fires later than `expiresAt`. */
   expiryTimer: { timer: number; at: Micros } | null;
-  /** What the agent has been told, by id: the very objects. */
+  /** The objects last sent to the agent, by id. */
   tasks: Map<string, Task>;
   secrets: Map<string, Secret>;
   configs: Map<string, Config>;
-  /** A batch of assignments is due. */
+  /** True if a batch of assignments is scheduled. */
   batching: boolean;
-  /** Why the tasks of the coming batch have changed. */
+  /** The cause of each task change in the next batch. */
   causes: Map<string, EventId>;
 }
 
@@ -75,13 +75,13 @@ interface DispatcherState {
   /** Reports that wait for the next batch. */
   reports: { nodeId: string; taskId: string; status: TaskStatus; cause: EventId }[];
   flushing: boolean;
-  /** When it began to tick. */
+  /** When the ticker started. */
   startedAt: Micros;
-  /** Per node that was there when it began: until when it may register again. */
+  /** For each node known at the start, the deadline for registering again. */
   awaited: Record<string, Micros>;
   /** Per node that has gone down: the timer that orphans its tasks. */
   orphanTimers: Record<string, number>;
-  /** Per node: its last registration, and how many attempts there were in a row, each soon after the other. */
+  /** Per node: its last registration, and the number of attempts in quick succession. */
   registrations: Record<string, { at: Micros; attempts: number }>;
 }
 
@@ -150,7 +150,10 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     return this.state.sessions[nodeId]?.agent ?? null;
   }
 
-  /** How long a node is silent and may still be, by this manager's clock, once a beat is overdue; null while beats come. */
+  /**
+   * Returns, by this manager's clock, when an overdue node was last heard from and when it will be marked down. Returns
+   * null while its heartbeats arrive.
+   */
   silenceOf(nodeId: string): Silence | null {
     const { now } = this.context;
     const session = this.state.sessions[nodeId];
@@ -161,19 +164,19 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     return isOverdue && downAt > now ? { heardAt, downAt, periods } : null;
   }
 
-  /** Connections have no keep-alive: one with a machine that died stays open until that machine is back. */
+  /** Connections have no keep-alive, so one to a dead machine stays open until that machine returns. */
   leftOpen(nodeId: string): boolean {
     const hostname = this.context.store.get('node', nodeId)?.description?.hostname;
     if (hostname === undefined || this.state.sessions[nodeId] || !this.state.registrations[nodeId]) return false;
     return !this.context.answersArp(hostname);
   }
 
-  /** The raft group has changed: agents learn where managers are. */
+  /** Sends the new list of managers to the agents after a Raft membership change. */
   membersChanged(): void {
     this.notifyAll();
   }
 
-  /** A new root certificate is to be trusted, or there are other keys for the network. */
+  /** Notifies the agents of a new root certificate or new network keys. */
   private clusterChanged({ object, old }: StoreEvent): void {
     const [before, now] = [old as Cluster | undefined, object as Cluster];
     if (!before) return;
@@ -287,7 +290,10 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     this.requestWrite({ type: 'register', nodeId, session: session.id, request });
   }
 
-  /** `nodes.go CheckRateLimit`: the first registration is no attempt; a refused one counts, but does not prolong the ban. */
+  /**
+   * `nodes.go CheckRateLimit`: the first registration does not count as an attempt. A rejected one counts, but does not
+   * extend the ban.
+   */
   private isRateLimited(nodeId: string): boolean {
     const { now } = this.context;
     const last = this.state.registrations[nodeId];
@@ -318,7 +324,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     this.context.answer(to, 'dispatcher.refusal', { sessionId, message: 'session invalid' });
   }
 
-  /** One timer serves for several beats; it is set anew only where the period has become shorter. */
+  /** One timer serves several heartbeats. It is reset only if the period has become shorter. */
   private watchExpiry(nodeId: string, session: Session): void {
     const { expiryTimer, expiresAt: at } = session;
     if (expiryTimer && expiryTimer.at <= at) return;
@@ -326,14 +332,14 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     session.expiryTimer = { at, timer: this.context.schedule(this.name, at - this.context.now, 'expire', nodeId) };
   }
 
-  /** The day begins anew each time that the node goes down. `dispatcher.go markNodeNotReady` */
+  /** The 24 hours restart each time the node goes down. `dispatcher.go markNodeNotReady` */
   private countDownToOrphans(nodeId: string): void {
     const { orphanTimers } = this.state;
     this.context.cancel(orphanTimers[nodeId] ?? 0);
     orphanTimers[nodeId] = this.context.schedule(this.name, ORPHAN_TIMEOUT, 'orphan', nodeId);
   }
 
-  /** The beat was due: if another came meanwhile, wait for the next; else the node is down. */
+  /** Marks the node as down, unless a heartbeat has arrived since the timer was set. */
   private expire(nodeId: string): void {
     const session = this.state.sessions[nodeId];
     if (!session) return;
@@ -358,7 +364,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     this.requestWrite({ type: 'state', nodeId, state: 'down', message: 'heartbeat failure', ifUnknown: false });
   }
 
-  /** A node that the leader before knew has not come back in time. */
+  /** Traces that a node known to the previous leader has not registered in time. */
   private traceNotRegistered(nodeId: string): void {
     const { context } = this;
     const hostname = context.store.get('node', nodeId)?.description?.hostname;
@@ -378,7 +384,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     );
   }
 
-  /** 5 s (or as the cluster is set) give or take half a second, drawn for each beat. */
+  /** Draws the next heartbeat period: 5 s (or the cluster's setting), plus or minus half a second. */
   private drawPeriod(): Micros {
     return this.period() + this.context.random('dispatcher').between(-HEARTBEAT_EPSILON, HEARTBEAT_EPSILON);
   }
@@ -415,7 +421,8 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
   private nodeChanged(event: StoreEvent): void {
     const session = this.state.sessions[event.id];
     const node = event.object as Node;
-    // The streams to the agent stay open until its next heartbeat: it still hears that its tasks are to be shut down.
+    // The streams to the agent stay open until its next heartbeat, so it still learns that its tasks are to be shut
+    // down.
     if (event.action === 'remove') return;
     const old = event.old as Node | undefined;
     if (old && old.status.state !== 'down' && node.status.state === 'down') this.countDownToOrphans(node.id);
@@ -439,7 +446,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     const session = this.state.sessions[task.nodeId];
     if (!session?.registered) return;
     if (task.status.state < TaskState.assigned) return;
-    // What the agent itself has reported is no news to it.
+    // A change that the agent reported itself is not sent back to it.
     if (!removed && old && sameForAgent(old, task) && session.tasks.has(task.id) && !freesFiles(old, task)) return;
     session.causes.set(task.id, this.context.cause);
     if (session.batching) return;
@@ -476,7 +483,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     );
   }
 
-  /** What the agent has to be told so that it knows what the store has for its node; notes it as told. */
+  /** Returns the assignment changes that bring the agent up to date with the store, and records them as sent. */
   private difference(nodeId: string, session: Session): Assignment[] {
     const { store } = this.context;
     const tasks = new Map<string, Task>();
@@ -485,7 +492,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     for (const task of store.tasksOfNode(nodeId)) {
       if (task.status.state < TaskState.assigned) continue;
       tasks.set(task.id, task);
-      // What it needs is there until it has ended, whatever is wanted of it.
+      // A task keeps its secrets and configs until it has ended, whatever its desired state.
       if (task.status.state > TaskState.running) continue;
       for (const { id } of task.spec.container.secrets) {
         const secret = store.get('secret', id);
@@ -533,7 +540,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     this.state.reports = [];
     for (const { nodeId, taskId, status, cause } of reports) {
       const task = transaction.get('task', taskId);
-      // A task that is gone, or belongs to another node, or a step back: ignored.
+      // Ignores a report for a deleted task or another node's task, and one that moves the state backwards.
       if (!task || task.nodeId !== nodeId || status.state < task.status.state) continue;
       this.context.attribute(`task:${taskId}`, cause);
       const applied = { appliedBy: this.context.nodeId, appliedAt: transaction.now };
@@ -582,14 +589,17 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
   }
 }
 
-/** The task has ended: its secrets and configs may go. `assignments.go releaseTaskDependencies` */
+/**
+ * Returns true if the task has just ended, which releases its secrets and configs. `assignments.go
+ * releaseTaskDependencies`
+ */
 function freesFiles(old: Task, task: Task): boolean {
   const { secrets, configs } = task.spec.container;
   const ended = old.status.state <= TaskState.running && task.status.state > TaskState.running;
   return ended && (secrets.length > 0 || configs.length > 0);
 }
 
-/** Nothing differs that an agent would act on: `swarmkit: api/equality TasksEqualStable`. */
+/** Returns true if the tasks differ in nothing that an agent acts on. `swarmkit: api/equality TasksEqualStable`. */
 function sameForAgent(a: Task, b: Task): boolean {
   return (
     a.desiredState === b.desiredState &&
@@ -601,7 +611,7 @@ function sameForAgent(a: Task, b: Task): boolean {
   );
 }
 
-/** A node that was removed hears of nothing but ends. */
+/** A removed node receives only the changes that end its assignments. */
 function isEnding(change: Assignment): boolean {
   if (change.action === 'remove') return true;
   return 'task' in change && change.task !== undefined && change.task.desiredState >= TaskState.shutdown;
