@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 /**
- * The page as it is served: how soon there is a picture and a prompt, what has to be fetched for them, and what frames cost while
- * messages fly. Builds the page into a folder of its own, serves it as static files, drives a Chromium without a GPU.
+ * Measures the served page: time to first paint and to the prompt, the bytes fetched for each, and frame cost with
+ * messages in flight. It builds the page into its own folder, serves it statically and drives a Chromium without a GPU.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -11,7 +11,7 @@ import { build, preview } from 'vite';
 import { type Measurement, median, quantile, type Section } from './measurement.ts';
 import { aims, others } from './reference-figures.ts';
 
-/** As much of `window.swarmscope` as is needed here. */
+/** The part of `window.swarmscope` that this benchmark uses. */
 interface Door {
   ready: Promise<void>;
   time: {
@@ -44,10 +44,13 @@ declare global {
 const OPENINGS = 7;
 const RECORDINGS = 3;
 const RECORDING_SECONDS = 10;
-/** A frame counts as in time within this: the display's 16.7 ms and a little for the clock. */
+/** A frame is on time within this many milliseconds: the display's 16.7 plus clock jitter. */
 const IN_TIME = 17;
 const VIEWPORT = { width: 1366, height: 650 };
-/** With workers so far from their managers an update of 1,000 tasks, 100 at a time, has some 200 messages in flight. */
+/**
+ * With this latency between workers and managers, updating 1,000 tasks 100 at a time keeps about 200 messages in
+ * flight.
+ */
 const FAR = { delayMs: 1400, jitterMs: 280 };
 const PARALLELISM = 100;
 
@@ -96,11 +99,11 @@ async function withBuiltPage(
 
 // ---- opening
 
-/** Opens the page anew, with nothing in the cache, and notes what came when. */
+/** Loads the page repeatedly with an empty cache and records its timings. */
 async function openings(chrome: Browser, address: string, outDir: string): Promise<Measurement[]> {
   const runs: Opening[] = [];
   for (let run = 0; run <= OPENINGS; run++) runs.push(await open(chrome, address, outDir));
-  // The first one also starts Chromium's own processes.
+  // Drop the first run, which also starts Chromium's processes.
   const [, ...counted] = runs;
   const measure = (what: string, unit: string, values: number[], aim: number, beside: string): Measurement => ({
     what,
@@ -152,13 +155,13 @@ interface Opening {
   beforePrompt: Fetched[];
 }
 
-/** A file of the page, compressed. */
+/** A fetched file with its compressed size. */
 interface Fetched {
   name: string;
   bytes: number;
 }
 
-/** The file's name without the hash that the build has put into it. */
+/** Returns the file's name without its content hash. */
 function nameOf(url: string): string {
   const name = new URL(url).pathname.split('/').at(-1) ?? '';
   return name.replace(/-[\w-]{8}(?=\.\w+$)/, '') || 'index.html';
@@ -168,7 +171,7 @@ function kilobytes(files: readonly Fetched[]): number {
   return files.reduce((sum, { bytes }) => sum + bytes, 0) / 1000;
 }
 
-/** The largest files, for whoever wants fewer. */
+/** Lists the largest files. */
 function largest(files: readonly Fetched[]): string {
   const sorted = [...files].sort((a, b) => b.bytes - a.bytes).slice(0, 6);
   return sorted.map(({ name, bytes }) => `${name} ${Math.round(bytes / 1000)}`).join(', ');
@@ -191,7 +194,7 @@ async function open(chrome: Browser, address: string, outDir: string): Promise<O
     finished
       .filter(({ request, at }) => endOf(request, at) <= origin + moment)
       .map(({ request }) => ({ name: nameOf(request.url()), bytes: compressedBytes(request.url(), address, outDir) }));
-  // The engine is on its way then, but the picture does not wait for it.
+  // The engine is loading by then, but the first paint does not wait for it.
   const beforePicture = fetched(picture).filter(({ name }) => !/^worker\.js$/.test(name));
   const opening = { picture, prompt, beforePicture, beforePrompt: fetched(prompt) };
   await checkPrompt(page);
@@ -199,7 +202,7 @@ async function open(chrome: Browser, address: string, outDir: string): Promise<O
   return opening;
 }
 
-/** Runs in the page from its first moment on. */
+/** Runs in the page before any of its scripts. */
 function noteMoments(): void {
   window.benchMoments = { picture: null, prompt: null };
   let waiting = false;
@@ -217,7 +220,7 @@ function noteMoments(): void {
   requestAnimationFrame(look);
 }
 
-/** The prompt takes keys: a command typed there is run. */
+/** Checks that a command typed at the prompt runs. */
 async function checkPrompt(page: Page): Promise<void> {
   await page.locator('.xterm textarea').first().focus();
   await page.keyboard.type('echo it works\n');
@@ -227,7 +230,7 @@ async function checkPrompt(page: Page): Promise<void> {
   });
 }
 
-/** When a request had all of its answer, in Unix milliseconds; requests of workers know it less exactly. */
+/** Returns when a response was complete, in Unix milliseconds. It is less exact for requests made by workers. */
 function endOf(request: Request, noticed: number): number {
   const { startTime, responseEnd } = request.timing();
   return startTime > 0 && responseEnd > 0 ? startTime + responseEnd : noticed;
@@ -235,7 +238,7 @@ function endOf(request: Request, noticed: number): number {
 
 const sizes = new Map<string, number>();
 
-/** What a server that compresses would send; files that do not shrink go as they are. */
+/** Returns the size that a compressing server would send. Files that do not shrink count uncompressed. */
 function compressedBytes(url: string, address: string, outDir: string): number {
   const path = new URL(url).pathname.slice(new URL(address).pathname.length) || 'index.html';
   const file = join(outDir, path);
@@ -251,7 +254,7 @@ function compressedBytes(url: string, address: string, outDir: string): number {
 
 // ---- frames
 
-/** The page with its first complete picture. */
+/** Opens the page and waits for its first complete paint. */
 async function openPage(chrome: Browser, address: string): Promise<Page> {
   const page = await chrome.newPage({ viewport: VIEWPORT });
   await page.goto(address);
@@ -260,7 +263,7 @@ async function openPage(chrome: Browser, address: string): Promise<Page> {
   return page;
 }
 
-/** Plays a start and measures its frames. */
+/** Plays a scenario and measures its frames. */
 async function frames(chrome: Browser, address: string, what: string, speed = 1): Promise<Measurement[]> {
   const page = await openPage(chrome, address);
   await page.evaluate(async (rate) => {
@@ -272,7 +275,7 @@ async function frames(chrome: Browser, address: string, what: string, speed = 1)
   return measurements;
 }
 
-/** Adds the aims for frame rate and main thread time. */
+/** Adds the targets for frame rate and main thread time. */
 async function aimed(measuring: Promise<Measurement[]>): Promise<Measurement[]> {
   const measurements = await measuring;
   const [rate, work] = [measurements[0]!, measurements.at(-1)!];
@@ -296,7 +299,7 @@ async function crowd(chrome: Browser, address: string): Promise<Measurement[]> {
   return [{ what, unit: '', values: inFlight, better: 'none' }, ...measurements];
 }
 
-/** 1,000 requests per second at the doors of 50 machines, answered by 100 tasks. */
+/** 1,000 requests per second to the published port of 50 machines, answered by 100 tasks. */
 async function traffic(chrome: Browser, address: string): Promise<Measurement[]> {
   const page = await openPage(chrome, address);
   await page.evaluate(async (perSecond) => {
@@ -348,7 +351,10 @@ async function moveWorkersAway(delay: typeof FAR): Promise<void> {
   await time.speed(1);
 }
 
-/** Runs in the page: begins to replace all tasks, and plays it once it is well under way. Returns the messages in flight then. */
+/**
+ * Runs in the page: starts replacing all tasks and plays once the update is in full swing. Returns the number of
+ * messages in flight.
+ */
 async function replaceTasks(parallelism: number): Promise<number> {
   const { request, snapshot, time } = window.swarmscope;
   await time.pause();
@@ -364,7 +370,7 @@ async function replaceTasks(parallelism: number): Promise<number> {
     UpdateConfig: { Parallelism: parallelism, Monitor: 1e9, FailureAction: 'continue' },
   });
   if (status !== 200) throw new Error(`the update was refused: ${status}`);
-  // Between waves of orders and reports the number goes up and down: a mean over some seconds.
+  // The count varies with waves of assignments and reports, so average it over a few seconds.
   await time.advance(8);
   let messages = 0;
   for (let look = 0; look < 10; look++) {
@@ -375,12 +381,12 @@ async function replaceTasks(parallelism: number): Promise<number> {
   return messages;
 }
 
-/** Frames per second, their times, and the main thread's work, several times over. */
+/** Records frame rate, frame times and main thread work several times. */
 async function recordings(page: Page, what: string, beforeEach?: () => Promise<void>): Promise<Measurement[]> {
   const wall = await taskTime(page, 'timeTicks');
   const cpu = await taskTime(page, 'threadTicks');
   const runs: Recording[] = [];
-  // What opening and loading have left to do is over after the first one.
+  // The first run only warms up.
   for (let run = 0; run <= RECORDINGS; run++) {
     await beforeEach?.();
     const before = { wall: await wall(), cpu: await cpu() };
@@ -418,12 +424,12 @@ async function recordings(page: Page, what: string, beforeEach?: () => Promise<v
 interface Recording {
   times: number[];
   seconds: number;
-  /** Seconds that the main thread was at work by the clock, and by what it had of the processor. */
+  /** The main thread's busy time in seconds of wall time. The next field is its CPU time. */
   wall: number;
   cpu: number;
 }
 
-/** Reads the time that the main thread's tasks have taken so far: by the clock, or only while they had the processor. */
+/** Reads the total duration of the main thread's tasks, in wall time or CPU time. */
 async function taskTime(page: Page, timeDomain: 'timeTicks' | 'threadTicks'): Promise<() => Promise<number>> {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain });
@@ -433,7 +439,7 @@ async function taskTime(page: Page, timeDomain: 'timeTicks' | 'threadTicks'): Pr
   };
 }
 
-/** Runs in the page: times between frames for so many seconds. */
+/** Runs in the page: records the intervals between frames for `seconds`. */
 function frameTimes(seconds: number): Promise<number[]> {
   return new Promise((done) => {
     const times: number[] = [];

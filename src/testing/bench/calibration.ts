@@ -1,6 +1,6 @@
 /**
- * The machine itself: a loop that does always the same. Held against what it gave when the machine was quiet, it tells how much the
- * other numbers suffer from neighbours.
+ * Measures the machine itself with a fixed loop. Compared with its rate on a quiet machine, this shows how much other
+ * load distorts the results.
  */
 import { loadavg } from 'node:os';
 import { type PendingEvent, popEvent, pushEvent } from '../../engine/kernel/event-queue.ts';
@@ -34,7 +34,10 @@ export const yardstick: Section = {
   ],
 };
 
-/** Would what has just taken `tookMs` have taken less than `limitMs` on a quiet machine? A faster one gets no shorter limit. */
+/**
+ * Returns true if `tookMs`, scaled to a quiet machine, is below `limitMs`. A faster machine does not get a shorter
+ * limit.
+ */
 export function isWithin(tookMs: number, limitMs: number): boolean {
   return tookMs < limitMs || (tookMs * Math.max(...rates(3))) / QUIET_RATE < limitMs;
 }

@@ -1,4 +1,4 @@
-/** Keeping a world and going back to it: what scrubbing and branching cost. */
+/** Measures saving and restoring a checkpoint, which scrubbing and branching depend on. */
 
 import { defaultStart, startNamed, startOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';

@@ -1,6 +1,7 @@
 /**
- * From Enter to the first output: commands on a swarm of 50 machines and 1,000 tasks, and a list of 10,000 tasks, in processor time of
- * engine, shell and client together. The virtual time that passes meanwhile is named beside it: it is real time at speed 1.
+ * Measures the time from Enter to the first output, on 50 machines with 1,000 tasks and for a list of 10,000 tasks.
+ * Figures are the CPU time of engine, shell and client together. The elapsed virtual time is shown too, because it is
+ * real time at speed 1.
  */
 
 import { startOfSize } from '../../content/scenarios/scenarios.ts';
@@ -37,7 +38,7 @@ const commands = [
   "seq 10000 | grep -E '7$' | sed 's/7/x/' | wc -l",
 ];
 
-/** An output that knows when it was first written to. */
+/** An output that records the time of its first write. */
 class FirstOutput extends Capture {
   firstMs: number | null = null;
   readonly #begin = process.cpuUsage();
@@ -47,7 +48,7 @@ class FirstOutput extends Capture {
     super.write(text);
   }
 
-  /** Processor milliseconds since Enter. */
+  /** Returns the CPU milliseconds since Enter. */
   spentMs(): number {
     const { user, system } = process.cpuUsage(this.#begin);
     return (user + system) / 1000;

@@ -1,6 +1,6 @@
 /**
- * Memory over time: a world keeps a bounded history, so hours of running must not add up. Measured after collecting garbage;
- * the collector is had by a flag of V8, set while running.
+ * Measures memory over time. A simulation keeps a bounded history, so hours of running must not grow the heap. Each
+ * sample follows a garbage collection, which a V8 flag set at run time exposes.
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -15,9 +15,9 @@ import { others } from './reference-figures.ts';
 const SECOND = 1_000_000;
 const HOUR = 3600 * SECOND;
 const HOURS = 4;
-/** How often a busy world's service is scaled: six tasks come or go each time, some 2,700 in an hour. */
+/** How often the busy cluster's service is scaled. Six tasks come or go each time, about 2,700 per hour. */
 const TURN = 8 * SECOND;
-/** As swarm has it: a snapshot every 10,000 entries, 500 are kept behind it. */
+/** Swarm's defaults: a snapshot every 10,000 entries, with 500 entries retained. */
 const LOG_CAPACITY = 10_500;
 
 export const heap: Section = {
@@ -31,7 +31,7 @@ export const heap: Section = {
   },
 };
 
-/** Megabytes at the start, after a virtual hour, and over the next ones. */
+/** Measures the heap in megabytes at the start, after one virtual hour, and over the following hours. */
 function grow(what: string, start: Start, collect: () => void, busy: boolean): Measurement[] {
   const bare = megabytes(collect);
   const cluster = Cluster.create(start);

@@ -1,4 +1,4 @@
-/** A swarm of the size that people complain about: what it takes to form it, to show it whole, and to show what has changed. */
+/** Measures a very large swarm: the time to form it, to take a full snapshot, and to send the changes. */
 
 import { startOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
@@ -9,7 +9,7 @@ import { others } from './reference-figures.ts';
 const MACHINES = 1000;
 const TASKS = 30_000;
 const FRAMES = 20;
-/** Virtual time between two pictures: one frame of a display, at real speed. */
+/** The virtual time between two snapshots: one display frame at speed 1. */
 const FRAME = 16_667;
 
 export const large: Section = {

@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- [--only NAME]`: measures the engine and the page, and prints medians of several runs beside what was aimed at
- * and what others reach. Numbers go up and down with the machine: compare only what was measured side by side.
+ * `npm run bench -- [--only NAME]` measures the engine and the page, and prints medians of several runs next to the
+ * targets and reference figures. Results vary with the machine, so compare only figures that were measured together.
  */
 import { cpus } from 'node:os';
 import { browser, firstScreen } from './browser.ts';
@@ -19,7 +19,7 @@ import { pictures } from './snapshots.ts';
 import { virtualTime } from './virtual-time.ts';
 import { watching } from './watching/watching.ts';
 
-// The heap early, while there is little else in it.
+// The heap section runs early, while the heap holds little else.
 const sections: readonly Section[] = [
   yardstick,
   heap,

@@ -1,14 +1,14 @@
-/** What a section of `npm run bench` gives: numbers with their spread, beside what was aimed at and what others reach. */
+/** One result of `npm run bench`: the measured values, with a target and a reference figure. */
 
 export interface Measurement {
   what: string;
   unit: string;
   /** One value per run. */
   values: number[];
-  /** Which direction is good; `none` for a fact without an aim. */
+  /** Which direction is better; `none` for a figure without a target. */
   better: 'more' | 'less' | 'none';
   aim?: number;
-  /** What others reach, or what the figure should be held against, in words. */
+  /** A reference figure or other comparison, as text. */
   beside?: string;
 }
 
@@ -23,7 +23,7 @@ export function median(values: readonly number[]): number {
   return quantile(values, 0.5);
 }
 
-/** The value below which the fraction `q` of all lies. */
+/** Returns the value below which the fraction `q` of all values lies. */
 export function quantile(values: readonly number[], q: number): number {
   const sorted = [...values].sort((a, b) => a - b);
   const place = (sorted.length - 1) * q;
@@ -32,7 +32,7 @@ export function quantile(values: readonly number[], q: number): number {
   return low + (high - low) * (place - Math.floor(place));
 }
 
-/** Wall milliseconds that `work` takes. */
+/** Returns the wall time that `work` takes, in milliseconds. */
 export function milliseconds(work: () => void): number {
   const begin = performance.now();
   work();
@@ -45,13 +45,13 @@ export function repeat<T>(runs: number, work: (run: number) => T): T[] {
   return Array.from({ length: runs }, (_, run) => work(run + 1));
 }
 
-/** Whether the median reaches the aim; null without one. */
+/** Returns true if the median meets the target, or null if there is none. */
 export function reaches({ values, better, aim }: Measurement): boolean | null {
   if (aim === undefined || better === 'none') return null;
   return better === 'more' ? median(values) >= aim : median(values) <= aim;
 }
 
-/** Lines of a section, in columns. */
+/** Formats a section's measurements in columns. */
 export function report(title: string, measurements: readonly Measurement[]): string {
   const rows = measurements.map((measurement) => {
     const { what, unit, values, better, aim, beside } = measurement;
@@ -72,7 +72,7 @@ export function report(title: string, measurements: readonly Measurement[]): str
   return [`\n${title}`, ...lines.map((line) => `  ${line}`)].join('\n');
 }
 
-/** Three significant digits, thousands set apart. */
+/** Formats a number with three significant digits and thousands separators. */
 function figure(value: number): string {
   if (value === 0) return '0';
   const digits = Math.max(0, 2 - Math.floor(Math.log10(Math.abs(value))));

@@ -1,4 +1,7 @@
-/** Placing tasks: scheduler, store transaction and its application together, from an in-memory store, as SwarmKit's own benchmark. */
+/**
+ * Measures task placement like SwarmKit's own benchmark: the scheduler, its transaction and applying it, on an
+ * in-memory store.
+ */
 import { benchPlacement } from '../../engine/manager/scheduler/scheduler.bench.ts';
 import { type Measurement, repeat, type Section } from './measurement.ts';
 import { aims, others } from './reference-figures.ts';

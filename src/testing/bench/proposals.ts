@@ -1,11 +1,13 @@
-/** The consensus module by itself: three members in memory, disk and network free, as etcd's `BenchmarkProposal3Nodes`. */
+/**
+ * Measures Raft alone, like etcd's `BenchmarkProposal3Nodes`: three members in memory, with no disk or network cost.
+ */
 import { TestNetwork } from '../fixtures/raft/test-network.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';
 import { others } from './reference-figures.ts';
 
 const RUNS = 5;
 const PROPOSALS = 20_000;
-/** Proposals under way at once in the pipelined case. */
+/** The number of concurrent proposals in the pipelined case. */
 const PIPELINE = 50;
 
 export const proposals: Section = {

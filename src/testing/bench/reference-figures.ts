@@ -1,27 +1,27 @@
 /**
- * What others reach and what is aimed at, as data: measured once on a machine of this kind (2 virtual cores, no GPU, Debian 12,
- * Node.js 20, headless Chromium), in ranges because machines are shared.
+ * The project's performance targets, and reference figures of other systems. Those were measured once on 2 virtual
+ * cores without a GPU (Debian 12, Node.js 20, headless Chromium), and are ranges because machines are shared.
  */
 
-/** Aims of the project. */
+/** The project's targets. */
 export const aims = {
   /** Five machines, every invariant checked after every event. */
   virtualSecondsPerSecond: 1000,
   /** 10,000 tasks on 1,000 machines, scheduler and store together. */
   placementMilliseconds: 100,
-  /** Navigation to the first complete picture. */
+  /** From navigation to the first complete paint. */
   firstPictureMilliseconds: 1000,
-  /** Navigation to a prompt that takes keys. */
+  /** From navigation to a prompt that accepts input. */
   promptMilliseconds: 1500,
-  /** Compressed, before the first picture. */
+  /** Compressed bytes before the first paint. */
   firstPictureKilobytes: 200,
-  /** Compressed, before the prompt. */
+  /** Compressed bytes before the prompt. */
   promptKilobytes: 345,
-  /** The first screen with traffic, and five managers with messages flying. */
+  /** For the first screen with traffic, and for five managers with messages in flight. */
   framesPerSecond: 58,
   /** Work of the page's main thread, in the same two situations. */
   mainThreadMillisecondsPerSecond: 150,
-  /** Part of the frames that come within 17 ms, with 50 machines, 1,000 tasks, 200 messages in flight. */
+  /** The share of frames within 17 ms, with 50 machines, 1,000 tasks and 200 messages in flight. */
   framesInTimePercent: 95,
   /** 1,000 requests per virtual second over 50 machines: virtual seconds per second. */
   realTime: 1,
@@ -31,7 +31,7 @@ export const aims = {
   tenThousandTasksMilliseconds: 1000,
 } as const;
 
-/** What others were measured at. */
+/** The measured figures of other systems. */
 export const others = {
   queue: 'plain JavaScript on a quiet machine: 5.3',
   simulation: 'RaftScope 6-12 for 5 servers; TigerBeetle states 1,000, FoundationDB about 10',

@@ -1,4 +1,6 @@
-/** The network at work: requests through doors, balancers and tunnels of 50 machines, by the engine alone. */
+/**
+ * Measures the engine's network alone: requests through the published ports, load balancers and tunnels of 50 machines.
+ */
 
 import { startOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';

@@ -1,4 +1,4 @@
-/** Going back: how soon any moment of the last hour, and of the last day, is there. */
+/** Measures how long it takes to seek to any time in the last hour, and in the last day. */
 
 import { defaultStart, startNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
@@ -41,7 +41,7 @@ function looks(what: string, length: number, everyMinutes: number, aim: number):
   ];
 }
 
-/** A world that has lived so long: now and then a container crashes, or a machine loses its power for a while. */
+/** Runs a cluster for `length`, with an occasional container crash or power cut. */
 function lived(length: number, everyMinutes: number): { travel: TimeTravel; world: Cluster } {
   const start = startNamed(defaultStart)!;
   const world = Cluster.create(start);

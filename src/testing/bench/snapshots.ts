@@ -1,4 +1,4 @@
-/** What a picture of the world costs, and how much of it is the very same objects as in the one before. */
+/** Measures the cost of a snapshot, and how many of its objects it shares with the previous one. */
 
 import { startOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
@@ -7,7 +7,7 @@ import { milliseconds, repeat, type Section } from './measurement.ts';
 import { others } from './reference-figures.ts';
 
 const RUNS = 50;
-/** Virtual time between two pictures: one frame of a display, at real speed. */
+/** The virtual time between two snapshots: one display frame at speed 1. */
 const FRAME = 16_667;
 
 export const pictures: Section = {
@@ -36,7 +36,7 @@ export const pictures: Section = {
   },
 };
 
-/** Part of the rows of a picture that are objects of the one before. */
+/** Returns the fraction of a snapshot's rows that are the same objects as in the previous one. */
 function sharedRows(before: Snapshot, after: Snapshot): number {
   const rows = ({ machines, nodes, services, tasks }: Snapshot): object[] => [
     ...machines,

@@ -1,4 +1,6 @@
-/** How much faster than real time a world runs, with every invariant looked at after every event and without. */
+/**
+ * Measures how much faster than real time a cluster runs, with and without checking every invariant after every event.
+ */
 
 import { defaultStart, startNamed, startOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
@@ -30,7 +32,7 @@ export const virtualTime: Section = {
   ],
 };
 
-/** Worlds that are left alone: heartbeats, ticks, sessions. */
+/** Measures an idle cluster, which has only heartbeats, ticks and sessions. */
 function steady(what: string, start: Start, virtualSeconds: number, checked: boolean): Measurement {
   const cluster = Cluster.create(start);
   const invariants = new Invariants(cluster);
@@ -43,12 +45,12 @@ function steady(what: string, start: Start, virtualSeconds: number, checked: boo
   return { what, unit: 'x', values, better: 'more', aim: aims.virtualSecondsPerSecond };
 }
 
-/** Seeds of `npm run simulate`: crashes, cuts, loss, commands, checkers on. */
+/** Measures seeds of `npm run simulate`, with faults, commands and checkers. */
 function underFaults(): Measurement {
   const values = repeat(RUNS, (run) => {
     let virtual = 0;
     const wall = milliseconds(() => {
-      // Even seeds have five managers; these no workers.
+      // These seeds have five managers and no workers.
       for (let seed = 4; seed <= 12; seed += 4)
         virtual += simulate({ ...optionsOfSeed(seed + 12 * run), managers: 5, workers: 0 }).virtualSeconds;
     });

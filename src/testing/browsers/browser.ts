@@ -1,4 +1,4 @@
-/** What the check needs of a browser, and what its drivers share. */
+/** The browser interface that the check uses, and helpers shared by its drivers. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
@@ -23,7 +23,7 @@ export type Defer = (cleanUp: () => unknown) => void;
 
 export const VIEWPORT = { width: 1366, height: 768 };
 
-/** The path of the first of these programs that is installed. */
+/** Returns the path of the first of these programs that is installed. */
 export function findProgram(...names: string[]): string | undefined {
   const folders = (process.env.PATH ?? '').split(delimiter).filter(Boolean);
   return names.flatMap((name) => folders.map((folder) => join(folder, name))).find((path) => existsSync(path));
@@ -49,7 +49,7 @@ export async function freePort(): Promise<number> {
   return port;
 }
 
-/** Repeats an attempt until it gives something. After two minutes it fails, with the last error as the cause. */
+/** Repeats an attempt until it returns a value. After two minutes it fails, with the last error as the cause. */
 export async function until<Result>(what: string, attempt: () => Promise<Result | false | null>): Promise<Result> {
   let cause: unknown;
   for (const end = Date.now() + 120_000; Date.now() < end; await setTimeout(200))

@@ -17,7 +17,7 @@ type Evaluation = { result: { value: string } } | { exceptionDetails: { text: st
 /** The page is on 127.0.0.1. Without name lookups, Firefox's background services reach nobody. */
 const PREFERENCES = 'user_pref("network.dns.disabled", true);\n';
 
-/** Null if Firefox is not installed. */
+/** Returns null if Firefox is not installed. */
 export async function startFirefox(home: string, defer: Defer): Promise<Browser | null> {
   const path = findProgram('firefox-esr', 'firefox');
   if (!path) return null;

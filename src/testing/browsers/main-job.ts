@@ -1,4 +1,4 @@
-/** What every supported browser must do: the main job by mouse and keyboard, a reload and a shared link. */
+/** The check that every supported browser must pass: the main job by mouse and keyboard, a reload and a shared link. */
 import { deepStrictEqual } from 'node:assert';
 import { type Browser, until } from './browser.ts';
 

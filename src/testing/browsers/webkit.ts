@@ -1,7 +1,7 @@
 /** Drives WebKitGTK's MiniBrowser through WebDriver. It has no headless mode, so it runs under Xvfb. */
 import { type Browser, type Defer, findProgram, freePort, startProgram, until, VIEWPORT } from './browser.ts';
 
-/** Null if the driver or Xvfb is not installed. */
+/** Returns null if the driver or Xvfb is not installed. */
 export async function startWebKit(home: string, defer: Defer): Promise<Browser | null> {
   const [driver, xvfb] = [findProgram('WebKitWebDriver'), findProgram('xvfb-run')];
   if (!driver || !xvfb) return null;

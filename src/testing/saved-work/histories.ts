@@ -1,4 +1,4 @@
-/** Varied sessions from which the samples in `histories.json` are made. They use only the calls of the page. */
+/** Varied sessions from which the samples in `histories.json` are recorded. They use only the page's calls. */
 import type { Fault } from '../../protocol/faults.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Call } from './page-calls.ts';

@@ -21,7 +21,7 @@ export function together(...perturbations: Perturbation[]): Perturbation {
   };
 }
 
-/** Events of these kinds take longer. */
+/** Delays the events of these kinds. */
 export function slower(micros: number, ...kinds: string[]): Perturbation {
   return () =>
     patch(
@@ -33,7 +33,7 @@ export function slower(micros: number, ...kinds: string[]): Perturbation {
     );
 }
 
-/** Streams whose names match are drawn from once more before their first use. */
+/** Makes one extra draw from each matching random stream before its first use. */
 export function extraDraw(streams: RegExp): Perturbation {
   return () =>
     patch(
@@ -46,7 +46,7 @@ export function extraDraw(streams: RegExp): Perturbation {
     );
 }
 
-/** Every event of this kind brings an idle one with it. */
+/** Schedules an extra no-op event with every event of this kind. */
 export function extraEvent(beside: string): Perturbation {
   return together(
     () =>

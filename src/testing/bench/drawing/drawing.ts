@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 /**
- * What it costs to draw a cluster, apart from computing it: the built page with a made-up worker in the place of its own, and in the same run the same
- * sizes drawn the plain way, one SVG rectangle per task. Priorities of other processes decide much: compare figures of one run only.
+ * Measures drawing apart from simulating: the built page with a fake worker and, in the same run, a plain SVG with one
+ * rectangle per task. Other processes affect the figures a lot, so compare only within one run.
  */
 import { dirname, join, resolve } from 'node:path';
 import { type Browser, chromium, type Page } from '@playwright/test';
@@ -10,7 +10,7 @@ import { type Measurement, median, quantile, type Section } from '../measurement
 import { plainSvg } from './plain-svg.ts';
 
 interface Said {
-  /** When the worker said so and when the page had it on the screen, in milliseconds. */
+  /** When the worker sent each change and when the page painted it, in milliseconds. */
   changes: { said: number; shown: number | null }[];
   long: number[];
 }
@@ -27,7 +27,7 @@ const RUNS = 3;
 const SECONDS = 6;
 const IN_TIME = 17;
 
-/** Machines and tasks of each. */
+/** The numbers of machines and tasks for each size. */
 const sizes = {
   'drawing-small': [50, 1000],
   'drawing-large': [1000, 30_000],
@@ -75,7 +75,7 @@ async function withPage(
   }
 }
 
-/** A Chromium without a GPU. `root`: the project's folder. */
+/** Launches a Chromium without a GPU. `root` is the project's folder. */
 export async function launchChrome(root: string): Promise<Browser> {
   const { findChromium } = (await import(join(root, 'src/tooling/chromium.mjs'))) as {
     findChromium(): Promise<string>;
@@ -84,7 +84,7 @@ export async function launchChrome(root: string): Promise<Browser> {
   return chromium.launch({ executablePath: await findChromium(), args });
 }
 
-/** Larger ones are not to be waited for as SVG. */
+/** Plain SVG is too slow to measure above this many tasks. */
 const MOST_SVG = 30_000;
 
 interface Size {
@@ -109,7 +109,7 @@ async function measureOurs(chrome: Browser, size: Size): Promise<Taken> {
       await window.swarmscope.ready;
       return window.benchWorld.first! - window.benchWorld.at;
     });
-    // What was put off until after the first picture is over then.
+    // Wait for the work that is deferred until after the first paint.
     await page.waitForTimeout(4000);
     const playing = await frames(page, SECONDS);
     const latency = await page.evaluate(() => {
@@ -163,7 +163,7 @@ async function openPage(chrome: Browser, { machines, tasks, address, worker }: S
   );
   page.on('pageerror', (error) => console.error(error));
   await page.addInitScript(listen);
-  // Only the worker reads the name; the page knows no start of this size.
+  // Only the fake worker reads this name; the page has no scenario of this size.
   await page.addInitScript(
     ([m, t]) => {
       (window as unknown as { benchSize: string }).benchSize = `${m}x${t}`;
@@ -176,7 +176,7 @@ async function openPage(chrome: Browser, { machines, tasks, address, worker }: S
   return page;
 }
 
-/** Runs in the page from its first moment on: notes what the worker says and when that is painted. */
+/** Runs in the page before any of its scripts: records the worker's messages and when they are painted. */
 function listen(): void {
   window.benchSaid = { changes: [], long: [] };
   window.benchWorld = { at: 0, first: null };
@@ -188,7 +188,7 @@ function listen(): void {
     constructor(url: string | URL, options?: WorkerOptions) {
       super(url, options);
       const { postMessage } = this;
-      // The size that is wanted goes to the worker in the place of the start that the address names.
+      // Send the worker the requested size instead of the scenario in the URL.
       this.postMessage = (message: { type: string; call?: { call: string; start?: unknown } }) => {
         const size = (window as unknown as { benchSize: string }).benchSize;
         if (message.call?.call === 'load')
@@ -204,7 +204,7 @@ function listen(): void {
       });
     }
   } as typeof Worker;
-  // The page says itself when its first picture is painted.
+  // The page itself reports its first paint.
   function noteFirst(): void {
     if (!window.swarmscope) return void requestAnimationFrame(noteFirst);
     void window.swarmscope.ready.then(() => {
@@ -245,7 +245,7 @@ export async function frames(page: Page, seconds: number, zooms = false): Promis
   };
 }
 
-/** Runs in the page: times between frames; with `zooms` the hand turns the wheel at every frame, and drags. */
+/** Runs in the page: records the intervals between frames. With `zooms`, it also zooms and drags on every frame. */
 function record({ seconds, zooms }: { seconds: number; zooms: boolean }): Promise<{ times: number[]; long: number }> {
   const stage = document.querySelector('canvas, svg')!;
   const before = window.benchSaid?.long.length ?? 0;
@@ -277,7 +277,7 @@ function record({ seconds, zooms }: { seconds: number; zooms: boolean }): Promis
   });
 }
 
-/** The same pictures, one SVG rectangle per task, as one would write it first. */
+/** Draws the same snapshots naively, with one SVG rectangle per task. */
 async function besideSvg(chrome: Browser, size: Size, ours: Taken): Promise<Measurement[]> {
   const name = `${size.machines} machines, ${size.tasks.toLocaleString('en-US')} tasks`;
   const page = await chrome.newPage({ viewport: VIEWPORT });
@@ -287,7 +287,7 @@ async function besideSvg(chrome: Browser, size: Size, ours: Taken): Promise<Meas
       body: '<!doctype html><body style="margin:0"><svg width="1056" height="452"></svg>',
     }),
   );
-  // A page of its own origin: one without could not start a worker.
+  // The page needs a real origin to start a worker.
   await page.goto(`${size.address}plain.html`);
   await page.addScriptTag({
     content: `window.workerText=${JSON.stringify(await (await import('node:fs/promises')).readFile(size.worker, 'utf8'))}`,

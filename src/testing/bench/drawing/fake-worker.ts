@@ -1,16 +1,16 @@
 /// <reference lib="webworker" />
 /**
- * Takes the place of the page's worker when its drawing is measured: pictures of any size, made up, in the very messages that the real one sends.
- * What happens in them per second is what a swarm of that size does during an update: tasks change state, heartbeats fly, managers' timers run.
+ * Replaces the page's worker in the drawing benchmark. It sends fake snapshots of any size in the real worker's message
+ * format. They imitate a swarm during an update: tasks change state, heartbeats travel and managers' timers run.
  */
 import type { Micros } from '../../../protocol/events.ts';
 import type { MachineView, MessageView, Snapshot, SnapshotDelta, TaskView } from '../../../protocol/snapshot.ts';
 import type { PageMessage, TimeState, WorkerMessage } from '../../../protocol/worker-messages.ts';
 import { steadySwarm } from '../../fixtures/ui/snapshots.ts';
 
-/** Task states that change in a second. */
+/** Task state changes per second. */
 const CHANGES = 100;
-/** A heartbeat of every machine in five seconds. */
+/** Seconds between a machine's heartbeats. */
 const HEARTBEATS_EVERY = 5;
 const PICTURE_MS = 30;
 const MANAGERS = 5;
@@ -86,14 +86,14 @@ function pictureOf(machines: number, tasks: number): Snapshot {
   return { ...swarm, machines: withContainers };
 }
 
-/** Nothing changes the pace by itself. */
+/** Auto speed is off. */
 const pace = { elections: false, scheduling: false, packets: false, waiting: false };
 
 function time(): TimeState {
   return { now, playing, speed: 1, rate: 1, slowed: null, skipping: null, autoSlow: true, pace, newest: null };
 }
 
-/** A picture, if the page has drawn the last one. */
+/** Sends a snapshot if the page has drawn the previous one. */
 function play(): void {
   const wall = performance.now();
   const passed = playing ? wall - lastWall : 0;
@@ -126,7 +126,7 @@ function restarted(machine: MachineView, index: number): MachineView {
 
 const states = ['assigned', 'preparing', 'starting', 'running'] as const;
 
-/** One task after the other goes through its states anew. */
+/** Cycles one task after another through its states. */
 function changedTask(): TaskView {
   const { tasks } = snapshot!;
   const step = turn++;

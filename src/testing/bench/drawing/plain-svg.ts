@@ -1,10 +1,13 @@
 /// <reference lib="dom" />
 /**
- * The plain way to draw a cluster, to be measured beside ours: one SVG rectangle per machine and per task, and with every picture all of
- * them are given their attributes again. Runs in a page by itself; nothing outside of the function is there.
+ * A naive renderer as a baseline: one SVG rectangle per machine and task, with all attributes set again for every
+ * snapshot. The function is serialised into a page, so it cannot use anything outside itself.
  */
 
-/** Draws what the worker says from now on; resolves with the milliseconds from the first snapshot to the frame after its picture. */
+/**
+ * Draws the worker's snapshots from now on. Resolves with the milliseconds from the first snapshot to the frame after
+ * it is painted.
+ */
 export function plainSvg(size: string): Promise<number> {
   const text = (window as unknown as { workerText: string }).workerText;
   const worker = new Worker(URL.createObjectURL(new Blob([text], { type: 'text/javascript' })), { type: 'module' });

@@ -1,6 +1,6 @@
 /**
- * A large swarm behind an Engine API over HTTP, made up: nodes, services and tasks as the daemon of a manager lists them, of which some change when told
- * to, with the events that a daemon sends of it.
+ * A fake large swarm behind an HTTP Engine API. It lists nodes, services and tasks as a manager's daemon does, and
+ * changes tasks on demand with the matching events.
  */
 import http from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -8,17 +8,17 @@ import type { AddressInfo } from 'node:net';
 export const NODES = 1000;
 export const SERVICES = 1000;
 export const TASKS_EACH = 30;
-/** So many tasks wait for their container at a time. */
+/** The number of tasks that are starting at any time. */
 const STARTING = 20;
 
 export class MadeUpSwarm {
-  /** When a task was changed that no page has been told of yet. */
+  /** When each task changed, until a page has received the change. */
   readonly changedAt = new Map<string, number>();
   /** By service, then by slot. */
   readonly tasks: { ID: string }[][] = [];
   readonly #listeners = new Set<http.ServerResponse>();
   readonly #server = http.createServer((request, response) => this.#answer(request, response));
-  /** Tasks whose containers have ended and are not there again yet. */
+  /** Tasks whose containers have ended and not restarted yet. */
   readonly #starting: [service: number, slot: number][] = [];
   #turn = 0;
 
@@ -40,8 +40,8 @@ export class MadeUpSwarm {
   }
 
   /**
-   * A container ends, or one that has ended a moment ago is running again: one event. Which task comes next goes through all services. Its timestamp is the
-   * wall's, so that whoever shows it can tell how late.
+   * Emits one event: a container ends, or one that just ended runs again. It cycles through all services. The timestamp
+   * is wall time, so that a receiver can measure latency.
    */
   change(): void {
     const again = this.#starting.length > STARTING ? this.#starting.shift() : undefined;
@@ -100,7 +100,7 @@ export const serviceOf = (index: number) => ({
   },
 });
 
-/** `since`: when its state changed. */
+/** `since` is the time of the task's last state change. */
 export const taskOf = (service: number, slot: number, since: string, state = 'running') => ({
   ID: `t${service}x${slot}`,
   ServiceID: `s${service}`,

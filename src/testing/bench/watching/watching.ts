@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 /**
- * `npm run watch` beside a large swarm, made up: how soon the first picture is there, what a change costs the watcher, how long it takes from its event to a
- * page and to the screen, how many frames the page draws meanwhile, and whether memory stays flat.
+ * Measures `npm run watch` against a fake large swarm: time to first paint, the watcher's cost per change, latency from
+ * an event to the page and to the screen, frame rate, and memory growth.
  */
 import type { AddressInfo } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
@@ -23,7 +23,7 @@ const HOUR_SECONDS = 3600;
 
 declare global {
   interface Window {
-    /** Milliseconds from each change that was painted to its frame. */
+    /** The latency from each painted change to its frame, in milliseconds. */
     benchLate: number[];
   }
 }
@@ -60,7 +60,7 @@ export const watching: Section = {
   },
 };
 
-/** What a page is told, and when, without a browser. */
+/** Measures the messages sent to a page, without a browser. */
 async function toPage(swarm: MadeUpSwarm, { session }: WatchedSwarm): Promise<Measurement[]> {
   const late: number[] = [];
   const page = session.attach((message) => {
@@ -90,7 +90,7 @@ async function toPage(swarm: MadeUpSwarm, { session }: WatchedSwarm): Promise<Me
   ];
 }
 
-/** What a person sees. */
+/** Measures the path to the screen, in a browser. */
 async function toScreen(root: string, { server }: WatchedSwarm): Promise<Measurement[]> {
   const chrome = await launchChrome(root);
   try {
@@ -109,7 +109,7 @@ async function toScreen(root: string, { server }: WatchedSwarm): Promise<Measure
     return [
       { what: 'frames', unit: 'per s', values: [fps], better: 'more', aim: 58 },
       { what: 'frame, p95', unit: 'ms', values: [p95], better: 'less' },
-      // Frames are late, too, when the machine has other work; this is what the page itself asks for.
+      // Other load also delays frames. This figure is the page's own demand.
       { what: 'processor time of the page', unit: '% of a core', values: [(100 * busy) / SECONDS], better: 'less' },
       {
         what: 'from an event to the screen, median',
@@ -131,7 +131,7 @@ async function toScreen(root: string, { server }: WatchedSwarm): Promise<Measure
   }
 }
 
-/** Measures the processor time that the page's thread takes from now on: each session of the developer tools counts from its own beginning. */
+/** Measures the CPU time of the page's thread from now on. Each DevTools session counts from its own start. */
 async function startBusyMeter(page: Page): Promise<() => Promise<number>> {
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Performance.enable');
@@ -147,7 +147,7 @@ async function startBusyMeter(page: Page): Promise<() => Promise<number>> {
   };
 }
 
-/** After a collection. */
+/** Returns the heap size after a garbage collection. */
 async function heapOf(page: Page): Promise<number> {
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('HeapProfiler.collectGarbage');
@@ -156,7 +156,10 @@ async function heapOf(page: Page): Promise<number> {
   return usedSize / 1e6;
 }
 
-/** Runs in the page from its first moment on: a change is late by the time from its own stamp to the frame after the one that paints it. */
+/**
+ * Runs in the page before any of its scripts: records the latency from each change's timestamp to the frame after the
+ * one that paints it.
+ */
 function noteLate(): void {
   window.benchLate = [];
   const painter = window as unknown as { swarmscopeStageMeter: { at: number; machinesPainted: number }[] };
@@ -186,7 +189,9 @@ function noteLate(): void {
   }
 }
 
-/** An hour of the same changes in fast motion, with a page that draws and one that does not: what the watcher keeps of them. */
+/**
+ * Measures the watcher's memory over a fast-forwarded hour of changes, with one page that draws and one that does not.
+ */
 function anHour(): Measurement[] {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;

@@ -1,6 +1,6 @@
 /**
- * The real docker client and ours, on the same worlds: more than 1,300 command lines, and the help of every command. Needs a docker client; where
- * there is none, it says so.
+ * Compares the real docker client with ours on more than 1,300 command lines and the help of every command. If no
+ * docker client is installed, the test says so.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -17,7 +17,7 @@ const scenes = readdirSync(folder)
   .filter((name) => /^\d/.test(name))
   .map((name) => parseScene(name.replace('.txt', ''), read(name)));
 
-/** Differences that are known, as `SCENE: COMMAND`. */
+/** The known differences, as `SCENARIO: COMMAND`. */
 const known = read('differences.txt')
   .split('\n')
   .filter((line) => line !== '' && !/^[# ]/.test(line));
@@ -26,7 +26,7 @@ const nameOf = ({ scene, command }: Difference): string => `${scene}: ${command}
 const lineCount = (all: readonly Scene[]): number =>
   all.reduce((sum, { steps }) => sum + steps.filter((step) => 'command' in step).length, 0);
 
-/** Differences that are not known, and known ones that are gone. */
+/** Returns the new differences, and the known ones that have disappeared. */
 function surprises({ name }: Scene, { differences }: SceneResult): { unexpected: Difference[]; solved: string[] } {
   const found = differences.map(nameOf);
   return {
@@ -58,10 +58,10 @@ test.runIf(missing === null)('both clients agree on the first scenario', async (
   expect(surprises(scenes[0]!, await playWithRetries(scenes[0]!))).toEqual({ unexpected: [], solved: [] });
 });
 
-describe.runIf(missing === null)('both ways', { tags: ['long'] }, () => {
+describe.runIf(missing === null)('the real client and ours', { tags: ['long'] }, () => {
   const results: SceneResult[] = [];
 
-  describe.concurrent('leave the same on the screen, and change the same', () => {
+  describe.concurrent('print the same output and make the same changes', () => {
     for (const scene of scenes)
       test(scene.name, async () => {
         const result = await playWithRetries(scene);
@@ -70,14 +70,14 @@ describe.runIf(missing === null)('both ways', { tags: ['long'] }, () => {
       }, 1_800_000);
   });
 
-  test('98 % of all lines', () => {
+  test('agree on 98 % of all lines', () => {
     const lines = results.reduce((sum, result) => sum + result.lines, 0);
     const different = results.reduce((sum, result) => sum + result.differences.length, 0);
     expect(lines).toBe(lineCount(scenes));
     expect(1 - different / lines).toBeGreaterThanOrEqual(0.98);
   });
 
-  test('say the same of every command: flags, types, defaults, layout', { timeout: 600_000 }, async () => {
+  test('print the same help for every command: flags, types, defaults, layout', { timeout: 600_000 }, async () => {
     const paths = await everyCommand();
     expect(paths.length).toBeGreaterThan(150);
     const steps = paths.map((path, i) => ({ line: i, on: 'node1', command: `${path} --help`, anyOrder: false }));
@@ -86,7 +86,7 @@ describe.runIf(missing === null)('both ways', { tags: ['long'] }, () => {
   });
 });
 
-/** All commands that the real client's helps list, on a manager. */
+/** Returns all commands that the real client's help lists on a manager. */
 async function everyCommand(): Promise<string[]> {
   const start = startNamed('1+2')!;
   const client = await RealClient.open(

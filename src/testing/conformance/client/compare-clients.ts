@@ -1,7 +1,6 @@
 /**
- * Both ways, same answer: each command line of a scene is sent through the real docker client and through ours, in forks of one world, and
- * what they leave on the screen, their exit codes and what they change in the cluster must be the same. The world then goes on as
- * ours has left it.
+ * Runs each command line of a scenario through the real docker client and through ours, on two forks of one cluster.
+ * Their output, exit codes and changes to the cluster must match. The scenario then continues on our client's fork.
  */
 
 import { startNamed } from '../../../content/scenarios/scenarios.ts';
@@ -16,7 +15,7 @@ import { helpShape, isHelp } from './help-text.ts';
 import { COLUMNS, type Played, RealClient } from './real-client.ts';
 import type { Scene } from './scenario.ts';
 
-/** A line that does not end alike both ways. */
+/** A command line on which the two clients differ. */
 export interface Difference {
   scene: string;
   line: number;
@@ -29,19 +28,19 @@ export interface SceneResult {
   differences: Difference[];
 }
 
-/** A command that has not ended after so many virtual seconds gets Ctrl-C. */
+/** A command gets Ctrl-C if it has not ended after this many virtual seconds. */
 const COMMAND_SECONDS = 600;
 
-/** The client's clock is the wall's: an age of seconds may turn over between the two looks at it. */
+/** The real client uses wall time, so an age in seconds may tick over between the two runs. */
 const TRIES = 3;
 
-/** From a client's start until it prints, usually, and at most. */
+/** The usual time from a client's start to its first output. The next constant is the longest. */
 const CLIENT_START_MS = 60;
 const LONGEST_START_MS = 900;
 
 const turn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
 
-/** Plays a scene both ways. */
+/** Runs a scenario through both clients. */
 export async function playScene(scene: Scene): Promise<SceneResult> {
   const start = startNamed(scene.start);
   if (!start) throw new Error(`${scene.name}: there is no start named ${scene.start}`);
@@ -66,7 +65,7 @@ export async function playScene(scene: Scene): Promise<SceneResult> {
         const unixNow = Date.now();
         const theirs = forkAt(before, unixNow);
         const want = await client.run(theirs, step.on, step.command);
-        // By now the real client's clock shows the time at which it printed.
+        // Set our fork's clock to the time at which the real client printed.
         const ours = forkAt(before, unixNow, Math.min(want.tookMs, LONGEST_START_MS));
         const got = await runOurs(ours, files, step.on, step.command);
         world = ours;
@@ -81,7 +80,7 @@ export async function playScene(scene: Scene): Promise<SceneResult> {
   }
 }
 
-/** A fork whose clocks show `unixNow`, and in which the time has passed that a client needs to start. */
+/** Forks the cluster with its clocks at `unixNow`, then lets the client's startup time pass. */
 function forkAt(checkpoint: Checkpoint, unixNow: number, startMs = CLIENT_START_MS): Cluster {
   const world = Cluster.restore(checkpoint);
   world.epochMs = Math.round(unixNow - world.now / 1000);
@@ -115,7 +114,7 @@ function filesBelow(files: FileSystem, folder: string): string[] {
   });
 }
 
-/** The real client goes through the networks and services of a stack file in an order of chance (a Go map's). */
+/** The real client deploys a stack's networks and services in random order, because it iterates over a Go map. */
 function isOrderedByChance(command: string): boolean {
   return /\bdocker stack (deploy|up|rm|remove|down)\b/.test(command);
 }
@@ -128,7 +127,7 @@ function differenceOf(want: Played, got: Played, home: string, anyOrder: boolean
     if (!isSameLine(wanted[i], shown[i], hasNewIds))
       return `line ${i + 1}\n  docker: ${wanted[i] ?? '-'}\n  ours:   ${shown[i] ?? '-'}`;
   if (want.exit !== got.exit) return `exit code ${got.exit}, docker's is ${want.exit}`;
-  // The real client asks for several objects at once.
+  // The real client sends requests for several objects concurrently.
   const [asked, sent] = [changesOf(want).sort(), changesOf(got).sort()];
   for (let i = 0; i < Math.max(asked.length, sent.length); i++)
     if (!isSameLine(asked[i], sent[i], hasNewIds))
@@ -136,20 +135,20 @@ function differenceOf(want: Played, got: Played, home: string, anyOrder: boolean
   return null;
 }
 
-/** Two clients look at two moments: ages may differ by so many seconds. */
+/** The clients run at different times, so ages may differ by this many seconds. */
 const AGE_TOLERANCE = 2;
 
 const AGE = /Less than a second|About a minute|\b\d+ seconds?\b/g;
 
-/** Where Go's values are in memory. */
+/** Go pointer values. */
 const ADDRESS = /\b0xc[0-9a-f]{9}\b/g;
 
-/** Ids, whole and short, and the digest in a join token. */
+/** Full and short ids, and the digest in a join token. */
 const ID = /\b(?:[0-9a-z]{50}|[0-9a-z]{25}|[0-9a-f]{64}|(?=[0-9a-z]*\d)[0-9a-z]{12})\b/g;
 
 /**
- * The same, but for ages of a few seconds and the blanks that stand around them; and, where something new was made, for its id: the moment of
- * a request decides which one it gets, when other things happen at that time.
+ * Compares two lines, ignoring small differences in ages and the padding around them. It also ignores the ids of new
+ * objects, which depend on the exact time of the request.
  */
 function isSameLine(a: string | undefined, b: string | undefined, hasNewIds: boolean): boolean {
   if (a === b) return true;
@@ -163,7 +162,7 @@ function isSameLine(a: string | undefined, b: string | undefined, hasNewIds: boo
   return agesA.every((age, i) => Math.abs(age - agesB[i]!) <= AGE_TOLERANCE);
 }
 
-/** Did the command make something? */
+/** Returns true if the command created an object. */
 function makes({ requests }: Played): boolean {
   return requests.some(({ request: { method, path } }) => method === 'POST' && /\/(create|init|build)$/.test(path));
 }
@@ -174,14 +173,14 @@ function agesOf(line: string): number[] {
   );
 }
 
-/** Blanks at the ends of lines are not seen; descriptions in help pages are our own. */
+/** Returns the screen's lines without trailing spaces and help descriptions, which we word ourselves. */
 function linesOf({ screen }: Played, home: string): string[] {
   const lines = screen.map((line) => line.trimEnd().replaceAll(home, HOME));
   while (lines.at(-1) === '') lines.pop();
   return isHelp(lines) ? helpShape(lines) : lines;
 }
 
-/** What was asked to be changed, each as one line. */
+/** Returns each write request as one line. */
 function changesOf({ requests }: Played): string[] {
   return requests
     .filter(({ request }) => !LOOKS.has(request.method))
@@ -190,7 +189,7 @@ function changesOf({ requests }: Played): string[] {
 
 const LOOKS: ReadonlySet<string> = new Set(['GET', 'HEAD']);
 
-/** `version` names the state that was read before: the object may have changed between the two looks at it. */
+/** Leaves out `version`, because the object may have changed between the two clients' reads. */
 function textOf({ method, path, query, body }: ApiRequest): string {
   const { version, ...rest } = query ?? {};
   const asked = inOrder({ ...rest, ...(version !== undefined && { version: 'as read' }) });
@@ -198,12 +197,12 @@ function textOf({ method, path, query, body }: ApiRequest): string {
   return `${method} ${path} ${JSON.stringify(asked)} ${sent}`;
 }
 
-/** Variables whose order the real client leaves to chance (a Go map's), when it changes a service. */
+/** Sorts environment variables, which the real client takes from a Go map in random order when it updates a service. */
 function withSortedVariables(key: string, value: unknown): unknown {
   return key === 'Env' && Array.isArray(value) ? value.toSorted() : value;
 }
 
-/** Keys in one order. What is null, false, zero or empty says the same as nothing, as Go reads it. */
+/** Sorts keys and drops null, false, zero and empty values, which Go reads the same as absent ones. */
 function inOrder(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(inOrder);
   if (typeof value !== 'object' || value === null) return value;

@@ -1,15 +1,15 @@
 /**
- * Help pages without their descriptions, which are our own words: usage lines, headings, commands, flags with their types and defaults, and
- * where each stands.
+ * Reduces help pages to their structure: usage lines, headings, commands, flags with types and defaults, and their
+ * positions. Descriptions are dropped because we word them ourselves.
  */
 
-/** Begins with a usage line; the old builder is called deprecated before it. */
+/** Returns true if the output starts with a usage line, possibly after the legacy builder's deprecation notice. */
 export function isHelp(lines: readonly string[]): boolean {
   const usage = lines[0]?.startsWith('DEPRECATED:') ? 4 : lines[0]?.startsWith('Flag shorthand -h') ? 1 : 0;
   return lines[usage]?.startsWith('Usage:  docker') ?? false;
 }
 
-/** The page with `...` for each description. Defaults that a flag's description ends with stay. */
+/** Replaces each description with `...`, and keeps the default at the end of a flag's description. */
 export function helpShape(lines: readonly string[]): string[] {
   const shape: string[] = [];
   let heading = '';
@@ -22,7 +22,7 @@ export function helpShape(lines: readonly string[]): string[] {
     else if (/^ {10}/.test(line)) shape.push(`${shape.pop() ?? ''} ${line.trim()}`);
     else shape.push(entryShape(line));
   }
-  // A description of several lines or paragraphs is one.
+  // Collapse a description of several lines or paragraphs into one.
   return shape.map(withDefault).reduce<string[]>(withoutSecondProse, []);
 }
 
@@ -38,12 +38,12 @@ export function commandsOf(lines: readonly string[]): string[] {
   return names;
 }
 
-/** Which plugins a client has is its own affair. */
+/** Plugins differ between installations and are ignored. */
 const PLUGIN = /^ {2}[a-z][\w-]*\* /;
 
 const HEADING = /^(Aliases|Options|Global Options|(?:[A-Z][a-z]+ )?Commands):$/;
 
-/** A line of words that is no usage, heading or hint. A second usage line stands below the first. */
+/** Returns true for a line of text that is not a usage line, heading or hint. A second usage line follows the first. */
 function isProse(line: string): boolean {
   return (
     line !== '' &&
@@ -52,10 +52,13 @@ function isProse(line: string): boolean {
   );
 }
 
-/** What a flag is when it is not given, after its description. */
+/** A flag's default value, at the end of its description. */
 const DEFAULT = /\(default (\S+|"[^"]*")\)$/;
 
-/** `  -d, --detach   Description (default true)`: the flag or command and its column; its words, marked, to be looked at when all have come. */
+/**
+ * Reduces `  -d, --detach   Description (default true)` to the flag or command and its column. The description is
+ * marked for processing once all its lines are joined.
+ */
 function entryShape(line: string): string {
   const [, name = line, gap = '', words = ''] =
     /^( {2,6}(?:-\w, )?--[\w-]+(?: [\w./:-]+)?)( {2,})(\S.*)/.exec(line) ??
@@ -64,7 +67,7 @@ function entryShape(line: string): string {
   return `${name}${gap}...${MARK}${words}`;
 }
 
-/** Lines and paragraphs of prose after prose say nothing more. */
+/** Drops prose that directly follows other prose. */
 function withoutSecondProse(lines: string[], line: string): string[] {
   const before = lines.findLast((one) => one !== '');
   if (line === '...' && before === '...') while (lines.at(-1) === '') lines.pop();
@@ -74,7 +77,7 @@ function withoutSecondProse(lines: string[], line: string): string[] {
 
 const MARK = '\0';
 
-/** The words of an entry become its default, if they end with one. */
+/** Replaces an entry's description with its default, if it has one. */
 function withDefault(line: string): string {
   const at = line.indexOf(MARK);
   if (at < 0) return line;

@@ -1,4 +1,7 @@
-/** `npm run -s both-ways -- [SCENE...]`: sends the lines of scenes through the real docker client and through ours, and tells the differences. */
+/**
+ * `npm run -s both-ways -- [SCENE...]` runs scenarios through the real docker client and through ours, and prints the
+ * differences.
+ */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { playScene } from './compare-clients.ts';

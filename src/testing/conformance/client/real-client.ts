@@ -1,7 +1,7 @@
 /**
- * The real docker client in a real terminal, talking to a simulated world through its Engine API. While the client waits for answers, as much virtual
- * time passes as they need; while it waits by its own clock, virtual time runs faster than the wall's, so that nobody waits long for
- * simulated containers.
+ * Runs the real docker client in a real terminal against a simulated cluster's Engine API. While the client waits for a
+ * response, virtual time advances as far as that needs. While it sleeps, virtual time runs faster than wall time, so
+ * that simulated containers finish quickly.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -18,26 +18,26 @@ import { Screen } from '../../../shell/text/screen.ts';
 import type { World } from '../../../worker/simulation/world.ts';
 import { WorldDriver } from '../../../worker/simulation/world-driver.ts';
 
-/** What a command left on the screen, and what it asked of daemons. */
+/** A command's screen output and the requests that it sent. */
 export interface Played {
   exit: number;
   screen: string[];
   requests: { host: string; request: ApiRequest }[];
-  /** By the wall's clock, to its end. */
+  /** The command's wall time. */
   tookMs: number;
 }
 
-/** Virtual seconds per second while only the client's own clock runs. */
+/** Virtual seconds per wall second while the client has no request pending. */
 const RATE = 10;
 
-/** A client that has not ended after so long is stopped. */
+/** The client is killed after this long. */
 const PATIENCE_MS = 60_000;
 
-/** Screens are as wide and high as the replayer's. */
+/** The screen has the same size as the replayer's. */
 export const COLUMNS = 120;
 const ROWS = 50;
 
-/** Why the real client cannot be used here; null if it can. */
+/** Returns why the real client cannot be used here, or null if it can. */
 export function missingForClient(): string | null {
   const docker = spawnSync('docker', ['--version'], { encoding: 'utf8' });
   if (docker.error) return 'no docker client is installed here';
@@ -49,21 +49,21 @@ export function missingForClient(): string | null {
     : null;
 }
 
-/** The client that our command line is held against. */
+/** The client version that our command line is compared with. */
 export const CLIENT_VERSION = '28.2.2';
 
-/** One turn of Node's event loop: promises that could go on have gone on, and sockets were looked at. */
+/** Yields one turn of Node's event loop, so that promises settle and sockets are polled. */
 const turn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
 
-/** A turn for the client's processes too. */
+/** Yields long enough for the client's processes to run too. */
 const pause = (): Promise<void> => new Promise((resolve) => void setTimeout(resolve, 1));
 
 export class RealClient {
   readonly #servers = new Map<string, Server>();
-  /** Where its shell begins, and its settings are. */
+  /** The shell's working directory, which also holds the client's settings. */
   readonly home: string;
   #driver: WorldDriver | null = null;
-  /** Requests whose answer has not come. */
+  /** The number of pending requests. */
   #open = 0;
   #requests: Played['requests'] = [];
 
@@ -75,7 +75,7 @@ export class RealClient {
     }
   }
 
-  /** Opens an Engine API for each host; the world behind them is given with each command. */
+  /** Opens an Engine API server for each host. Each command passes the cluster to serve. */
   static async open(hosts: readonly string[], files: Readonly<Record<string, string>>): Promise<RealClient> {
     const client = new RealClient(files);
     for (const host of hosts) {
@@ -98,7 +98,7 @@ export class RealClient {
     rmSync(this.home, { recursive: true });
   }
 
-  /** Runs a line in a shell on a host of this world. */
+  /** Runs a command line in a shell on one of the cluster's hosts. */
   async run(world: World, host: string, command: string): Promise<Played> {
     const driver = new WorldDriver(world, { turn });
     this.#driver = driver;

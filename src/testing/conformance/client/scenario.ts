@@ -1,5 +1,5 @@
 /**
- * Command lines to be sent both ways, as text: a world to begin with, files, and lines for its hosts' shells.
+ * A scenario for comparing the clients: a starting cluster, files, and command lines for its hosts. In text form:
  *
  *     start 3+2
  *     file app.yml
@@ -7,14 +7,15 @@
  *     wait 90
  *     node1$ docker service ls
  *
- * `node1~$` says that docker chooses the order of the lines anew each time. `wait` lets so many virtual seconds pass. Lines that begin with `#` are comments.
+ * `node1~$` marks output whose line order varies. `wait` advances virtual time by that many seconds. Lines that begin
+ * with `#` are comments.
  */
 
 export interface Scene {
   name: string;
-  /** Name of the start (`src/content/scenarios/scenarios.ts`). */
+  /** The name of the starting cluster (`src/content/scenarios/scenarios.ts`). */
   start: string;
-  /** In the home directory of every host. */
+  /** Files for the home directory of every host. */
   files: Record<string, string>;
   steps: SceneStep[];
 }
@@ -23,7 +24,7 @@ export type SceneStep =
   | { line: number; wait: number }
   | { line: number; on: string; command: string; anyOrder: boolean };
 
-/** Reads a scene; throws for a line that means nothing, with its number. */
+/** Parses a scenario. Throws with the line number if a line is invalid. */
 export function parseScene(name: string, text: string): Scene {
   const scene: Scene = { name, start: '', files: {}, steps: [] };
   let file: string | null = null;

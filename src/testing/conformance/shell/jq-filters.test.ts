@@ -1,4 +1,4 @@
-/** Our jq says what the real one says: its values, its errors, its exit statuses, for each line of `jq-filters.txt`. */
+/** Compares our jq's values, errors and exit statuses with the real jq's, for each line of `jq-filters.txt`. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -24,14 +24,14 @@ function askRealOne(filter: string): JqAnswer {
   return { stdout, stderr, status: status ?? -1 };
 }
 
-// Written anew where there is a jq 1.6, with `RECORD_SNIPPETS=all`.
+// `RECORD_SNIPPETS=all` records the answers again. It needs jq 1.6.
 if (process.env.RECORD_SNIPPETS === 'all') {
   const recorded = Object.fromEntries(filters.map((filter) => [filter, askRealOne(filter)]));
   writeFileSync(pathOf('jq-answers.json'), `${JSON.stringify(recorded, null, 2)}\n`);
 }
 const answers = JSON.parse(readFileSync(pathOf('jq-answers.json'), 'utf8')) as Record<string, JqAnswer>;
 
-describe('our jq says what jq says', () => {
+describe('our jq matches the real jq', () => {
   test.each(filters)('%s', async (filter) => {
     const { out, err, status } = await new ShellFixture().run(`jq -nc ${quoteForReading(filter)}`);
     expect({ stdout: out, stderr: err, status }).toEqual(answers[filter]);

@@ -1,4 +1,7 @@
-/** Snippets that end otherwise here than in bash, by what is missing. The test holds that each still differs: what works is taken off. */
+/**
+ * Snippets whose result differs from bash's, grouped by missing feature. A test requires that each still differs, so
+ * that fixed ones are removed.
+ */
 const missing: readonly { what: string; beginnings: readonly string[] }[] = [
   {
     what: 'a function is shown as it was written, not as bash would set it',
@@ -10,7 +13,7 @@ const missing: readonly { what: string; beginnings: readonly string[] }[] = [
   },
 ];
 
-/** What a snippet waits for; null if it is to do what it does in bash. */
+/** Returns the missing feature that a snippet needs, or null if it must match bash. */
 export function notThereYet(source: string): string | null {
   return missing.find(({ beginnings }) => beginnings.some((text) => source.startsWith(text)))?.what ?? null;
 }

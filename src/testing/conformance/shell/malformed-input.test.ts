@@ -1,6 +1,6 @@
 /**
- * What nobody should be able to do by typing: stop the world. Every command here either ends or can be interrupted, and none keeps
- * a quiet machine's processor for longer than a second at a stretch.
+ * No typed command may hang the simulation. Every command here ends or can be interrupted, and none blocks a quiet
+ * machine's CPU for more than a second at a time.
  */
 
 import { describe, expect, test } from 'vitest';
@@ -10,7 +10,7 @@ import { ShellFixture } from '../../fixtures/shell/shell-fixture.ts';
 
 const LONGEST_MS = 1000;
 
-/** Lets the platform's other work have its turn; how long it had to wait for it, in processor time. */
+/** Yields to the event loop. Returns the CPU time that passed until it resumed. */
 async function turn(): Promise<number> {
   const before = process.cpuUsage();
   await new Promise<void>((resolve) => setImmediate(resolve));
@@ -18,7 +18,7 @@ async function turn(): Promise<number> {
   return (user + system) / 1000;
 }
 
-/** Runs for a while, then Ctrl-C. */
+/** Runs a command for a while, then presses Ctrl-C. */
 async function torture(source: string): Promise<{ longestMs: number; ended: boolean; err: string }> {
   const fixture = new ShellFixture();
   const running = fixture.start(source);
@@ -156,8 +156,8 @@ const commands: readonly [string, string][] = [
   ],
 ];
 
-describe('nothing that is typed stops the world', () => {
-  // What takes long only once has met a busy machine.
+describe('no command hangs the simulation', () => {
+  // Retry, because a single slow run may be due to a busy machine.
   test.each(commands)('%s', { timeout: 30_000, retry: 2 }, async (_name, source) => {
     const { longestMs, ended } = await torture(source);
     expect({ ended, isSlow: isWithin(longestMs, LONGEST_MS) ? false : longestMs }).toEqual({
@@ -166,7 +166,7 @@ describe('nothing that is typed stops the world', () => {
     });
   });
 
-  test('a shell within the shell neither', async () => {
+  test('nor does a nested shell', async () => {
     const { ended } = await torture(`bash -c ${quoteForReading('while :; do :; done')}`);
     expect(ended).toBe(true);
   });

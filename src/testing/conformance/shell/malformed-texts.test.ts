@@ -1,6 +1,6 @@
 /**
- * Random and hostile texts for whatever reads text: the shell, docker's flags, templates, compose files. None throws past its
- * boundary, none takes longer than a second of processor time.
+ * Feeds random and malformed text to every parser: the shell, docker's flags, templates and compose files. None may
+ * throw an unexpected error or take more than a second of CPU time.
  */
 
 import fc from 'fast-check';
@@ -29,7 +29,7 @@ import { ShellFixture } from '../../fixtures/shell/shell-fixture.ts';
 
 const LONGEST_MS = 1000;
 
-/** The answer, which must not take long: what only once does has met a busy machine. */
+/** Returns the result of `run` and asserts that it was quick. A single slow run may be due to a busy machine. */
 function quickly<Answer>(run: () => Answer): Answer {
   let fastestMs = Number.POSITIVE_INFINITY;
   for (let time = 0; ; time++) {
@@ -145,7 +145,7 @@ const toolArgument = fc.oneof(
     .map((parts) => parts.join('')),
 );
 
-/** Runs it, for a while at most, and interrupts it. */
+/** Runs a command for a limited time, then interrupts it. */
 async function inShell(source: string): Promise<void> {
   const fixture = new ShellFixture();
   const running = fixture.start(source, 'one two\nthree\n');
@@ -160,14 +160,14 @@ async function inShell(source: string): Promise<void> {
 }
 
 describe('the shell', () => {
-  test('answers whatever is typed', { timeout: 60_000 }, async () => {
+  test('responds to any input', { timeout: 60_000 }, async () => {
     await fc.assert(
       fc.asyncProperty(shellText, async (source) => inShell(source)),
       { numRuns: 250, seed: 5 },
     );
   });
 
-  test('gives tools whatever they are given', { timeout: 60_000 }, async () => {
+  test('runs tools with any arguments', { timeout: 60_000 }, async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.constantFrom(...toolNames),
@@ -222,7 +222,7 @@ describe('flags', () => {
       .map((parts) => parts.join('')),
   );
 
-  test('any words are flags and arguments, or wrong', () => {
+  test('any words are parsed or rejected', () => {
     fc.assert(
       fc.property(fc.array(word, { maxLength: 8 }), fc.boolean(), (words, interspersed) => {
         const answer = quickly(() => parseCommandLine(flags, words, { interspersed }));
@@ -273,7 +273,7 @@ describe('templates', () => {
     })
     .map((words) => `{{${words.join(' ')}}}`);
 
-  test('any text is a template, or wrong', () => {
+  test('any text is parsed or rejected', () => {
     fc.assert(
       fc.property(template, (source) => {
         expect(typeof quickly(() => inTemplate(source))).toBe('string');

@@ -1,6 +1,4 @@
-/**
- * The snippets of `snippets.txt`, and what the shell of a real host makes of them: bash in an empty folder, which is its home.
- */
+/** Parses the snippets of `snippets.txt` and runs them in a real bash, with an empty folder as its home. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,7 +17,7 @@ export interface Answer {
 const HOME = '/home/docker';
 const SECONDS = 10;
 
-/** The snippets of a text, in their order. */
+/** Returns the snippets of a text, in order. */
 export function parseSnippets(text: string): Snippet[] {
   return text
     .split(/^--- /m)
@@ -30,12 +28,12 @@ export function parseSnippets(text: string): Snippet[] {
     });
 }
 
-/** Is there a bash? */
+/** Returns true if bash is installed. */
 export function hasBash(): boolean {
   return spawnSync('bash', ['--version']).status === 0;
 }
 
-/** What it says; its folder is called as the home of our hosts. */
+/** Runs a snippet in bash. In the output, its folder is replaced with the home path of our hosts. */
 export function runInBash(source: string): Answer {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'snippet-')));
   try {

@@ -6,7 +6,7 @@ import { ShellFixture } from '../../fixtures/shell/shell-fixture.ts';
 import { notThereYet } from './known-gaps.ts';
 import { type Answer, hasBash, parseSnippets, runInBash, type Snippet } from './run-snippets.ts';
 
-/** A snippet is known by its source. Written anew where there is a bash, with `RECORD_SNIPPETS=all` or `=new`. */
+/** Answers are keyed by snippet source. `RECORD_SNIPPETS=all` or `=new` records them again, and needs bash. */
 const answersPath = fileURLToPath(new URL('./answers.json', import.meta.url));
 const files = ['snippets.txt', 'demanding.txt', 'tools.txt'];
 const read = (name: string): Snippet[] =>
@@ -17,7 +17,7 @@ const answers = JSON.parse(existsSync(answersPath) ? readFileSync(answersPath, '
   Answer
 >;
 if (process.env.RECORD_SNIPPETS) {
-  // `new` asks bash only about snippets without an answer.
+  // `new` records only the snippets without an answer.
   const isKept = (source: string): boolean => process.env.RECORD_SNIPPETS === 'new' && source in answers;
   const recorded = Object.fromEntries(
     snippets.map(({ source }) => [source, isKept(source) ? answers[source]! : runInBash(source)]),
@@ -26,13 +26,13 @@ if (process.env.RECORD_SNIPPETS) {
   writeFileSync(answersPath, `${JSON.stringify(recorded, null, 2)}\n`);
 }
 
-/** As bash is asked: `bash -c SOURCE bash`. */
+/** Runs a snippet in our shell, in the same way as `bash -c SOURCE bash`. */
 async function inOurs(source: string): Promise<Answer> {
   const { out, status } = await new ShellFixture().run(`bash -c ${quoteForReading(source)} bash`);
   return { stdout: out, status };
 }
 
-describe('our shell says what bash says', () => {
+describe('our shell matches bash', () => {
   test.each(snippets.filter(({ source }) => !notThereYet(source)))('$topic: $source', async ({ source }) => {
     expect(await inOurs(source)).toEqual(answers[source]);
   });
@@ -47,7 +47,7 @@ describe('our shell says what bash says', () => {
   });
 });
 
-// The tools of this machine may be others than those of the recording: only what bash itself does is asked again.
+// This machine's tools may differ from the recorded ones, so only bash's own features are run again.
 const ownTopics = ['loops', 'functions', 'case', 'conditions', 'arithmetic', 'quoting', 'expansion', 'heredocs'];
 
 describe.runIf(hasBash())('the recorded answers are those of bash', () => {

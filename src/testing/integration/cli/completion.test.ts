@@ -1,4 +1,4 @@
-/** What Tab offers, on a swarm with things in it. */
+/** Tests Tab completion on a populated swarm. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
@@ -31,7 +31,7 @@ const rows: [line: string, ...offered: string[]][] = [
   ['docker swarm join', 'join', 'join-token'],
   ['docker help stack d', 'deploy'],
   ['docker -D node d', 'demote'],
-  // Mistyped ones: what is nearest.
+  // Mistyped commands complete to the nearest match.
   ['docker servce', 'service'],
   ['docker service udpate', 'update'],
   ['docker node pormote', 'promote'],
@@ -62,7 +62,7 @@ const rows: [line: string, ...offered: string[]][] = [
   ],
   ['docker service create nginx -'],
   ['docker exec lone -'],
-  // Their values.
+  // Flag values.
   ['docker service create --mode ', 'global', 'global-job', 'replicated', 'replicated-job'],
   ['docker service create --mode=g', '--mode=global', '--mode=global-job'],
   ['docker service update --restart-condition o', 'on-failure'],
@@ -77,7 +77,7 @@ const rows: [line: string, ...offered: string[]][] = [
   ['docker stack deploy --resolve-image n', 'never'],
   ['docker swarm join-token w', 'worker'],
   ['docker -l w', 'warn'],
-  // Conditions.
+  // Constraints.
   ['docker service create --constraint node.r', 'node.role=='],
   ['docker service create --constraint node.labels.', 'node.labels.disk==', 'node.labels.zone=='],
   ['docker service create --constraint node.labels.zone==', 'node.labels.zone==north', 'node.labels.zone==south'],
@@ -112,7 +112,7 @@ const rows: [line: string, ...offered: string[]][] = [
   ['docker events --filter type=se', 'type=secret', 'type=service'],
   ['docker events -f event=ki', 'event=kill'],
   ['docker image prune --filter u', 'until='],
-  // Names of what there is.
+  // Object names.
   ['docker service ps w', 'web', 'web-db'],
   ['docker service rm web web-', 'web-db'],
   ['docker service scale web', 'web-db=', 'web='],
@@ -148,7 +148,7 @@ const rows: [line: string, ...offered: string[]][] = [
   ['cat ~/n', '~/notes.txt'],
   ['cd ', 'app/'],
   ['nano compose.yaml > no', 'notes.txt'],
-  // Second commands of a line.
+  // Later commands of a line.
   ['docker service ls | gre', 'grep'],
   ['docker service ls | grep -f n', 'notes.txt'],
   ['docker service ls && docker service ps web-', 'web-db'],
@@ -157,7 +157,7 @@ const rows: [line: string, ...offered: string[]][] = [
   ['docker service ls -q | xargs docker service rm web-', 'web-db'],
   ['for n in 1 2; do docker node ls -f role=w', 'role=worker'],
   ['man gre', 'grep'],
-  // The daemon that is meant.
+  // The daemon that `-H` selects.
   ['docker -H tcp://192.168.99.102:2376 node p', 'promote', 'ps'],
   ['docker -H ', 'tcp://192.168.99.101:2376', 'tcp://192.168.99.102:2376', 'tcp://192.168.99.103:2376'],
   ['docker -H tcp://192.168.99.102:2376 service ps w'],
@@ -173,12 +173,12 @@ const rows: [line: string, ...offered: string[]][] = [
   ['docker-machine create -d v', 'virtualbox'],
 ];
 
-describe('Tab offers after', () => {
+describe('Tab completion after', () => {
   it.each(rows)('%s', async (line, ...offered) => {
     expect(await world.offered('node1', line)).toEqual(offered);
   });
 
-  it('DOCKER_HOST: what that daemon has', async () => {
+  it("DOCKER_HOST: offers that daemon's objects", async () => {
     expect(await world.offered('node2', 'docker logs lo')).toEqual([]);
     expect(await world.offered('node2', 'docker service ps we')).toEqual([]);
     const there = 'eval $(docker-machine env node1)';
@@ -186,14 +186,14 @@ describe('Tab offers after', () => {
     expect(await world.offered('node2', 'docker service ps web-', there)).toEqual(['web-db']);
   });
 
-  it('the beginning of an ID: tasks and containers that have it', async () => {
+  it('an ID prefix: offers the matching tasks and containers', async () => {
     const task = (await world.run('node1', 'docker service ps -q --no-trunc web')).trim();
     expect(await world.offered('node1', `docker inspect ${task.slice(0, 4)}`)).toEqual([task]);
     const container = (await world.run('node1', 'docker ps -q -f name=lone')).trim();
     expect(await world.offered('node1', `docker stop ${container.slice(0, 5)}`)).toEqual([container]);
   });
 
-  it('a variable: its name', async () => {
+  it('a variable prefix: offers its name', async () => {
     expect(await world.offered('node1', 'echo $stac', 'stack=shop')).toEqual(['$stack']);
   });
 });

@@ -1,4 +1,4 @@
-/** `docker compose` on a host of a swarm: the containers of a project, from `up` to `down`. */
+/** Tests `docker compose` on a swarm host, from `up` to `down`. */
 import { describe, expect, test } from 'vitest';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
@@ -24,14 +24,14 @@ function shopWorld(): ShellWorld {
   return new ShellWorld({ machines: 1 }).file('compose.yaml', `name: shop\n${shop}`).file('password.txt', 's3cret\n');
 }
 
-/** What happened to containers, as a pipe sees it. */
+/** Returns the container changes that a command prints into a pipe. */
 async function changes(world: ShellWorld, command: string): Promise<string[]> {
   const screen = await world.run('node1', `${command} 2>&1 | cat`);
   return screen.split('\n').flatMap((line) => /^ Container shop-(.*)$/.exec(line)?.[1] ?? []);
 }
 
 describe('docker compose up', () => {
-  test('makes network, volume and containers, and starts each when what it needs is healthy', async () => {
+  test('creates the network, volume and containers, and starts each once its dependencies are healthy', async () => {
     const world = shopWorld();
     expect(await changes(world, 'docker compose up -d')).toEqual([
       'db-1  Creating',
@@ -62,7 +62,7 @@ describe('docker compose up', () => {
     ).toBe('shop');
   });
 
-  test('makes anew only what has changed', async () => {
+  test('recreates only the containers that changed', async () => {
     const world = shopWorld();
     await world.all('node1', 'docker compose up -d');
     expect(await changes(world, 'docker compose up -d')).toEqual([
@@ -86,7 +86,7 @@ describe('docker compose up', () => {
     );
   });
 
-  test('scales, and tells of containers that no service has any more', async () => {
+  test('scales, and reports orphan containers', async () => {
     const world = new ShellWorld({ machines: 1 }).file(
       'compose.yaml',
       'name: shop\nservices:\n  web:\n    image: nginx\n',
@@ -101,7 +101,7 @@ describe('docker compose up', () => {
     expect(await world.run('node1', "docker ps --format '{{.Names}}'")).toBe('shop-api-1');
   });
 
-  test('shows what the containers write until Ctrl-C, and stops them then', async () => {
+  test("shows the containers' output, and stops them on Ctrl-C", async () => {
     const world = shopWorld();
     const terminal = world.terminal('node1');
     await terminal.type('docker compose up --quiet-pull web\r');
@@ -123,7 +123,7 @@ describe('docker compose up', () => {
   });
 });
 
-test('A container sees the files of this host that it binds', async () => {
+test('a container sees the host files that it bind-mounts', async () => {
   const world = new ShellWorld({ machines: 1 })
     .file('site/index.html', 'from the host\n')
     .file('motd', 'hello\n')
@@ -137,7 +137,7 @@ test('A container sees the files of this host that it binds', async () => {
 });
 
 describe('docker compose', () => {
-  test('takes away what it has made, the volumes when told so', async () => {
+  test('removes what it created, and the volumes only on request', async () => {
     const world = shopWorld();
     await world.all('node1', 'docker compose up -d', 'docker compose down');
     expect(await world.run('node1', 'docker ps -aq; docker volume ls -q; docker network ls -q -f name=shop')).toBe(
@@ -150,7 +150,7 @@ describe('docker compose', () => {
     );
   });
 
-  test('runs commands beside the services, with their exit codes', async () => {
+  test('runs one-off commands and returns their exit codes', async () => {
     const world = shopWorld();
     expect(await world.run('node1', "docker compose run --rm --no-deps web sh -c 'echo hi; exit 3'")).toMatch(
       /hi\nexit 3$/,
@@ -158,7 +158,7 @@ describe('docker compose', () => {
     expect(await world.run('node1', 'docker ps -aq')).toBe('');
   });
 
-  test('knows a project by its name alone', async () => {
+  test('finds a project by its name alone', async () => {
     const world = shopWorld();
     await world.all('node1', 'docker-compose up -d', 'cd / && docker compose -p shop stop');
     expect(await world.run('node1', 'cd /; docker compose ls -a')).toMatch(

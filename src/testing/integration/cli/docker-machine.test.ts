@@ -7,7 +7,7 @@ describe('docker-machine', () => {
     world = new ShellWorld({ machines: 3, managers: 1 });
   });
 
-  /** Command lines on node1 and what they print, one after the other. */
+  /** Command lines on node1, in order, with their output. */
   const rows: [command: string, screen: string][] = [
     [
       'docker-machine ls',
@@ -89,13 +89,13 @@ Started machines may have new IP addresses. You may need to re-run the \`docker-
     ['docker-machine version', 'docker-machine version 0.16.2, build bd45ab13'],
   ];
 
-  test('says and does what the real one does', async () => {
+  test('behaves like the real tool', async () => {
     const seen: [string, string][] = [];
     for (const [command] of rows) seen.push([command, (await world.run('node1', command)).replace(/ +$/gm, '')]);
     expect(seen).toEqual(rows);
   });
 
-  test('gives a terminal on another machine, with its own prompt, until it is left', async () => {
+  test('opens a shell on another machine, with its own prompt, until exit', async () => {
     const terminal = world.terminal('node1');
     await terminal.type('docker-machine ssh node2\r');
     await terminal.type('hostname\r');
@@ -118,7 +118,7 @@ Started machines may have new IP addresses. You may need to re-run the \`docker-
     ]);
   });
 
-  test('turns docker to a machine whose cable is out in vain', async () => {
+  test('cannot point docker at a disconnected machine', async () => {
     world.fault({ kind: 'cable-cut', machine: 'node2' });
     const screen = await world.run('node1', 'docker -H tcp://node2:2376 ps');
     expect(screen).toBe(

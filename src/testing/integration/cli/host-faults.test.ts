@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
-describe('what engineers type to break a host', () => {
+describe('host commands that inject faults', () => {
   let world: ShellWorld;
   const stateOf = (host: string) => world.cluster.snapshot().machines.find(({ name }) => name === host)!;
   const nodes = () => world.run('node1', "docker node ls --format '{{.Hostname}} {{.Status}}'");
@@ -30,7 +30,7 @@ describe('what engineers type to break a host', () => {
     await world.until('node1', "docker node ls --format '{{.Hostname}} {{.Status}}'", /node2 Ready/);
   });
 
-  test('an interface that is down', async () => {
+  test('taking an interface down', async () => {
     await world.all('node3', 'sudo ip link set dev eth0 down');
     await world.pass(40);
     expect(await nodes()).toContain('node3 Down');
@@ -38,7 +38,7 @@ describe('what engineers type to break a host', () => {
     await world.until('node1', "docker node ls --format '{{.Hostname}} {{.Status}}'", /node3 Ready/);
   });
 
-  test('a slow and lossy network', async () => {
+  test('adding latency and packet loss', async () => {
     await world.all('node3', 'sudo tc qdisc add dev eth0 root netem delay 100ms');
     expect(await world.run('node3', 'ping -c 1 node1')).toMatch(/time=10\d\.\d+ ms/);
     expect(await world.run('node3', 'tc qdisc show dev eth0')).toContain(
@@ -50,7 +50,7 @@ describe('what engineers type to break a host', () => {
     expect(await world.run('node3', 'ping -c 1 node1')).toMatch(/time=[01]\.\d+ ms/);
   });
 
-  test('a reboot, and a machine that is switched off', async () => {
+  test('rebooting and powering off', async () => {
     await world.run('node3', 'sudo reboot');
     await world.until('node1', "docker node ls --format '{{.Hostname}} {{.Status}}'", /node3 Ready/);
     expect(stateOf('node3').power).toBe(true);
@@ -58,7 +58,7 @@ describe('what engineers type to break a host', () => {
     expect(stateOf('node3').power).toBe(false);
   });
 
-  test('the clock, and signals for the daemon', async () => {
+  test('setting the clock and signalling the daemon', async () => {
     await world.all('node2', 'sudo date -s "+1 hour"');
     expect(stateOf('node2').troubles?.clockOffset).toBeCloseTo(3600, 0);
     await world.all('node2', 'sudo kill -STOP $(pidof dockerd)');
@@ -67,7 +67,7 @@ describe('what engineers type to break a host', () => {
     expect(stateOf('node2').troubles?.paused).toBeUndefined();
   });
 
-  test('another machine by ssh', async () => {
+  test('breaking another machine over ssh', async () => {
     expect(await world.run('node1', 'ssh docker@node2 hostname')).toBe('node2');
     expect(await world.run('node1', 'ssh 192.168.99.103 "exit 3"')).toBe('exit 3');
     expect(await world.run('node1', 'ssh nowhere')).toContain('Could not resolve hostname nowhere');

@@ -1,4 +1,4 @@
-/** Containers and images as archives, in files and pipes of the shell: cp, export, commit, save, load, import, search. */
+/** Tests container and image archives in shell files and pipes: cp, export, commit, save, load, import and search. */
 import { beforeAll, expect, test } from 'vitest';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
@@ -14,7 +14,7 @@ beforeAll(async () => {
   );
 });
 
-/** Command lines on node1 and what they print, one after the other. */
+/** Command lines on node1, in order, with their output. */
 const rows: [command: string, screen: string | RegExp][] = [
   ['docker cp web:/srv/notes.txt - | tar t', 'notes.txt'],
   ['docker cp web:/srv - | tar xO srv/notes.txt', 'hello'],

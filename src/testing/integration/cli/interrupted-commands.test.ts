@@ -1,8 +1,10 @@
-/** Ctrl-C on a command line that runs docker, as seen at a terminal of a real swarm (client 28.2.2): what is left, and with which status the line goes on. */
+/**
+ * Tests the output and exit status after Ctrl-C on a docker command, as observed on a real swarm with client 28.2.2.
+ */
 import { describe, expect, test } from 'vitest';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
-/** What stands below the typed line after Ctrl-C, from `^C` on. */
+/** Returns the screen after Ctrl-C, from `^C` on. */
 async function afterInterrupt(world: ShellWorld, line: string): Promise<string[]> {
   const terminal = world.terminal('node1');
   await terminal.type(`${line}\r`);
@@ -20,7 +22,7 @@ const background = (service: string): string[] => [
 ];
 
 describe('Ctrl-C', () => {
-  test('ends docker, and the line goes on', async () => {
+  test('ends docker, and the rest of the line runs', async () => {
     const world = new ShellWorld({ machines: 2 });
     await world.all(
       'node1',

@@ -1,10 +1,13 @@
-/** A machine that is made while the world runs: blank, then a worker like any other; and what that means for copies and the past. */
+/**
+ * Tests machines that are created during a simulation: they start blank, join like any worker, and work with clones and
+ * replays.
+ */
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '../../../engine/cluster.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
 describe('docker-machine create', () => {
-  test('makes a machine that can be talked to, joins the swarm and runs tasks', async () => {
+  test('creates a machine that responds, joins the swarm and runs tasks', async () => {
     const world = new ShellWorld({ machines: 2, managers: 1 });
     const screen = await world.run('node1', 'docker-machine create --driver virtualbox --virtualbox-memory 2048 w9');
     expect(screen.split('\n').slice(0, 2)).toEqual(['Running pre-create checks...', 'Creating machine...']);
@@ -42,7 +45,7 @@ describe('docker-machine create', () => {
     expect(await world.run('node1', 'ping -c 1 w9')).toContain('1 packets transmitted, 1 ');
   });
 
-  test('and remove takes one away, whose name is free for a blank one at its address', async () => {
+  test('reuses the name and address of a removed machine for a blank one', async () => {
     const world = new ShellWorld({ machines: 3, managers: 1 });
     await world.all('node1', 'docker service create -d --name web --replicas 3 nginx');
     await world.run('node3', 'mkdir notes; cd notes; WHERE=here; echo mine > a.txt; echo "{}" > /tmp/b');
@@ -52,7 +55,7 @@ describe('docker-machine create', () => {
     expect(world.cluster.snapshot().machines.map(({ name }) => name)).toEqual(['node1', 'node2']);
     expect(await world.run('node1', 'docker-machine ls -q')).toBe('node1\nnode2');
     expect(await world.run('node1', 'docker-machine rm -f node3')).toContain('Docker machine "node3" does not exist');
-    // What the swarm knows of it stays there; its tasks get new places.
+    // Its node stays in the swarm, and its tasks are rescheduled.
     await world.until('node1', "docker node ls --format '{{.Hostname}} {{.Status}}'", /node3 Down/);
     await world.until('node1', 'docker service ls --format "{{.Replicas}}"', /^3\/3/);
     await world.run('node1', 'docker-machine create node3');
@@ -63,7 +66,7 @@ describe('docker-machine create', () => {
     );
   });
 
-  test('the same inputs make the same world, and a copy goes on as the original', async () => {
+  test('is deterministic, and a clone continues like the original', async () => {
     const make = () => {
       const { cluster } = new ShellWorld({ machines: 2, managers: 1 });
       expect(cluster.fault({ kind: 'machine-create', machine: 'm9', address: '192.168.99.150' })).toEqual({ ok: true });

@@ -1,4 +1,4 @@
-/** Docker's tutorial "Deploy a stack to a swarm", and the app of its "Docker Compose Quickstart", typed as they stand. */
+/** Runs Docker's tutorial "Deploy a stack to a swarm" and the app of its "Docker Compose Quickstart" verbatim. */
 import { expect, test } from 'vitest';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
@@ -86,7 +86,7 @@ def hello():
     return f'Hello World! I have been seen {count} times.\\n'
 `;
 
-test('an app that is changed answers otherwise when it is built again', async () => {
+test('a changed app responds differently after a rebuild', async () => {
   const world = new ShellWorld({ machines: 1 })
     .file('app.py', quickstart)
     .file(

@@ -12,9 +12,9 @@ const archive = {
   ],
 };
 
-it('comes back as it was', () => expect(archiveOfText(tarText(archive))).toEqual(archive));
+it('survives a round trip', () => expect(archiveOfText(tarText(archive))).toEqual(archive));
 
-it("is an archive for the system's tar, as UTF-8", () => {
+it("can be read by the system's tar when encoded as UTF-8", () => {
   const listed = spawnSync('tar', ['-tf', '-'], { input: tarText(archive), encoding: 'utf8' });
   expect(listed.stderr).toBe('');
   expect(listed.stdout.split('\n').filter((line) => line !== '')).toHaveLength(5);
@@ -22,6 +22,6 @@ it("is an archive for the system's tar, as UTF-8", () => {
   expect(read.stdout).toBe('FROM alpine\n');
 });
 
-it.each(['', 'x'.repeat(2000), tarText(archive).slice(0, 900)])('is nothing else', (text) => {
+it.each(['', 'x'.repeat(2000), tarText(archive).slice(0, 900)])('is not recognised in other text', (text) => {
   expect(archiveOfText(text)).toBeNull();
 });

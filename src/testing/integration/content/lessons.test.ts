@@ -1,4 +1,4 @@
-/** Every lesson's own solution reaches its goals, step by step; its start alone does not, however long one waits. */
+/** Each lesson's solution reaches its goals step by step, and waiting alone does not. */
 import { describe, expect, test, vi } from 'vitest';
 import { chapters } from '../../../content/lessons/course.ts';
 import { incident, incidentKinds, incidentOf, incidentOfDay } from '../../../content/lessons/incidents.ts';
@@ -7,15 +7,15 @@ import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
-/** After its solution a step may take so long: elections, grace periods, restarts. */
+/** Seconds that a step may take after its solution, for elections, grace periods and restarts. */
 const PATIENCE = 90;
-/** Who does nothing for so long has not solved anything. */
+/** Doing nothing for this many seconds must not solve a lesson. */
 const IDLE = 45;
 
 const lessons = chapters.flatMap((chapter) => chapter.lessons);
 const table = lessons.map((lesson): [string, Lesson] => [lesson.id, lesson]);
 
-/** Goals that are there from the beginning ask that something stays as it is; not all of them may. */
+/** A goal may hold from the start if it asks that something stays unchanged, but not all goals of a step may. */
 async function solve(lesson: Lesson): Promise<void> {
   const player = await LessonPlayer.begin(lesson);
   for (const step of lesson.steps) {
@@ -33,7 +33,7 @@ describe('solutions', () => {
   test.each(table)('%s', (_, lesson) => solve(lesson));
 });
 
-describe('the start alone does not do it', { tags: ['long'] }, () => {
+describe('waiting alone does not solve a lesson', { tags: ['long'] }, () => {
   test.each(table)('%s', async (_, lesson) => {
     const player = await LessonPlayer.begin(lesson);
     const first = lesson.steps.find(({ goals }) => goals)!;
@@ -46,14 +46,14 @@ describe('incidents', () => {
   const drawn = incidentKinds().flatMap((kind) =>
     [3, 77].map((number): [string, Lesson] => [kind, incidentOf(kind, number)]),
   );
-  test.each(drawn)('%s: its solution mends it, and nothing else does', async (_, lesson) => {
+  test.each(drawn)('%s: only its solution fixes it', async (_, lesson) => {
     const player = await LessonPlayer.begin(lesson);
     player.watch(lesson.steps[0]!);
     expect(await player.passUntilDone(IDLE)).toBe(false);
     await solve(lesson);
   });
 
-  test('the same number is the same incident; a day has one of its own', () => {
+  test('the same number gives the same incident, and each day has its own', () => {
     expect(incident(4711)).toEqual(incident(4711));
     expect(incidentOfDay(Date.UTC(2026, 0, 1, 3))).toBe(incidentOfDay(Date.UTC(2026, 0, 1, 22)));
     expect(incidentOfDay(Date.UTC(2026, 0, 1))).not.toBe(incidentOfDay(Date.UTC(2026, 0, 2)));
@@ -65,13 +65,13 @@ describe('incidents', () => {
 });
 
 describe('the course', () => {
-  test('has at least 24 lessons, each with a name of its own and something to do', () => {
+  test('has at least 24 lessons, each with a unique name and a task', () => {
     expect(lessons.length).toBeGreaterThanOrEqual(24);
     expect(new Set(lessons.map(({ id }) => id)).size).toBe(lessons.length);
     for (const lesson of lessons) expect(lesson.steps.some(({ goals }) => goals)).toBe(true);
   });
 
-  test.each(table)('%s: its buttons, solutions and questions can be read', (_, lesson) => {
+  test.each(table)('%s: its buttons, solutions and questions parse', (_, lesson) => {
     const hosts = new Set(lesson.start.hosts.map(({ name }) => name));
     for (const step of lesson.steps) {
       expect(step.text.length).toBeGreaterThan(0);

@@ -1,4 +1,4 @@
-/** Each scene goes as its notes say, by the same steps that the presenter's key plays. */
+/** Each presentation scene behaves as its notes say when its steps are played. */
 import { expect, test } from 'vitest';
 import { type ShowMove, shows } from '../../../content/scenarios/lecture-scenes.ts';
 import { Cluster } from '../../../engine/cluster.ts';
@@ -6,7 +6,7 @@ import type { TraceEvent } from '../../../protocol/events.ts';
 import { WorldDriver } from '../../../worker/simulation/world-driver.ts';
 import { CommandRunner } from '../../../worker/terminals/command-runner.ts';
 
-/** Plays a scene; what it looked like after each step. */
+/** Plays a scene and returns its state after each step. */
 async function played(id: string) {
   const { start, steps } = shows.find((show) => show.id === id)!;
   const world = Cluster.create(start);
@@ -31,7 +31,7 @@ async function played(id: string) {
 const elections = (events: readonly TraceEvent[]): number =>
   events.filter(({ kind }) => kind === 'raft.election.started').length;
 
-test('the leader dies: another one leads, and goes on leading', async () => {
+test('the leader dies: another manager becomes leader and stays leader', async () => {
   const [begun, dead, elected, back] = await played('leader-dies');
   expect(begun!.leader).toBe('node1');
   expect(dead).toBeDefined();
@@ -43,12 +43,12 @@ test('split vote: the first election has no winner', async () => {
   const [, , voted] = await played('split-vote');
   const asked = voted!.events.filter(({ kind }) => kind === 'raft.election.started');
   expect(asked.map(({ machine }) => machine)).toEqual(['node3', 'node2', 'node3']);
-  // Before the other's question can have come.
+  // Both campaign before the other's vote request can arrive.
   expect(asked[1]!.at - asked[0]!.at).toBeLessThan(20_000);
   expect(voted!.leader).toMatch(/node[23]/);
 });
 
-test('the leader is cut off: the others elect their own, and what is typed at the old one is not done', async () => {
+test('the leader is cut off: the others elect a new one, and the old one cannot commit', async () => {
   const [, elected, typed, mended] = await played('leader-isolated');
   expect(elections(elected!.events)).toBeGreaterThan(0);
   expect(typed!.web).toBe(4);
@@ -56,20 +56,20 @@ test('the leader is cut off: the others elect their own, and what is typed at th
   expect(mended!.web).toBe(4);
 });
 
-test('the leader dies in mid-commit: what was on a majority is not lost', async () => {
+test('the leader dies mid-commit: an entry on a majority survives', async () => {
   const [, dead, elected] = await played('dies-mid-commit');
   expect(dead!.web).toBe(4);
   expect(elected!.leader).toMatch(/node[23]/);
   expect(elected!.web).toBe(6);
 });
 
-test('a follower is far behind, and comes up', async () => {
+test('a follower is far behind and catches up', async () => {
   const [, changed, back] = await played('far-behind');
   expect(changed!.events.filter(({ kind }) => kind.includes('commit')).length).toBeGreaterThanOrEqual(40);
   expect(back!.leader).toBe('node1');
 });
 
-test('quorum lost: nothing can be changed until a new cluster is made', async () => {
+test('quorum lost: nothing can be changed until a new cluster is forced', async () => {
   const [lost, typed, forced] = await played('quorum-lost');
   expect(lost!.leader).toBeNull();
   expect(typed!.web).toBe(4);

@@ -1,4 +1,4 @@
-/** Autolock as a manager's keeper meets it: turned on, a manager restarted locked, unlocked, the key rotated while one was away. */
+/** Tests autolock: turning it on, restarting and unlocking a manager, and rotating the key while a manager is down. */
 import { expect, test } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';
 
@@ -34,7 +34,7 @@ test('a manager that restarts in a locked swarm does nothing until it gets the k
   expect(await user.refused('node3', 'docker swarm unlock')).toBe('Error: swarm is not locked');
 });
 
-test('workers are never locked, and a manager no longer when autolock is off', async () => {
+test('workers are never locked, and neither are managers once autolock is off', async () => {
   const user = swarmOf(1, 1);
   await user.ok('node1', 'docker swarm update --autolock=true');
   await user.wait(1);
@@ -50,7 +50,7 @@ test('workers are never locked, and a manager no longer when autolock is off', a
   await user.until('node1', 'docker info', /Swarm: active/);
 });
 
-test('a manager that was away while the key was rotated takes the key that it was locked with', async () => {
+test('a manager that was down during a key rotation accepts its old key', async () => {
   const user = swarmOf(3, 0);
   await user.ok('node1', 'docker swarm update --autolock=true');
   const old = await user.ok('node1', 'docker swarm unlock-key -q');
@@ -68,7 +68,7 @@ test('a manager that was away while the key was rotated takes the key that it wa
   await user.ok('node3', `echo ${fresh} | docker swarm unlock`);
 });
 
-test('who joins as a manager is locked with the same key; who is demoted is unlocked for good', async () => {
+test('a joining manager is locked with the same key, and a demoted one is unlocked permanently', async () => {
   const user = swarmOf(2, 0, 1);
   await user.ok('node1', 'docker swarm update --autolock=true');
   const key = await user.ok('node1', 'docker swarm unlock-key -q');
@@ -81,13 +81,13 @@ test('who joins as a manager is locked with the same key; who is demoted is unlo
   await user.ok('node3', `echo ${key} | docker swarm unlock`);
   await user.ok('node1', 'docker node demote node3');
   await user.until('node1', 'docker node inspect node3 --format "{{.ManagerStatus}}"', /nil/);
-  // The role manager sets the role with its next round; then the certificate of a worker comes.
+  // The role manager changes the role in its next round, and then the node gets a worker certificate.
   await user.wait(8);
   user.fault({ kind: 'daemon-restart', machine: 'node3' });
   await user.until('node3', 'docker info', /Swarm: active/);
 });
 
-test('a locked manager can leave by force and begin anew', async () => {
+test('a locked manager can leave by force and start a new swarm', async () => {
   const user = swarmOf(1, 0);
   await user.ok('node1', 'docker swarm update --autolock=true');
   await user.wait(1);

@@ -1,4 +1,4 @@
-/** Certificates as users meet them: renewal, expiry, a new root for a running swarm, tokens that no longer open the door. */
+/** Tests certificate renewal and expiry, root rotation in a running swarm, and rotated join tokens. */
 import { describe, expect, test } from 'vitest';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';
 
@@ -9,7 +9,7 @@ const trustRoot = (user: User, node: string): Promise<string> =>
 const worker = (user: User): Promise<string> => user.ok('node1', 'docker swarm join-token -q worker');
 
 describe('rotating the root certificate', () => {
-  test('gives every node a new certificate, then a new root, and the swarm new tokens', async () => {
+  test("renews every node's certificate, then replaces the root and the join tokens", async () => {
     const user = swarmOf(3, 2, 1);
     const [oldRoot, oldToken, oldIssuer] = [
       await user.ok('node1', 'docker swarm ca'),
@@ -52,7 +52,7 @@ describe('rotating the root certificate', () => {
     await user.until('node1', 'docker info', /Root Rotation In Progress: false/, 10);
   });
 
-  test('goes on under the next leader', async () => {
+  test('continues under the next leader', async () => {
     const user = swarmOf(3, 1);
     user.powerOff('node4');
     await user.ok('node1', 'docker swarm ca --rotate -d');
@@ -64,7 +64,7 @@ describe('rotating the root certificate', () => {
     await user.until('node2', 'docker info', /Root Rotation In Progress: false/);
   });
 
-  test('to a certificate of the user’s own', async () => {
+  test('accepts a user-supplied certificate', async () => {
     const user = swarmOf(1, 1);
     const other = swarmOf(1, 0, 0, 2);
     const certificate = await other.ok('node1', 'docker swarm ca');
@@ -110,14 +110,14 @@ describe('rotating the root certificate', () => {
   });
 });
 
-describe('a certificate of an hour', () => {
+describe('a one-hour certificate', () => {
   async function hourlySwarm(): Promise<User> {
     const user = swarmOf(1, 2);
     await user.ok('node1', 'docker swarm ca --rotate -q --cert-expiry 1h');
     return user;
   }
 
-  test('is renewed between half and four fifths of its life', async () => {
+  test('is renewed after 50 to 80 percent of its lifetime', async () => {
     const user = await hourlySwarm();
     const began = user.now;
     await user.wait(49 * 60);
@@ -149,7 +149,7 @@ describe('a certificate of an hour', () => {
   });
 });
 
-test('a rotated token opens the door no more, and nodes that are in stay in', async () => {
+test('a rotated token is rejected, and joined nodes stay', async () => {
   const user = swarmOf(1, 1, 1);
   const old = await worker(user);
   await user.ok('node1', 'docker swarm join-token --rotate worker');

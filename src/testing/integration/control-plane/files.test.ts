@@ -1,12 +1,12 @@
-/** Secrets, configs and volumes as they are found in containers, and on which machines they are. */
+/** Tests how secrets, configs and volumes appear in containers, and which machines hold them. */
 import { describe, expect, test } from 'vitest';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';
 
-/** The one container on a host. */
+/** Returns the only container on a host. */
 const containerOn = (user: User, host: string): Promise<string> => user.until(host, 'docker ps -q', /^[0-9a-f]{12}$/);
 
 describe('secrets and configs', () => {
-  test('lie where the service wants them, with owner and mode', async () => {
+  test('are mounted at the requested path, with owner and mode', async () => {
     const user = swarmOf(1, 1);
     await user.ok('node1', 'echo -n hunter2 | docker secret create pw -');
     await user.ok('node1', 'echo listen 80 | docker config create conf -');
@@ -25,7 +25,7 @@ describe('secrets and configs', () => {
     );
   });
 
-  test('reach only the node that needs them, and leave it when nothing there does', async () => {
+  test('reach only the node that needs them, and are removed from it afterwards', async () => {
     const user = swarmOf(1, 2);
     await user.ok('node1', 'echo a | docker secret create pw -');
     await user.ok(
@@ -38,7 +38,7 @@ describe('secrets and configs', () => {
     expect(user.events('secret.withdrawn').map(({ machine }) => machine)).toEqual(['node3']);
   });
 
-  test('are rotated by an update, and may go when nobody uses them', async () => {
+  test('are rotated by an update, and can be removed once unused', async () => {
     const user = swarmOf(1, 0);
     await user.ok('node1', 'echo -n old | docker secret create v1 -');
     await user.ok('node1', 'echo -n new | docker secret create v2 -');
@@ -52,7 +52,7 @@ describe('secrets and configs', () => {
     expect(await user.ok('node1', 'docker secret rm v1')).toBe('v1');
   });
 
-  test('of a golang template are expanded for each task', async () => {
+  test('are expanded for each task if they are Go templates', async () => {
     const user = swarmOf(1, 0);
     await user.ok('node1', 'echo -n hunter2 | docker secret create pw -');
     await user.ok(
@@ -70,7 +70,7 @@ describe('secrets and configs', () => {
   test.each([
     ['secret', 512_000],
     ['config', 1_024_000],
-  ])('of kind %s have less than %d bytes', async (kind, limit) => {
+  ])('of kind %s must be smaller than %d bytes', async (kind, limit) => {
     const user = swarmOf(1, 0);
     const refusal = `Error response from daemon: rpc error: code = InvalidArgument desc = ${kind} data must be larger than 0 and less than ${limit} bytes`;
     user.file('node1', 'fits', 'x'.repeat(limit - 1));
@@ -107,7 +107,7 @@ describe('volumes', () => {
     expect(await user.ok(first!, `docker exec ${e} cat /data/file`)).toBe('precious');
   });
 
-  test('without a name go with their container; tmpfs goes with each run', async () => {
+  test('are removed with their container if anonymous, and tmpfs is emptied on each run', async () => {
     const user = swarmOf(1, 0);
     await user.ok(
       'node1',
@@ -119,7 +119,7 @@ describe('volumes', () => {
     expect(await user.ok('node1', 'docker volume ls -q')).toBe('');
   });
 
-  test('without a name go with the tasks that have ended when their node leaves', async () => {
+  test('of ended tasks are removed when their node leaves, if anonymous', async () => {
     const user = swarmOf(1, 0);
     await user.ok('node1', 'docker service create -q --name app --mount type=volume,target=/anon nginx');
     await user.ok('node1', 'docker service update -q --force app');
@@ -128,7 +128,7 @@ describe('volumes', () => {
     expect(await user.ok('node1', 'docker volume ls -q | wc -l')).toBe('1');
   });
 
-  test('that an image declares are made for it', async () => {
+  test('are created if the image declares them', async () => {
     const user = swarmOf(1, 0);
     await user.ok('node1', 'docker service create -q --name db --env POSTGRES_PASSWORD=x postgres');
     const name = await user.ok('node1', 'docker volume ls -q');
@@ -139,7 +139,7 @@ describe('volumes', () => {
   });
 });
 
-test('a read-only container can be written to where it has mounts', async () => {
+test('keep their mounts writable in a read-only container', async () => {
   const user = swarmOf(1, 0);
   await user.ok(
     'node1',
@@ -152,7 +152,7 @@ test('a read-only container can be written to where it has mounts', async () => 
   );
 });
 
-test('a config may be a credential spec, which no Linux host takes', async () => {
+test('a config can be a credential spec, which Linux hosts reject', async () => {
   const user = swarmOf(1, 0);
   const id = await user.ok('node1', 'echo x | docker config create account -');
   await user.ok('node1', 'docker service create -d --name web --credential-spec config://account nginx');

@@ -1,4 +1,4 @@
-/** Commands in the container of a task: what they find there, and what the daemon tells of them. */
+/** Tests commands that run inside a task's container: their environment, and the daemon's events for them. */
 import { expect, test } from 'vitest';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';
 
@@ -10,7 +10,7 @@ async function withTask(flags = ''): Promise<User> {
   return user;
 }
 
-test('a command is three events', async () => {
+test('an exec emits three events', async () => {
   const user = await withTask();
   await user.refused('node1', `docker exec ${TASK} sh -c 'exit 3'`);
   await user.wait(2);
@@ -20,7 +20,7 @@ test('a command is three events', async () => {
   );
 });
 
-test('health checks go on after a pause', async () => {
+test('health checks resume after a pause', async () => {
   const user = await withTask("--health-cmd 'test ! -e /ill' --health-interval 1s");
   await user.ok('node1', `docker pause ${TASK}`);
   expect(await user.refused('node1', `docker exec ${TASK} true`)).toContain(
@@ -33,7 +33,7 @@ test('health checks go on after a pause', async () => {
   await user.until('node1', 'docker service ps web', /Shutdown/);
 });
 
-test('of two variables of one name the later counts; further groups are told', async () => {
+test('the later of two variables with one name wins, and additional groups are listed', async () => {
   const user = await withTask('-e A=1 -e HOME=/h --group 50');
   expect(await user.ok('node1', `docker exec -e A=2 ${TASK} sh -c 'echo $A; env | grep HOME; id'`)).toBe(
     '2\nHOME=/h\nuid=0(root) gid=0(root) groups=0(root),50',

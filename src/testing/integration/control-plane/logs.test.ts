@@ -1,4 +1,4 @@
-/** Logs of services and tasks: gathered from their nodes by the leader's log broker, in docker's form. */
+/** Tests service and task logs, which the leader's log broker collects from the nodes. */
 import { describe, expect, test } from 'vitest';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';
 
@@ -12,7 +12,7 @@ async function ticking(): Promise<User> {
 }
 
 describe('docker service logs', () => {
-  test('asks the leader, who asks the nodes; they hand in what they have', async () => {
+  test('asks the leader, which collects the logs from the nodes', async () => {
     const user = await ticking();
     const heard = user.listen('logs.');
     const screen = await user.ok('node3', 'docker service logs --tail 1 tick');
@@ -30,7 +30,7 @@ describe('docker service logs', () => {
       expect([...heard].some((one) => way.test(one))).toBe(true);
   });
 
-  test('pads to the number of replicas, so that lines stand in one column', async () => {
+  test('pads prefixes to the number of replicas, so that lines align', async () => {
     const user = swarmOf(1, 0);
     await user.ok('node1', `docker service create -q --name t --replicas 10 ${TICK}`);
     const lines = (await user.ok('node1', 'docker service logs --tail 1 t')).split('\n');
@@ -63,7 +63,7 @@ describe('docker service logs', () => {
     expect(await user.refused('node1', `docker service logs ${words}`)).toBe(complaint);
   });
 
-  test('-f goes on with tasks that are made later', async () => {
+  test('-f also follows tasks that are created later', async () => {
     const user = swarmOf(2, 1);
     await user.ok('node1', `docker service create -q --name tick --constraint node.role==manager ${TICK}`);
     const following = user.start('node2', 'docker service logs -f --tail 0 tick');
@@ -74,7 +74,7 @@ describe('docker service logs', () => {
     expect(screen).toMatch(/tick\.4\.[0-9a-z]{12}@node[123] {4}\| tick/);
   });
 
-  test('says of a node whose daemon has stopped that its logs are missing, at once when it is down', async () => {
+  test('reports missing logs for a node whose daemon has stopped, at once if it is down', async () => {
     const user = await ticking();
     const id = await user.ok('node1', 'docker node inspect node5 --format "{{.ID}}"');
     const incomplete = (reason: string): string =>
@@ -88,7 +88,7 @@ describe('docker service logs', () => {
     ).toBe(true);
   });
 
-  test('of a machine without power are waited for, as nobody has ended its connection', async () => {
+  test('waits for a powered-off machine, whose connection was never closed', async () => {
     const user = await ticking();
     user.powerOff('node5');
     // Ctrl-C comes after ten minutes.
@@ -96,8 +96,8 @@ describe('docker service logs', () => {
     expect(screen).toMatch(/^tick\.\S+@node4 {4}\| tick$/);
   });
 
-  // Both as seen on a real swarm.
-  test('-f goes on with a machine that is back before anybody has missed it, and has its old lines once more', async () => {
+  // Both cases were observed on a real swarm.
+  test('-f continues with a machine that returns before it is marked down, and repeats its old lines', async () => {
     const user = await ticking();
     const old = await user.ok('node1', 'docker service ps -q --filter node=node5 tick');
     const following = user.start('node1', 'docker service logs -f --tail 1 tick');
@@ -115,7 +115,7 @@ describe('docker service logs', () => {
     expect(screen.split(`tick.0.${old.slice(0, 12)}@node5`).length - 1).toBeGreaterThanOrEqual(2);
   });
 
-  test('that are waited for end when the machine is back, without its lines', async () => {
+  test('stops waiting when the machine returns, without its lines', async () => {
     const user = await ticking();
     user.powerOff('node5');
     const waiting = user.start('node1', 'docker service logs --tail 1 tick');
@@ -125,7 +125,7 @@ describe('docker service logs', () => {
     expect((await waiting.stop()).screen).toMatch(/node \w+ disconnected unexpectedly/);
   });
 
-  test('of a task that has no node yet', async () => {
+  test('handles a task that has no node yet', async () => {
     const user = swarmOf(1, 0);
     await user.ok('node1', 'docker service create -d --name stuck --constraint node.labels.a==b nginx');
     await user.wait(2);

@@ -1,11 +1,11 @@
-/** What goes wrong with a machine, a disk, a clock or a link, and what is seen of it. */
+/** Tests the visible effects of machine, disk, clock and link faults. */
 import { describe, expect, test, vi } from 'vitest';
 import type { Fault } from '../../../protocol/faults.ts';
 import { swarmOf } from '../../fixtures/cli-user.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
-describe('a fault that cannot be is refused with the reason, and changes nothing', () => {
+describe('an invalid fault is refused with a reason and changes nothing', () => {
   const user = swarmOf(1, 1);
   test.each<[Fault, string]>([
     [{ kind: 'daemon-resume', machine: 'node1' }, 'the daemon of node1 is not paused'],
@@ -31,13 +31,13 @@ describe('a fault that cannot be is refused with the reason, and changes nothing
   });
 });
 
-test('a daemon that is held still: containers answer, users wait, the swarm takes it for dead, and it comes back', async () => {
+test('a frozen daemon: containers respond, commands hang, the node is marked down, and it recovers', async () => {
   const user = swarmOf(3, 1);
   await user.ok('node1', 'docker service create -q --name web --publish 8080:80 --replicas 4 nginx');
   await user.wait(2);
   user.fault({ kind: 'daemon-pause', machine: 'node1' });
   expect(await user.ask('node1', { method: 'GET', path: '/containers/json' }, 5)).toBeNull();
-  // Its containers are the kernel's, not the daemon's.
+  // Containers run in the kernel and do not need the daemon.
   const container = [...user.world.machine('node1')!.runtime.state.containers.values()][0]!;
   expect(container.state).toBe('running');
   await user.until('node2', 'docker node ls', /node1 +\w+ +Active +(Unreachable|Reachable)/);
@@ -50,10 +50,10 @@ test('a daemon that is held still: containers answer, users wait, the swarm take
   await user.until('node1', 'docker service ls', /4\/4/);
 });
 
-test('a clock that runs fast makes a manager campaign early; one that runs slow keeps the daemon late', async () => {
+test('a fast clock makes a manager campaign early, and a slow clock delays its daemon', async () => {
   const user = swarmOf(3, 0);
   user.fault({ kind: 'clock-rate', machine: 'node3', rate: 4 });
-  // An election time of 10 to 19 of its seconds has passed after 5 true ones.
+  // Its election timeout of 10 to 19 s passes within 5 s of simulation time.
   user.fault({ kind: 'cable-cut', machine: 'node1' });
   await user.wait(6);
   const [first] = user.events('raft.election.started').slice(-1);
@@ -64,7 +64,7 @@ test('a clock that runs fast makes a manager campaign early; one that runs slow 
   await user.until('node1', 'docker node ls', /Leader/);
 });
 
-test('a clock set wrong shows in what the manager writes, and elects nobody', async () => {
+test("a wrong clock shows in the manager's timestamps and causes no election", async () => {
   const user = swarmOf(3, 0);
   user.fault({ kind: 'clock-jump', machine: 'node1', seconds: 3600 });
   const elections = user.events('raft.election.started').length;
@@ -75,12 +75,12 @@ test('a clock set wrong shows in what the manager writes, and elects nobody', as
   expect(user.events('raft.election.started')).toHaveLength(elections);
 });
 
-test('a full disk: the manager stops, images and containers cannot be made, what runs goes on; mended, it comes back', async () => {
+test('a full disk stops the manager and blocks new images and containers, spares running ones, and is recoverable', async () => {
   const user = swarmOf(3, 1);
   await user.ok('node1', 'docker service create -q --name web --replicas 1 --constraint node.hostname==node3 nginx');
   await user.ok('node3', 'docker pull -q nginx');
   user.fault({ kind: 'disk-full', machine: 'node3' });
-  // It shows with the next write.
+  // The fault takes effect at the next write.
   await user.ok('node1', 'docker node update --label-add a=b node1');
   await user.until('node1', 'docker node ls', /node3 +Ready +Active +Unreachable/);
   expect(user.events('manager.failed').at(-1)?.data?.error).toBe(
@@ -94,7 +94,7 @@ test('a full disk: the manager stops, images and containers cannot be made, what
     /mkdir \/var\/lib\/docker\/overlay2\/\w{64}-init: no space left on device/,
   );
   expect(await user.ok('node3', 'docker ps -q')).toMatch(/^\w{12}$/);
-  // A task there is rejected for want of its image: that the pull failed is only in the daemon's log.
+  // A task on that node is rejected for a missing image. The failed pull appears only in the daemon's log.
   await user.run('node1', 'docker service create -d --name cache --constraint node.hostname==node3 redis:7');
   await user.until('node1', 'docker service ps --no-trunc cache', /Rejected .*"No such image: redis:7/);
   user.fault({ kind: 'disk-mend', machine: 'node3' });
@@ -102,7 +102,7 @@ test('a full disk: the manager stops, images and containers cannot be made, what
   await user.until('node1', 'docker service ls', /cache +replicated +1\/1/);
 });
 
-test('with a full disk a machine neither joins a swarm nor begins one', async () => {
+test('a machine with a full disk can neither join nor initialise a swarm', async () => {
   const user = swarmOf(1, 0, 1);
   user.fault({ kind: 'disk-full', machine: 'node2' });
   const join = `docker swarm join --token ${await user.ok('node1', 'docker swarm join-token -q worker')} 192.168.99.101`;
@@ -113,18 +113,18 @@ test('with a full disk a machine neither joins a swarm nor begins one', async ()
   await user.ok('node2', join);
 });
 
-test('who is promoted with a full disk asks for its certificate ever more rarely', async () => {
+test('a node that is promoted with a full disk backs off its certificate requests', async () => {
   const user = swarmOf(1, 1);
   user.fault({ kind: 'disk-full', machine: 'node2' });
   await user.ok('node1', 'docker node promote node2');
-  // Each of these is told to the node, and is no reason to ask at once.
+  // The node receives each of these updates, which must not trigger an immediate retry.
   for (let i = 0; i < 10; i++) await user.ok('node1', `docker node update --label-add n=${i} node2; sleep 1`);
   expect(user.world.machine('node2')!.swarm.state.renewalFailures).toBeLessThan(5);
   user.fault({ kind: 'disk-mend', machine: 'node2' });
   await user.until('node1', 'docker node ls', /node2 +Ready +Active +Reachable/);
 });
 
-test('a slow disk: every write waits for the majority that is fast, or for the leader that is not', async () => {
+test('a slow disk delays writes on the leader, but not on a minority of followers', async () => {
   const user = swarmOf(3, 0);
   const writing = async (): Promise<number> => {
     const begin = user.now;
@@ -138,7 +138,7 @@ test('a slow disk: every write waits for the majority that is fast, or for the l
   expect(await writing()).toBeGreaterThan(0.7);
 });
 
-test('a lost disk: the machine is a stranger, must join again, and leaves a dead node behind', async () => {
+test('a machine that lost its disk must join again and leaves a down node behind', async () => {
   const user = swarmOf(3, 1);
   await user.ok('node1', 'docker service create -q --name web --replicas 4 nginx');
   const token = await user.ok('node1', 'docker swarm join-token -q manager');
@@ -159,7 +159,7 @@ test('a lost disk: the machine is a stranger, must join again, and leaves a dead
   await user.until('node1', 'docker service ls', /4\/4/);
 });
 
-test('a clogged link holds everything back, and gives it out at once', async () => {
+test('a clogged link holds all messages and releases them at once', async () => {
   const user = swarmOf(3, 0);
   user.fault({ kind: 'link-clog', from: 'node1', to: 'node3' });
   await user.wait(5);
@@ -174,7 +174,7 @@ test('a clogged link holds everything back, and gives it out at once', async () 
   expect([...inFlight.values()].filter(({ waiting }) => waiting)).toEqual([]);
 });
 
-test('datagrams may come twice or late, bytes of a connection may not', async () => {
+test("datagrams may be duplicated or reordered, but a connection's bytes may not", async () => {
   const user = swarmOf(2, 1);
   user.fault({ kind: 'link-quality', from: 'node1', to: 'node2', duplication: 0.5, reordering: 0.5 });
   const seen = new Map<string, number[]>();
@@ -202,7 +202,7 @@ test('datagrams may come twice or late, bytes of a connection may not', async ()
   await user.until('node1', 'docker service ls', /6\/6/);
 });
 
-test('a world in the midst of all of it can be kept and goes on as it would have', async () => {
+test('a cluster under all these faults can be checkpointed and continues identically', async () => {
   const user = swarmOf(3, 1);
   await user.ok('node1', 'docker service create -q --name web --replicas 4 nginx');
   user.fault({ kind: 'clock-rate', machine: 'node2', rate: 1.3 });

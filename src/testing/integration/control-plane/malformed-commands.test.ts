@@ -1,4 +1,4 @@
-/** Commands with odd values for their flags and names: each ends with words on the screen; one that fails has changed nothing. */
+/** Tests commands with odd flag values and names. Each prints a message, and one that fails changes nothing. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';
@@ -176,7 +176,9 @@ const command: fc.Arbitrary<string> = fc.constantFrom(...COMMANDS).chain(([start
     );
 });
 
-/** What failing commands leave alone. `scale` and `rm` of several things may do some of it. */
+/**
+ * Returns the state that a failing command must not change. `scale` and `rm` with several targets may partly succeed.
+ */
 async function specs(user: User): Promise<string> {
   const seen: unknown[] = [];
   for (const path of ['/services', '/nodes', '/secrets', '/configs', '/swarm', '/networks', '/volumes']) {
@@ -191,8 +193,8 @@ async function specs(user: User): Promise<string> {
   return JSON.stringify(seen);
 }
 
-describe('hostile commands', () => {
-  it('end with words, and change nothing when they fail', async () => {
+describe('malformed commands', () => {
+  it('print a message, and change nothing when they fail', async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(command, { minLength: 1, maxLength: 12 }), async (commands) => {
         const user = swarmOf(1, 1);
@@ -214,7 +216,7 @@ describe('hostile commands', () => {
 });
 
 describe.each(['constructor', '__proto__'])(
-  '%s, which every object of JavaScript has, is a word as any other',
+  '%s, a property of every JavaScript object, is an ordinary word',
   (word) => {
     it.each([
       'docker service create -d --name a --constraint node.labels.WORD==x nginx >/dev/null; sleep 2; docker service ls',

@@ -1,4 +1,4 @@
-/** Requests that no client would send: the daemon answers each; and what it refuses has changed nothing. */
+/** Tests malformed requests. The daemon answers each, and a refused one changes nothing. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TestHost } from '../../fixtures/dockerd/test-host.ts';
@@ -23,7 +23,7 @@ function expectCreated([status, body]: [number, unknown]): void {
   expect(status, JSON.stringify(body)).toBe(201);
 }
 
-/** All that the swarm and the host remember. */
+/** Serialises all state of the swarm and the host. */
 function remembered(host: TestHost): string {
   const { store } = host.leader;
   const swarm = KINDS.map((kind) => [...store.all(kind)]);
@@ -34,7 +34,7 @@ function remembered(host: TestHost): string {
 
 const KINDS = ['cluster', 'node', 'service', 'task', 'network', 'secret', 'config'] as const;
 
-/** Known only when they have been made: ids of the secret and the config. */
+/** Fills in the ids of the secret and the config, which exist only at run time. */
 function withIds(host: TestHost, body: unknown): unknown {
   const { store } = host.leader;
   const [secret, config] = [[...store.all('secret')][0]?.id ?? 'gone', [...store.all('config')][0]?.id ?? 'gone'];
@@ -48,7 +48,7 @@ function version(host: TestHost, path_: string): string {
   return String([...store.all(kind)][0]?.meta.version);
 }
 
-describe('hostile requests', () => {
+describe('malformed requests', () => {
   it('are all answered, and change nothing when refused', () => {
     fc.assert(
       fc.property(fc.array(hostile, { minLength: 1, maxLength: 12 }), (requests) => {

@@ -1,6 +1,6 @@
 /**
- * Requests that no client would send: bodies of any shape, odd values in good ones, unknown names, strange filters.
- * In bodies `SECRET` and `CONFIG` stand for ids, in queries `VERSION` for the object's version.
+ * Generates malformed requests: bodies of any shape, valid bodies with odd values, unknown names and odd filters.
+ * `SECRET` and `CONFIG` in a body stand for ids, and `VERSION` in a query for the object's version.
  */
 import fc from 'fast-check';
 import type { ApiMethod } from '../../../protocol/api.ts';
@@ -62,7 +62,7 @@ const oddText = fc.oneof(
   ),
   fc.string(),
 );
-/** Values that fit nowhere, or only nearly. */
+/** Invalid and borderline values. */
 const odd = fc.oneof(
   oddNumber,
   oddText,
@@ -70,7 +70,7 @@ const odd = fc.oneof(
   fc.jsonValue(),
 );
 
-/** A value of the same kind. */
+/** Generates a value of the same type. */
 function alike(value: unknown): fc.Arbitrary<unknown> {
   if (typeof value === 'number') return oddNumber;
   if (typeof value === 'string') return oddText;
@@ -79,7 +79,7 @@ function alike(value: unknown): fc.Arbitrary<unknown> {
   return fc.constantFrom<unknown>({}, null);
 }
 
-/** Mostly a value of the same kind. */
+/** Generates any value, usually of the same type. */
 function anything(value: unknown): fc.Arbitrary<unknown> {
   return fc.oneof({ weight: 6, arbitrary: alike(value) }, { weight: 1, arbitrary: odd });
 }
@@ -238,7 +238,7 @@ const JOIN = {
   Availability: 'active',
 };
 
-/** Where something is posted, and what usually is. `*` is a name. */
+/** POST paths with a typical body. `*` stands for a name. */
 const POSTS: readonly (readonly [string, unknown])[] = [
   ['/services/create', SERVICE],
   ['/services/*/update?version=*', SERVICE],
@@ -339,7 +339,7 @@ const filters = fc.oneof(
   fc.string(),
 );
 
-/** A body with up to three of its values replaced, each anywhere in it. */
+/** Generates a body with up to three of its values replaced, at any depth. */
 function spoilt(good: unknown, to: (value: unknown) => fc.Arbitrary<unknown>): fc.Arbitrary<unknown> {
   const places = placesIn(good);
   if (places.length === 0) return odd;
@@ -370,7 +370,7 @@ function replaced(value: unknown, [key, ...rest]: Place, to: unknown): unknown {
   return { ...value, [key]: replaced(inner, rest, to) };
 }
 
-/** A request; its path has the query with it. */
+/** A request. Its path includes the query. */
 export interface Hostile {
   readonly method: ApiMethod;
   readonly path: string;
@@ -412,7 +412,7 @@ export const hostile: fc.Arbitrary<Hostile> = fc.oneof(
   { weight: 1, arbitrary: requests('DELETE', DELETES) },
 );
 
-/** Requests of which the swarm takes most, each with something odd in it. */
+/** Writes with one odd part, most of which the swarm accepts. */
 export const hostileWrite: fc.Arbitrary<Hostile> = posts(
   POSTS.filter(([pattern]) => pattern.includes('VERSION') || pattern.includes('/create')),
   (good) => spoilt(good, alike),

@@ -1,6 +1,6 @@
 /**
- * What a swarm makes of requests with odd values: those that it takes it carries out as well as it can, on all of its machines.
- * It never breaks, refuses without changing anything, and goes on answering.
+ * Tests a whole swarm under requests with odd values. It carries out those that it accepts on all machines, refuses the
+ * rest without changes, and keeps responding.
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -8,7 +8,7 @@ import type { ApiRequest } from '../../../protocol/api.ts';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';
 import { type Hostile, hostileWrite } from './malformed-requests.ts';
 
-/** A small swarm with one of each. */
+/** Creates a small swarm with one object of each kind. */
 async function swarmWithThings(): Promise<User> {
   const user = swarmOf(1, 2);
   await user.ok('node1', 'docker network create -d overlay --attachable net');
@@ -19,7 +19,7 @@ async function swarmWithThings(): Promise<User> {
   return user;
 }
 
-/** Specs of everything, as clients see them. */
+/** Returns all specs as clients see them. */
 async function specs(user: User): Promise<string> {
   const seen: unknown[] = [];
   for (const path of ['/services', '/nodes', '/secrets', '/configs', '/swarm']) {
@@ -46,8 +46,8 @@ async function asRequest(user: User, { method, path, body }: Hostile): Promise<A
   return { method, path: plain, query, ...(json !== undefined && { body: JSON.parse(json) }) };
 }
 
-describe('a swarm under hostile requests', () => {
-  it('goes on', async () => {
+describe('a swarm under malformed requests', () => {
+  it('keeps working', async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(hostileWrite, { minLength: 1, maxLength: 6 }), async (requests) => {
         const user = await swarmWithThings();

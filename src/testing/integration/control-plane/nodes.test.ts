@@ -1,8 +1,8 @@
-/** Nodes as an administrator meets them: warnings, roles, removal, coming back. */
+/** Tests node administration: warnings, roles, removal and rejoining. */
 import { expect, test } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';
 
-test('two managers are warned of, one and three are not', async () => {
+test('two managers cause a warning, and one or three do not', async () => {
   const warned =
     /WARNING: Running Swarm in a two-manager configuration\. This configuration provides\n {9}no fault tolerance/;
   for (const [managers, isWarned] of [
@@ -15,12 +15,12 @@ test('two managers are warned of, one and three are not', async () => {
   }
 });
 
-test('a demoted leader hands over first, then becomes a worker', async () => {
+test('a demoted leader transfers leadership, then becomes a worker', async () => {
   const user = swarmOf(3, 0);
   await user.ok('node1', 'docker node demote node1');
   const screen = await user.until('node2', 'docker node ls', /node1 +Ready +Active +28/);
   expect(screen).toMatch(/node[23] +(Ready|Unknown) +Active +Leader/);
-  // Nobody is unknown for long: the old leader has ended its sessions.
+  // No node stays Unknown for long, because the old leader closed its sessions.
   await user.wait(1);
   expect(await user.ok('node2', 'docker node ls')).not.toMatch(/Unknown/);
   expect(await user.refused('node1', 'docker node ls')).toMatch(
@@ -56,7 +56,7 @@ test('a node that is removed by force loses its tasks to others, and may come ba
   await user.ok('node1', 'docker node rm --force node3');
   await user.until('node1', 'docker service ls', /3\/3/);
   expect(await user.ok('node1', 'docker service ps web')).toMatch(/[0-9a-z]{25} +Shutdown +Orphaned/);
-  // It still heard that its task was over, and then no more.
+  // The node was still told to stop its task before its session ended.
   expect(await user.ok('node3', 'docker ps -q')).toBe('');
   await user.ok('node3', 'docker swarm leave');
   const token = await user.ok('node1', 'docker swarm join-token -q worker');
@@ -64,7 +64,7 @@ test('a node that is removed by force loses its tasks to others, and may come ba
   expect((await user.ok('node1', 'docker node ls')).match(/node3/g)).toHaveLength(1);
 });
 
-test('a leader that is lost: nodes are Unknown until they have told the next one of themselves', async () => {
+test('after a leader is lost, nodes are Unknown until they register with the next one', async () => {
   const user = swarmOf(3, 1);
   user.powerOff('node1');
   const screen = await user.until('node2', 'docker node ls', /Leader/);

@@ -1,4 +1,7 @@
-/** Raft as a manager's keeper meets it: a lost quorum and its words, a new cluster by force, snapshots, a manager away for long. */
+/**
+ * Tests Raft as an operator sees it: quorum loss and its errors, forcing a new cluster, snapshots, and a long-absent
+ * manager.
+ */
 import { expect, test, vi } from 'vitest';
 import type { Entry } from '../../../engine/raft/types.ts';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';
@@ -9,12 +12,12 @@ const NO_LEADER =
   "Error response from daemon: rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.";
 const DEADLINE = 'Error response from daemon: rpc error: code = DeadlineExceeded desc = context deadline exceeded';
 
-test('without a quorum nothing is written or read: first calls wait 20 seconds in vain, later ones fail at once', async () => {
+test('without a quorum reads and writes fail: the first after 20 seconds, later ones at once', async () => {
   const user = swarmOf(3, 1);
   await user.ok('node1', 'docker service create -q --name web --replicas 2 --constraint node.role==worker nginx');
   user.powerOff('node2');
   user.powerOff('node3');
-  // The leader has lost its followers, and finds out only by and by: reads are answered from its memory.
+  // The leader has not yet noticed the loss of its followers, and serves reads from memory.
   await user.ok('node1', 'docker node ls');
   await user.wait(21);
   const begin = user.now;
@@ -25,13 +28,13 @@ test('without a quorum nothing is written or read: first calls wait 20 seconds i
   for (const command of ['node ls', 'service ls', 'node update --availability drain node1'])
     expect(await user.refused('node1', `docker ${command}`)).toBe(NO_LEADER);
   expect(user.now - later).toBeLessThan(1);
-  // What runs runs on, and is not looked after.
+  // Running tasks keep running, unsupervised.
   expect(await user.ok('node4', 'docker ps -q')).toMatch(/^\w{12}\n\w{12}$/);
   user.powerOn('node2');
   await user.until('node1', 'docker service ls', /2\/2/);
 });
 
-test('a new leader takes the dead one for reachable until what it was sent has had no answer for two seconds', async () => {
+test('a new leader considers the dead one reachable until a message goes unanswered for two seconds', async () => {
   const user = swarmOf(3, 1);
   user.powerOff('node1');
   const leader = () => ['node2', 'node3'].find((name) => user.world.machine(name)!.swarm.manager!.isLeading);
@@ -42,7 +45,7 @@ test('a new leader takes the dead one for reachable until what it was sent has h
   expect(await status()).toBe('unreachable');
 });
 
-test('a new cluster by force: one manager goes on alone with all there was, others have to join again', async () => {
+test('after --force-new-cluster one manager continues with all state, and the others must rejoin', async () => {
   const user = swarmOf(3, 1);
   await user.ok('node1', 'docker service create -q --name web --replicas 4 nginx');
   await user.ok('node1', 'echo hush | docker secret create pass -');
@@ -57,19 +60,19 @@ test('a new cluster by force: one manager goes on alone with all there was, othe
   expect(screen).toMatch(/^Swarm initialized: current node \(\w{25}\) is now a manager\./);
   const nodes = await user.until('node1', 'docker node ls', /node3 +Down +Active +28/);
   expect(nodes).toMatch(/node1 +Ready +Active +Leader/);
-  // An agent that has asked the dead managers for long waits longer each time before it asks again.
+  // An agent that has been retrying the dead managers backs off longer each time.
   await user.until('node1', 'docker node ls', /node4 +Ready +Active +28/);
   expect(await user.ok('node1', 'docker secret ls')).toMatch(/pass/);
   // Docker counts the tasks of nodes that are Down as running, too.
   await user.until('node1', 'docker service ls', /6\/4/);
-  // An old member that comes back is told that it is none any more. It is a manager still by its certificate, and joins anew.
+  // A returning old member is told that it was removed. Its certificate still says manager, so it joins again.
   user.powerOn('node3');
   await user.until('node1', 'docker node ls', /node3 +Ready +Active +Reachable/);
   const [, ids] = [0, user.world.machine('node1')!.swarm.manager!.raftNode.raft.state.configuration.members];
   expect(ids.size).toBe(2);
 });
 
-test('a former manager whose node was removed learns nothing: it waits for a leader until it leaves', async () => {
+test('a former manager whose node was removed is not notified, and waits for a leader until it leaves', async () => {
   const user = swarmOf(2, 1);
   user.powerOff('node2');
   await user.wait(25);
@@ -88,12 +91,12 @@ test('a former manager whose node was removed learns nothing: it waits for a lea
   expect(await user.ok('node1', 'docker node ls')).toMatch(/node2 +Ready +Active +Reachable/);
 });
 
-/** The lowest entry that a manager's log still has. */
+/** Returns the lowest index in a manager's log. */
 function firstEntry(user: User, machine: string): number {
   return user.world.machine(machine)!.swarm.manager!.raftNode.raft.state.log.offset + 1;
 }
 
-test('snapshots are made at the interval of the cluster, and a manager away for long gets one', async () => {
+test('snapshots are taken at the configured interval, and a long-absent manager receives one', async () => {
   const user = swarmOf(3, 0);
   expect(await user.ok('node1', 'docker info')).toMatch(/Snapshot Interval: 10000\n/);
   await user.ok('node1', 'docker swarm update --snapshot-interval 10 --max-snapshots 2');
@@ -103,7 +106,7 @@ test('snapshots are made at the interval of the cluster, and a manager away for 
   user.powerOff('node3');
   for (let i = 0; i < 30; i++) await user.ok('node1', `docker node update --label-add round=${i} node1`);
   expect(user.events('raft.snapshot').length).toBeGreaterThan(2);
-  // 500 entries are kept for slow followers, so that nothing is cut off yet.
+  // 500 entries are retained for slow followers, so nothing is compacted yet.
   expect(firstEntry(user, 'node1')).toBe(1);
   const spec = { Raft: { SnapshotInterval: 10, LogEntriesForSlowFollowers: 5 } };
   const { body } = (await user.ask('node1', { method: 'GET', path: '/swarm' }))!;
@@ -120,11 +123,11 @@ test('snapshots are made at the interval of the cluster, and a manager away for 
   expect(restored?.machine).toBe('node3');
   const { raft } = user.world.snapshot().machines.find(({ name }) => name === 'node3')!;
   expect(raft!.restored).toEqual({ index: restored!.data!.index, at: restored!.at });
-  // With it came the members, so that it can vote and be voted for.
+  // The snapshot included the members, so it can vote and be elected.
   expect(user.world.machine('node3')!.swarm.manager!.raftNode.members()).toHaveLength(3);
 });
 
-test('a snapshot beyond 4 MiB travels in parts of one stream', async () => {
+test('a snapshot over 4 MiB is sent in chunks on one stream', async () => {
   const user = swarmOf(1, 1);
   const half = 'x'.repeat(499_000);
   for (let i = 0; i < 12; i++) {
@@ -150,7 +153,7 @@ test('a snapshot beyond 4 MiB travels in parts of one stream', async () => {
   expect(parts).toEqual(['to N, part 1 of 2', 'to N, part 2 of 2']);
 });
 
-test('a manager whose raft log is lost gets another raft ID, and the old one is refused for ever', async () => {
+test('a manager that lost its Raft log gets a new Raft ID, and the old one is refused permanently', async () => {
   const user = swarmOf(3, 0);
   const idOf = (machine: string): string => user.world.machine(machine)!.swarm.state.identity!.raftId;
   const old = idOf('node3');

@@ -1,4 +1,4 @@
-/** Services as their owner sees them: updates and how they end, tasks that cannot run and why, stopping, checks of health, jobs. */
+/** Tests services from the command line: update outcomes, tasks that cannot run, stopping, health checks and jobs. */
 import { describe, expect, it } from 'vitest';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';
 
@@ -20,7 +20,7 @@ describe('an update', () => {
     expect(await status(user, 'web')).toBe('completed: update completed');
   });
 
-  it('is paused when a task fails, and goes on when the service is updated again', async () => {
+  it('pauses when a task fails, and resumes when the service is updated again', async () => {
     const user = swarmOf(1, 1);
     await user.ok('node1', 'docker service create -q --name web --replicas 3 nginx:1.26');
     expect(await user.refused('node1', `docker service update ${BAD}`)).toMatch(
@@ -33,7 +33,7 @@ describe('an update', () => {
     expect(await status(user, 'web')).toBe('completed: update completed');
   });
 
-  it('goes on whatever fails', async () => {
+  it('continues despite failures', async () => {
     const user = swarmOf(1, 1);
     await user.ok('node1', 'docker service create -q --name web --replicas 2 --restart-condition none nginx:1.26');
     await user.ok('node1', `docker service update -d --update-failure-action continue ${BAD}`);
@@ -41,7 +41,7 @@ describe('an update', () => {
     expect(await errors(user, 'web')).toContain('task: non-zero exit (1)');
   });
 
-  it('is let pass when few enough fail', async () => {
+  it('tolerates failures within the ratio', async () => {
     const user = swarmOf(1, 1);
     await user.ok('node1', 'docker service create -q --name web --replicas 2 nginx:1.26');
     await user.ok('node1', `docker service update -d --update-max-failure-ratio 1 ${BAD}`);
@@ -49,7 +49,7 @@ describe('an update', () => {
     expect(await status(user, 'web')).toMatch(/^(updating|completed): /);
   });
 
-  it('is rolled back by itself', async () => {
+  it('rolls back automatically', async () => {
     const user = swarmOf(1, 1);
     await user.ok('node1', 'docker service create -q --name web --replicas 2 nginx:1.26');
     await user.ok('node1', `docker service update -d --update-failure-action rollback ${BAD}`);
@@ -62,7 +62,7 @@ describe('an update', () => {
     expect(await user.ok('node1', "docker service ls --format '{{.Replicas}} {{.Image}}'")).toBe('2/2 nginx:1.26');
   });
 
-  it('is rolled back by hand, once', async () => {
+  it('can be rolled back manually, once', async () => {
     const user = swarmOf(1, 1);
     await user.ok('node1', 'docker service create -q --name web nginx:1.26');
     expect(await user.refused('node1', 'docker service rollback web')).toMatch(
@@ -74,7 +74,7 @@ describe('an update', () => {
     await user.until('node1', "docker service inspect web --format '{{.UpdateStatus.State}}'", /rollback_completed/);
   });
 
-  it('in the order start-first has more tasks than replicas for a while', async () => {
+  it('with start-first briefly has more tasks than replicas', async () => {
     const user = swarmOf(1, 1);
     await user.ok('node1', 'docker service create -q --name web --update-order start-first nginx:1.26');
     await user.ok('node1', 'docker service update -d --image nginx:1.27 web');
@@ -84,7 +84,7 @@ describe('an update', () => {
   });
 });
 
-describe('a task that finds no place says why', () => {
+describe('a task that cannot be scheduled says why', () => {
   const constraint = (text: string): string => `--constraint '${text}'`;
   it.each([
     [constraint('node.labels.disk==ssd'), 'scheduling constraints not satisfied on 2 nodes'],
@@ -103,7 +103,7 @@ describe('a task that finds no place says why', () => {
     );
   });
 
-  it('for more than one reason, and is placed when there is room', async () => {
+  it('for several reasons, and is scheduled once a node fits', async () => {
     const user = swarmOf(1, 2);
     await user.ok('node1', 'docker node update --availability drain node1');
     await user.ok('node1', 'docker service create -d --name web --constraint node.labels.disk==ssd nginx:1.26');
@@ -117,7 +117,7 @@ describe('a task that finds no place says why', () => {
     await user.until('node1', 'docker service ps web', /Rejected|assigned node no longer meets constraints/);
   });
 
-  it('or as many as a node may have', async () => {
+  it('when every node has its maximum of replicas', async () => {
     const user = swarmOf(1, 1);
     await user.ok('node1', 'docker service create -d --name web --replicas 3 --replicas-max-per-node 1 nginx:1.26');
     await user.wait(3);
@@ -125,7 +125,7 @@ describe('a task that finds no place says why', () => {
   });
 });
 
-describe('a stop', () => {
+describe('stopping a task', () => {
   const container = 'docker ps -a -f name=box --format "{{.Status}}"';
   it.each([
     [
@@ -174,7 +174,7 @@ describe('health', () => {
     },
   );
 
-  it('inspect tells what was asked for, and the last five results', async () => {
+  it("inspect shows the check's settings and its last five results", async () => {
     const user = swarmOf(1, 0);
     await user.ok(
       'node1',
@@ -191,7 +191,7 @@ describe('health', () => {
     );
   });
 
-  it('a check that takes too long says so', async () => {
+  it('a check that times out says so', async () => {
     const user = swarmOf(1, 0);
     await user.ok(
       'node1',
@@ -242,7 +242,7 @@ describe('a program that the image does not have', () => {
   });
 });
 
-describe('a mount that cannot be made', () => {
+describe('an invalid mount', () => {
   it.each([
     [
       'type=bind,source=/no/such,target=/x',
@@ -262,7 +262,7 @@ describe('a mount that cannot be made', () => {
   });
 });
 
-it('logs that go nowhere cannot be read', async () => {
+it('logs cannot be read without a log driver', async () => {
   const user = swarmOf(1, 0);
   await user.ok('node1', "docker service create -q --name web --log-driver none busybox sh -c 'echo hi; sleep 99'");
   expect(await user.ok('node1', 'docker service logs web')).toBe('');
@@ -272,7 +272,7 @@ it('logs that go nowhere cannot be read', async () => {
 });
 
 describe('jobs', () => {
-  it('run so often and then no more, and again when they are forced', async () => {
+  it('run to their number of completions, and again when forced', async () => {
     const user = swarmOf(1, 1);
     const counts = "docker service ls --format '{{.Mode}} {{.Replicas}}'";
     await user.ok(

@@ -1,4 +1,4 @@
-/** What `swarm init`, `join` and `update` can set, and what they refuse. */
+/** Tests the settings that `swarm init`, `join` and `update` accept and refuse. */
 import { describe, expect, test } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';
 
@@ -32,7 +32,7 @@ describe('swarm init refuses', () => {
   });
 });
 
-test('swarm init takes an interface for an address, and sets everything at once', async () => {
+test('swarm init accepts an interface as its address, and all settings at once', async () => {
   const user = swarmOf(0, 0, 1);
   await user.ok(
     'node1',
@@ -92,7 +92,7 @@ describe('swarm join', () => {
       '--token TOKEN 192.168.99.101:2378',
       'rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing dial tcp 192.168.99.101:2378: connect: connection refused"',
     ],
-  ])('%s is refused after five tries', async (words, complaint) => {
+  ])('%s is refused after five attempts', async (words, complaint) => {
     const user = swarmOf(1, 0, 1);
     const token = await user.ok('node1', 'docker swarm join-token -q worker');
     const began = user.now;
@@ -102,14 +102,14 @@ describe('swarm join', () => {
     expect(user.now - began).toBeGreaterThan(9);
   });
 
-  test('at the port that was chosen for the first manager', async () => {
+  test('uses the port that the first manager listens on', async () => {
     const user = swarmOf(0, 0, 2);
     await user.ok('node1', 'docker swarm init --advertise-addr eth0 --listen-addr 0.0.0.0:2400');
     const token = await user.ok('node1', 'docker swarm join-token -q worker');
     await user.ok('node2', `docker swarm join --token ${token} 192.168.99.101:2400`);
   });
 
-  test('gives up after five tries where nobody listens', async () => {
+  test('gives up after five attempts if nothing listens', async () => {
     const user = swarmOf(1, 0, 2);
     const token = await user.ok('node1', 'docker swarm join-token -q worker');
     const began = user.now;
@@ -121,7 +121,7 @@ describe('swarm join', () => {
     expect(await user.ok('node2', 'docker info')).toMatch('Swarm: inactive');
   });
 
-  test('goes on in the background where nobody answers', async () => {
+  test('continues in the background if nothing responds', async () => {
     const user = swarmOf(1, 0, 1);
     const token = await user.ok('node1', 'docker swarm join-token -q worker');
     user.fault({ kind: 'cable-cut', machine: 'node1' });

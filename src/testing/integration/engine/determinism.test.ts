@@ -1,6 +1,6 @@
 /**
- * The same seed and the same inputs at the same moments give the same events: twice, in any slices of time, and across a
- * checkpoint taken in the middle of everything. And every event has a cause that ends in an input or in the start.
+ * The same seed and timed inputs give the same events: on a second run, however time is sliced, and across a checkpoint
+ * taken mid-operation. Every event's chain of causes ends in an input or in the start.
  */
 import { describe, expect, it, vi } from 'vitest';
 import { hostsNamed } from '../../../content/scenarios/scenarios.ts';
@@ -28,7 +28,7 @@ function startOf(seed: number): Start {
   };
 }
 
-/** Brings the world to a moment, in whatever steps. */
+/** Advances a cluster to a time, in steps of its own choice. */
 type Slicing = (cluster: Cluster, until: Micros) => void;
 
 const atOnce: Slicing = (cluster, until) => {
@@ -54,14 +54,14 @@ const inRandomSlices =
     }
   };
 
-/** As a client does that acts on each answer the moment it comes. */
+/** Stops at each response, like a client that acts on it at once. */
 const stoppingAtReplies: Slicing = (cluster, until) => {
   cluster.takeReplies();
   do cluster.advance(until, { stopOnReply: true });
   while (cluster.takeReplies().length > 0);
 };
 
-/** Plays those of the inputs that are still to come, then goes on to the end. */
+/** Applies the remaining inputs, then runs to the end. */
 function play(cluster: Cluster, inputs: readonly TimedInput[], end: Micros, slicing: Slicing): Cluster {
   for (const input of inputs) {
     if (input.at < cluster.now) continue;
@@ -72,7 +72,7 @@ function play(cluster: Cluster, inputs: readonly TimedInput[], end: Micros, slic
   return cluster;
 }
 
-/** A world, inputs for it, and the moment at which it is all over. */
+/** Returns a cluster factory, its inputs and the end time. */
 function session(seed: number): { fresh: () => Cluster; inputs: TimedInput[]; end: Micros } {
   const start = startOf(seed);
   const formed = Cluster.create(start).checkpoint();
@@ -84,7 +84,10 @@ function session(seed: number): { fresh: () => Cluster; inputs: TimedInput[]; en
   };
 }
 
-/** Hash and last picture: what must be the same. Which event was a task's last is noted by the picture's builder, not by the world. */
+/**
+ * The event hash and final snapshot, which must match. A task's last event is left out because the snapshot builder
+ * tracks it, not the cluster.
+ */
 const outcome = (cluster: Cluster) => {
   const picture = cluster.snapshot();
   return {
@@ -94,7 +97,7 @@ const outcome = (cluster: Cluster) => {
 };
 
 describe('same seed and inputs, same events', () => {
-  it('when the world is made and played twice', () => {
+  it('when the cluster is created and played twice', () => {
     const inputs = drawInputs(startOf(1), Cluster.create(startOf(1)).now, SECONDS);
     const run = () => {
       const cluster = Cluster.create(startOf(1));
@@ -103,7 +106,7 @@ describe('same seed and inputs, same events', () => {
     expect(run()).toEqual(run());
   });
 
-  it('and another seed gives other ones', () => {
+  it('but another seed gives different events', () => {
     expect(Cluster.create(startOf(1)).eventHash).not.toBe(Cluster.create(startOf(2)).eventHash);
   });
 
@@ -121,7 +124,7 @@ describe('same seed and inputs, same events', () => {
   }
 });
 
-/** Things that can be under way at one moment, all of which a checkpoint must carry. */
+/** Operations that may be in progress at a checkpoint, and that it must preserve. */
 const UNDER_WAY: Readonly<Record<string, (cluster: Cluster) => boolean>> = {
   messages: ({ hardware }) => [...hardware.state.inFlight.values()].some(({ dropped }) => !dropped),
   'disk syncs': ({ machines }) => machines.some(({ hardwareState }) => hardwareState.disk.covered > 0),
@@ -131,7 +134,7 @@ const UNDER_WAY: Readonly<Record<string, (cluster: Cluster) => boolean>> = {
   elections: ({ machines }) => machines.some(({ swarm }) => swarm.manager?.raftNode.raft.state.role === 'candidate'),
 };
 
-/** All of a world that is remembered from one event to the next. */
+/** All state that a cluster keeps between events. */
 const stateOf = ({ kernel, hardware, machines }: Cluster): unknown[] => [
   kernel.state,
   hardware.state,
@@ -153,7 +156,7 @@ function reachable(root: unknown): Set<object> {
 }
 
 describe('checkpoint and restore', () => {
-  it.each([4, 5, 6])('at 40 moments, and the world goes on as if nothing had been (seed %i)', (seed) => {
+  it.each([4, 5, 6])('at 40 points in time do not change the outcome (seed %i)', (seed) => {
     const { fresh, inputs, end } = session(seed);
     const expected = outcome(play(fresh(), inputs, end, atOnce));
     let cluster = fresh();
@@ -194,13 +197,13 @@ describe('checkpoint and restore', () => {
     expect(outcome(cluster)).toEqual(expected);
   });
 
-  it('shares only what is never edited: whatever one world does, the other and the checkpoint stay as they were', () => {
+  it('share only immutable data, so one cluster never affects another or the checkpoint', () => {
     const { fresh, inputs, end } = session(9);
     const original = play(fresh(), inputs, end - 30 * SECOND, atOnce);
     const checkpoint = original.checkpoint();
     const [before, hash] = [JSON.stringify(original.snapshot()), original.eventHash];
     const twin = Cluster.restore(checkpoint);
-    // Whoever edits something frozen throws.
+    // Any write to a frozen object throws.
     const frozen = reachable(checkpoint.shared);
     for (const part of frozen) Object.freeze(part);
     const parts = reachable(stateOf(original));
@@ -214,7 +217,7 @@ describe('checkpoint and restore', () => {
     expect(Cluster.restore(checkpoint).eventHash).toBe(hash);
   });
 
-  it('is plain data: it survives being sent elsewhere', () => {
+  it('use plain data that survives structured cloning', () => {
     const { fresh, inputs, end } = session(10);
     const cluster = play(fresh(), inputs, end - 30 * SECOND, atOnce);
     const sent = structuredClone(cluster.checkpoint());
@@ -224,7 +227,9 @@ describe('checkpoint and restore', () => {
   });
 });
 
-/** Looking is no event of note (`Cluster.request`), so a question that gets lost on its way to the leader has nothing to point to. */
+/**
+ * Reads emit no event (`Cluster.request`), so a read that is lost on its way to the leader has no cause to point to.
+ */
 function isLostQuestion({ kind, data }: TraceEvent): boolean {
   return kind === 'net.dropped' && /^(control|logs)\./.test(String(data?.message));
 }

@@ -1,4 +1,4 @@
-/** A swarm that is described by its own inspect output and stands up again: the same hosts, services, networks, constraints. */
+/** Imports a swarm from its own inspect output, and expects the same hosts, services, networks and constraints. */
 import { describe, expect, it } from 'vitest';
 import { startFromDocker } from '../../../content/scenarios/scenario-from-docker.ts';
 import { Cluster } from '../../../engine/cluster.ts';
@@ -45,8 +45,8 @@ function stand(start: Start) {
   };
 }
 
-describe('a swarm taken home', () => {
-  it('stands as it did', async () => {
+describe('importing a swarm', () => {
+  it('reproduces it', async () => {
     const result = startFromDocker(await original());
     if (!result.ok) throw new Error(result.message);
     expect(result.notes).toEqual(['Docker does not reveal secrets, so these get placeholder values: pw.']);
@@ -77,12 +77,12 @@ describe('a swarm taken home', () => {
       { nodes: JSON.parse('[{"__proto__": {"ID": "a"}, "ID": "<b>"}]') as unknown },
       'No nodes were found',
     ],
-  ])('of %s says what is missing', (_, objects, message) => {
+  ])('from %s says what is missing', (_, objects, message) => {
     const result = startFromDocker({ nodes: undefined, ...objects });
     expect(result.ok ? '' : result.message).toContain(message);
   });
 
-  it('of nonsense between what is right keeps what is right', () => {
+  it('skips invalid objects and keeps the valid ones', () => {
     const nodes = [
       null,
       { ID: 'a', Spec: { Role: 'manager', Labels: 7 }, Description: { Hostname: '<img onerror=x>.example.org' } },

@@ -1,4 +1,4 @@
-/** A swarm described by `docker ... inspect` is made again by the commands that the description gives: the specifications are the same. */
+/** The commands generated from `docker ... inspect` output recreate a swarm with the same specs. */
 import { expect, test } from 'vitest';
 import { objectCommands, quoted, wholeScript } from '../../../content/scenarios/recreate/swarm-commands.ts';
 import {
@@ -27,7 +27,7 @@ async function inspected(world: ShellWorld): Promise<SwarmFacts> {
   return facts;
 }
 
-/** Ids of another swarm are others. */
+/** Ids differ between swarms. */
 const specsOf = ({ services }: SwarmFacts): string =>
   JSON.stringify(
     services.map(({ spec }) => spec).sort((a, b) => String(a.Name).localeCompare(String(b.Name))),
@@ -50,7 +50,7 @@ const commands = [
   'docker service create -d --name once --mode replicated-job --replicas 3 --max-concurrent 2 busybox:1.36 echo hi',
 ].map((command) => command.replace(/\n\s+/g, ' '));
 
-test('commands out of what a swarm says of itself make the same swarm', async () => {
+test('the commands generated from inspect output recreate the swarm', async () => {
   const first = new ShellWorld({ machines: 3, managers: 1 });
   for (const command of commands) await first.all('node1', command);
   const facts = await inspected(first);
@@ -65,7 +65,7 @@ test('commands out of what a swarm says of itself make the same swarm', async ()
   expect(again.nodes).toEqual(facts.nodes);
 });
 
-test('the script begins with a swarm of real machines', async () => {
+test('the script first sets up a swarm of real machines', async () => {
   const facts = noFacts();
   const node = (name: string, role: string, availability: string) => ({
     ID: name,
@@ -98,7 +98,7 @@ test.each([
   expect(facts).toEqual(noFacts());
 });
 
-test('words that mean something to a shell are quoted', () => {
+test('shell metacharacters are quoted', () => {
   expect(quoted('nginx:1.26')).toBe('nginx:1.26');
   expect(quoted("$(reboot) 'x'")).toBe(`'$(reboot) '\\''x'\\'''`);
   expect(fromBase64('w7xiZXI=')).toBe('über');

@@ -1,4 +1,4 @@
-/** The record of who talks to whom, and the trace of one request, on the voting app. */
+/** Tests the connection log and request traces on the voting app. */
 import { describe, expect, test } from 'vitest';
 import { startNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
@@ -65,7 +65,7 @@ describe('the connection log', () => {
     expect(cluster.snapshot().network!.traces).toEqual([]);
   });
 
-  test('keeps the reason of the last failure, and whom the name led to before', () => {
+  test("keeps the reason of the last failure, and the name's previous target", () => {
     const cluster = Cluster.restore(formed);
     update(cluster, 'result', (spec) => {
       spec.TaskTemplate!.Networks = [{ Target: 'frontend' }];

@@ -1,8 +1,8 @@
-/** Ports that a host's own processes hold open: whoever looks whether the swarm's ports can be reached sees what is so. */
+/** Probing a host's swarm ports from outside shows which of them its processes have open. */
 import { expect, test } from 'vitest';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
-test('the ports of the swarm can be tried from another host', async () => {
+test("the swarm's ports can be probed from another host", async () => {
   const world = new ShellWorld({ machines: 2, managers: 1 });
   const tried = (host: string, port: number): Promise<string> => world.run('node2', `nc -zv -w 1 ${host} ${port} 2>&1`);
   expect(await tried('node1', 2377)).toContain('succeeded');

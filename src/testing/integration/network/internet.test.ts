@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
-describe('what a tutorial asks of the internet', () => {
+describe('internet access that tutorials rely on', () => {
   let world: ShellWorld;
   beforeAll(async () => {
     world = new ShellWorld({ machines: 2, managers: 1 });

@@ -1,10 +1,10 @@
-/** Networks as people use them: what holds, and what breaks, when applications run on them. */
+/** Tests networks with applications running on them, including under faults. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Hop } from '../../../protocol/network-view.ts';
 import { host, NetworkWorld } from '../../fixtures/network-world.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
-// What `docker stack` loads when it is used: here it is loaded in real time, and virtual time would not wait for it.
+// Preload the modules that `docker stack` imports lazily, because virtual time does not wait for an import.
 beforeAll(async () => {
   await import('../../../cli/docker/stack/deploy-stack.ts');
   await import('../../../cli/docker/stack/stack-files.ts');
@@ -64,8 +64,8 @@ describe('isolation', () => {
   });
 });
 
-describe('a task that is killed', () => {
-  test('takes no more requests with it than were sent to it before a node had heard', () => {
+describe('a killed task', () => {
+  test('loses only the requests sent to it before gossip spread its failure', () => {
     const world = new NetworkWorld(3);
     world.service('web', { replicas: 3, publish: ['8080:80'] });
     const { fabric } = world.cluster;
@@ -99,7 +99,7 @@ describe('a task that is killed', () => {
     const gapSeconds = (heard.at - killedAt) / 1e6;
     expect(gapSeconds).toBeLessThan(1);
     const view = fabric.loads().find(({ id }) => id === load)!;
-    // Every third one goes to each task; one more may have been on its way.
+    // Each task gets every third request, and one more may have been in flight.
     expect(view.failed).toBeLessThanOrEqual(Math.ceil((gapSeconds * 50) / 3) + 1);
     expect(view.answered + view.failed).toBe(view.sent);
     expect(view.sent).toBeGreaterThan(600);
@@ -135,7 +135,7 @@ describe('the voting app', () => {
       'node1',
       "docker service ps worker --filter desired-state=running --format '{{.Node}}'",
     );
-    // Neither the manager nor the machine of the database.
+    // Pick a machine that runs neither the manager nor the database.
     const victim = ['node3', 'node4'].includes(where) ? where : 'node3';
     world.fault({ kind: 'power-off', machine: victim });
     await world.pass(45);
@@ -158,8 +158,8 @@ describe('the voting app', () => {
   });
 });
 
-describe('what somebody types', () => {
-  test('by docker exec and docker run leaves a ledger whose cause is the request; programs of their own accord leave none', async () => {
+describe('a request typed by the user', () => {
+  test("leaves a ledger caused by its docker exec or docker run, while programs' own requests leave none", async () => {
     const world = new ShellWorld({ machines: 2 });
     await world.all(
       'node1',
@@ -197,7 +197,7 @@ describe('what somebody types', () => {
 });
 
 describe("the host's own networks", () => {
-  test.each(['host', 'bridge'])('a service is put on %s', async (network) => {
+  test.each(['host', 'bridge'])('a service can use %s', async (network) => {
     const world = new ShellWorld({ machines: 1 });
     await world.all('node1', `docker service create -q --name web --network ${network} nginx`);
     const mode = "'{{.HostConfig.NetworkMode}}{{range $name, $_ := .NetworkSettings.Networks}} {{$name}}{{end}}'";
@@ -207,7 +207,7 @@ describe("the host's own networks", () => {
     expect(await world.run('node1', 'docker service create -d --network none nginx')).toMatch(/network none not found/);
   });
 
-  test.each(['-p 80:80', '--network other'])('the host network goes with no other one: %s', async (what) => {
+  test.each(['-p 80:80', '--network other'])('the host network cannot be combined with another: %s', async (what) => {
     const world = new ShellWorld({ machines: 1 });
     await world.all('node1', 'docker network create -d overlay other');
     await world.all('node1', `docker service create -d --name web --network host ${what} nginx`);
@@ -217,7 +217,7 @@ describe("the host's own networks", () => {
     );
   });
 
-  test('what listens on the host network answers at the host', async () => {
+  test("a task on the host network answers at the host's address", async () => {
     const world = new ShellWorld({ machines: 2 });
     await world.all('node1', 'docker service create -q --network host --constraint node.hostname==node2 nginx');
     expect(await world.run('node1', "curl -s -o /dev/null -w '%{http_code}' node2")).toBe('200');

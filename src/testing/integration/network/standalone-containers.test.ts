@@ -1,10 +1,10 @@
-/** Containers outside services: on bridges of their host, and on the swarm's networks by places that tasks hold for them. */
+/** Tests standalone containers on host bridges and, through attachment tasks, on overlay networks. */
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '../../../engine/cluster.ts';
 import { TaskState } from '../../../engine/store/objects.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
-/** Places held on networks: container (12 digits), address, state. */
+/** Lists the attachments: container (12 digits), address and state. */
 function places(world: ShellWorld): string[] {
   const leader = world.cluster.machines.find(({ swarm }) => swarm.manager?.isLeading)!;
   return [...leader.swarm.manager!.store.all('task')]
@@ -12,7 +12,7 @@ function places(world: ShellWorld): string[] {
     .map(({ networks, status }) => `${networks[0]?.addresses[0]} ${status.state === TaskState.running ? 'held' : '-'}`);
 }
 
-/** Books of addresses: what the nodes hold on a network. */
+/** Returns the addresses that the nodes hold on a network. */
 async function addressesOn(world: ShellWorld, network: string): Promise<string> {
   return world.run(
     'node1',
@@ -26,8 +26,8 @@ async function attachable(machines = 3, managers = 1): Promise<ShellWorld> {
   return world;
 }
 
-describe('a place on a network of the swarm', () => {
-  test('is held while the container runs, given back when it ends, and is another one when it starts again', async () => {
+describe('an attachment to an overlay network', () => {
+  test('lasts while the container runs, and a restart creates a new one', async () => {
     const world = await attachable();
     await world.all('node2', 'docker run -d --name box --network att alpine sleep 1000');
     expect(places(world)).toEqual(['10.0.1.2/24 held']);
@@ -43,7 +43,7 @@ describe('a place on a network of the swarm', () => {
     await world.all('node1', 'docker network rm att');
   });
 
-  test('goes with a container that ends by itself, and one run with --rm', async () => {
+  test('is released when the container exits, also with --rm', async () => {
     const world = await attachable();
     await world.all('node1', 'docker run --rm --network att alpine true', 'docker run -d --network att alpine sleep 2');
     expect(places(world)).toHaveLength(1);
@@ -52,7 +52,7 @@ describe('a place on a network of the swarm', () => {
     expect(await addressesOn(world, 'att')).toBe('');
   });
 
-  test('is got from any node, also through a manager that does not lead', async () => {
+  test('can be requested from any node, also through a follower', async () => {
     const world = await attachable(4, 3);
     for (const node of ['node1', 'node2', 'node3', 'node4'])
       await world.all(node, `docker run -d --name on-${node} --network att alpine sleep 1000`);
@@ -65,7 +65,7 @@ describe('a place on a network of the swarm', () => {
         );
   });
 
-  test('is kept through a change of leaders, and given back to the new one', async () => {
+  test('survives a leader change, and the new leader releases it', async () => {
     const world = await attachable(4, 3);
     await world.all('node4', 'docker run -d --name box --network att alpine sleep 1000');
     world.fault({ kind: 'power-off', machine: 'node1' });
@@ -76,7 +76,7 @@ describe('a place on a network of the swarm', () => {
     expect(places(world)).toEqual([]);
   });
 
-  test('is nobody’s when the node of its container has died: the container comes back with another', async () => {
+  test("is lost when the container's node dies, and the container returns with a new one", async () => {
     const world = await attachable();
     await world.all('node2', 'docker run -d --name box --restart always --network att alpine sleep 1000');
     world.fault({ kind: 'power-off', machine: 'node2' });
@@ -89,7 +89,7 @@ describe('a place on a network of the swarm', () => {
     expect(places(world)[0]).toMatch(/held$/);
   });
 
-  test('is taken from a container whose node leaves; the container goes on without it', async () => {
+  test('is removed when the node leaves, and the container keeps running', async () => {
     const world = await attachable();
     await world.all('node2', 'docker run -d --name box -p 8080:80 --network att nginx');
     await world.all('node2', 'docker swarm leave');
@@ -102,7 +102,7 @@ describe('a place on a network of the swarm', () => {
     expect(places(world)).toEqual([]);
   });
 
-  test('has the address that was asked for, unless somebody has it; the cursor of the others does not move', async () => {
+  test("gets the requested address if it is free, without moving the allocator's cursor", async () => {
     const world = await attachable();
     await world.all(
       'node1',
@@ -119,7 +119,7 @@ describe('a place on a network of the swarm', () => {
     expect(places(world)).toHaveLength(2);
   });
 
-  test('comes and goes by docker network connect and disconnect, with names that others hear of', async () => {
+  test('follows docker network connect and disconnect, and its names spread to other nodes', async () => {
     const world = await attachable();
     await world.all(
       'node1',
@@ -137,7 +137,7 @@ describe('a place on a network of the swarm', () => {
     expect(places(world)).toHaveLength(1);
   });
 
-  test('keeps the container in the picture of its machine, and no row among the tasks of services', async () => {
+  test('shows as a container on its machine, not as a service task', async () => {
     const world = await attachable();
     await world.all('node1', 'docker run -d --name box --network att alpine sleep 1000');
     const { network } = world.cluster.snapshot();
@@ -148,7 +148,7 @@ describe('a place on a network of the swarm', () => {
     expect(world.cluster.snapshot().tasks).toEqual([]);
   });
 
-  test('is got in a world that was cloned in the middle of it', async () => {
+  test('completes in a cluster that was cloned while it was pending', async () => {
     const world = await attachable();
     await world.all('node2', 'docker pull -q alpine', 'docker create --name box --network att alpine sleep 1000');
     const { cluster } = world;
@@ -165,7 +165,7 @@ describe('a place on a network of the swarm', () => {
 describe('bridges of one host', () => {
   const alone = (): ShellWorld => new ShellWorld({ machines: 1 });
 
-  test('names are known on user networks only, and networks are apart from each other', async () => {
+  test('names resolve only on user-defined networks, and networks are isolated', async () => {
     const world = alone();
     await world.all(
       'node1',
@@ -191,7 +191,7 @@ describe('bridges of one host', () => {
     expect(await get('far', 'web')).not.toMatch(/^0/);
   });
 
-  test('published ports lead in from everywhere, those of 127.0.0.1 from the host alone', async () => {
+  test('published ports are reachable from anywhere, and those on 127.0.0.1 only from the host', async () => {
     const world = new ShellWorld({ machines: 2 });
     await world.all('node2', 'docker run -d -p 8080:80 nginx', 'docker run -d -p 127.0.0.1:8081:80 nginx');
     const code = (from: string, to: string): Promise<string> =>
@@ -217,7 +217,7 @@ describe('bridges of one host', () => {
     );
   });
 
-  test('an internal one has no way out, and its containers reach each other', async () => {
+  test('an internal bridge has no outside access, but its containers reach each other', async () => {
     const world = new ShellWorld({ machines: 2 });
     await world.all(
       'node1',
@@ -243,7 +243,7 @@ describe('bridges of one host', () => {
   });
 });
 
-test("inspect tells what was asked of the host: a task's container and one run by hand", async () => {
+test("inspect shows the host config of a task's container and of a standalone one", async () => {
   const world = new ShellWorld({ machines: 1 });
   await world.all(
     'node1',
@@ -266,7 +266,7 @@ test("inspect tells what was asked of the host: a task's container and one run b
 });
 
 describe('wait-for-it.sh, copied into an image', () => {
-  test('tries the port until it is open, and then becomes the command; after its time it runs that all the same, unless it is strict', async () => {
+  test('polls the port and then runs the command, also after a timeout unless it is strict', async () => {
     const world = new ShellWorld({ machines: 1, managers: 1 });
     await world.all(
       'node1',

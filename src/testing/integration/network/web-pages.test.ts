@@ -16,7 +16,7 @@ describe('a web server serves the files that are there', () => {
     );
   });
 
-  /** Each goes on with what those before it have left. */
+  /** Each case continues from the state that the previous ones left. */
   test.each<[command: string, screen: RegExp]>([
     ['curl -s localhost:8080', /Welcome to nginx!.*<p>Container <code>\w{12}<\/code>, image <code>nginx:alpine/s],
     ['docker exec web ls /usr/share/nginx/html', /^50x.html\nindex.html$/],
@@ -43,7 +43,7 @@ describe('a web server serves the files that are there', () => {
     expect(await world.run('node1', command)).toMatch(screen);
   });
 
-  test('a config of a service is a page of every task', async () => {
+  test("every task serves a service's config as a page", async () => {
     await world.all('node1', 'echo hello | docker config create greeting -');
     await world.all(
       'node1',

@@ -1,4 +1,4 @@
-/** What the Application view shows and says about real runs of the engine. */
+/** Tests the Application view's arrows and texts against real runs of the engine. */
 import { describe, expect, test } from 'vitest';
 import { diagramOf, linksOf, worstPort } from '../../../ui/views/application/diagram.ts';
 import { explainHop } from '../../../ui/views/application/explain-hop.ts';

@@ -1,4 +1,4 @@
-/** Differences of two pictures in words, and the settings of two starts. */
+/** Tests the described differences between two snapshots, and between the settings of two scenarios. */
 import { describe, expect, it } from 'vitest';
 import { startNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
