@@ -40,7 +40,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await swarm.openEvents();
       expect(await seriousFindings(swarm), 'timeline and events').toEqual([]);
 
-      const task = (await swarm.wantedTasks())[0]!;
+      const task = (await swarm.desiredTasks())[0]!;
       await swarm.clickOn(`task:${task.id}`);
       await swarm.inspector.getByRole('tab', { name: 'JSON' }).click();
       await swarm.advance(1);
@@ -129,7 +129,7 @@ test('the main job can be done by keyboard alone', async ({ swarm }) => {
 test('a screen reader finds every running task under its node', async ({ swarm }) => {
   await swarm.open('./?start=10x40');
   const { machines } = await swarm.snapshot();
-  const tasks = await swarm.wantedTasks();
+  const tasks = await swarm.desiredTasks();
   const spoken = await swarm.tasksShown();
   expect(tasks).toHaveLength(40);
   for (const { name } of machines) {

@@ -4,18 +4,18 @@ import { chapters } from '../src/content/lessons/course.ts';
 import { test } from './support/swarm-page.ts';
 
 /** The focused element: the step's title, a button in its text, a button below the text, or anything else. */
-interface Stop {
+interface FocusStop {
   kind: 'title' | 'move' | 'next' | 'skip' | 'lesson' | 'other';
   name: string;
 }
 
 /** Runs in the page. */
-function stopHere(): Stop {
+function focusedStop(): FocusStop {
   const at = document.activeElement;
   const name = (at?.getAttribute('aria-label') ?? at?.textContent ?? '').slice(0, 200);
   const panel = at?.closest('section[aria-label="Lesson"]');
   if (!at || !panel) return { kind: 'other', name };
-  const buttons: [Stop['kind'], RegExp][] = [
+  const buttons: [FocusStop['kind'], RegExp][] = [
     ['next', /^(Next|Finish)$/],
     ['skip', /^Skip /],
     ['lesson', /^Next: /],
@@ -36,14 +36,14 @@ test('every lesson can be finished by keyboard only @long', async ({ swarm }) =>
   const { page } = swarm;
   const lessons = chapters.flatMap((chapter) => chapter.lessons);
   await swarm.open();
-  const stop = () => page.evaluate(stopHere);
+  const stop = () => page.evaluate(focusedStop);
   const pass = (seconds: number) => page.evaluate((count) => window.swarmscope.time.advance(count), seconds);
   const press = async (key: string) => {
     await page.keyboard.press(key);
     return stop();
   };
 
-  await swarm.leaveText();
+  await swarm.blur();
   await page.keyboard.press('/');
   await expect(page.getByRole('dialog', { name: 'Search' }).getByRole('combobox')).toBeFocused();
   await page.keyboard.type('learn');

@@ -3,14 +3,14 @@ import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { SwarmPage, test } from './support/swarm-page.ts';
 
 /** Opens the page in another tab. */
-async function tab(context: BrowserContext, address = './'): Promise<SwarmPage> {
+async function openTab(context: BrowserContext, address = './'): Promise<SwarmPage> {
   const swarm = new SwarmPage(await context.newPage());
   await swarm.openRunning(address);
   return swarm;
 }
 
 /** Resolves once this tab's cluster has been autosaved. */
-const isKept = (page: Page) => page.waitForFunction(() => sessionStorage.getItem('swarmscope.kept') !== null);
+const waitForAutosave = (page: Page) => page.waitForFunction(() => sessionStorage.getItem('swarmscope.kept') !== null);
 
 const pause = (page: Page) => page.evaluate(() => window.swarmscope.time.pause());
 const hashOf = (page: Page) => page.evaluate(async () => (await window.swarmscope.share()).hash);
@@ -18,7 +18,7 @@ const hashOf = (page: Page) => page.evaluate(async () => (await window.swarmscop
 test('a killed tab is restored without a question, and can start over', async ({ swarm, context }) => {
   const { page } = swarm;
   await swarm.open('./?start=1+2');
-  await isKept(page);
+  await waitForAutosave(page);
   const terminal = await swarm.openTerminal('node1');
   await terminal.enter('docker service create -d --name api --replicas 2 nginx:1.26');
   await swarm.advance(2);
@@ -30,7 +30,7 @@ test('a killed tab is restored without a question, and can start over', async ({
   const hash = await hashOf(page);
   await page.close();
 
-  const again = await tab(context);
+  const again = await openTab(context);
   expect(await hashOf(again.page)).toBe(hash);
   expect((await again.snapshot()).services.map(({ name }) => name)).toContain('api');
   const note = again.page.getByRole('complementary', { name: 'Autosave' });
@@ -44,7 +44,7 @@ test('a killed tab is restored without a question, and can start over', async ({
   await note.getByRole('button', { name: 'Start over' }).click();
   await expect(note).toBeHidden();
   expect((await again.snapshot()).services.map(({ name }) => name)).not.toContain('api');
-  expect(again.complaints).toEqual([]);
+  expect(again.errors).toEqual([]);
 });
 
 /** Kills the tab's process without warning the page. */
@@ -67,14 +67,14 @@ test('a tab killed during commands keeps every acknowledged one @long', async ({
     heard();
   });
   for (let round = 0; round < 8; round++) {
-    const swarm = await tab(context);
+    const swarm = await openTab(context);
     const own = swarm.page;
     const there = (await swarm.snapshot()).services.map(({ name }) => name);
     expect(
       [...acknowledged].filter((name) => !there.includes(name)),
       `lost by kill ${round}`,
     ).toEqual([]);
-    await isKept(own);
+    await waitForAutosave(own);
     const enough = new Promise<void>((resolve) => {
       let left = 1 + ((round * 7) % 4);
       heard = () => --left === 0 && resolve();
@@ -98,8 +98,8 @@ test('a tab killed during commands keeps every acknowledged one @long', async ({
 
 test('a tab killed while time runs keeps its history up to then @long', async ({ context, page }) => {
   await page.close();
-  const first = await tab(context);
-  await isKept(first.page);
+  const first = await openTab(context);
+  await waitForAutosave(first.page);
   await first.run('node2', 'docker service scale web=4');
   await first.page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
   await pause(first.page);
@@ -111,7 +111,7 @@ test('a tab killed while time runs keeps its history up to then @long', async ({
   await first.page.evaluate(() => window.swarmscope.time.play());
   await first.page.waitForFunction((from) => window.swarmscope.time.now() > from + 20, at);
   await first.page.close();
-  const again = await tab(context);
+  const again = await openTab(context);
   await pause(again.page);
   const now = await again.page.evaluate(() => window.swarmscope.time.now());
   expect(now).toBeGreaterThan(at);
@@ -121,12 +121,12 @@ test('a tab killed while time runs keeps its history up to then @long', async ({
 
 test('each tab has its own cluster, and a new one offers a copy of the last @long', async ({ context, page }) => {
   await page.close();
-  const first = await tab(context);
-  await isKept(first.page);
+  const first = await openTab(context);
+  await waitForAutosave(first.page);
   await pause(first.page);
   await first.run('node1', 'docker service create -q -d --name mine nginx:1.26');
-  const second = await tab(context);
-  await isKept(second.page);
+  const second = await openTab(context);
+  await waitForAutosave(second.page);
   expect((await second.snapshot()).services.map(({ name }) => name)).not.toContain('mine');
   const note = second.page.getByRole('complementary', { name: 'Autosave' });
   await expect(note).toContainText('open in another tab');
@@ -144,7 +144,7 @@ test('each tab has its own cluster, and a new one offers a copy of the last @lon
 test('a tab reloaded before its first autosave does not restore the previous cluster @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('./');
-  await isKept(page);
+  await waitForAutosave(page);
   await page.route(/\/autosave-[^/]*\.js$/, () => {}, { times: 1 });
   const asked = page.waitForRequest(/\/autosave-/);
   await swarm.open('./?start=1+2');
@@ -157,11 +157,11 @@ test('a tab reloaded before its first autosave does not restore the previous clu
 test('a URL that names a scenario wins, except on a reload @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('./');
-  await isKept(page);
+  await waitForAutosave(page);
   await swarm.run('node1', 'docker service create -q -d --name api nginx:1.26');
   await swarm.open('./?start=1+2');
   expect((await swarm.snapshot()).machines.length).toBe(3);
-  await isKept(page);
+  await waitForAutosave(page);
   await swarm.run('node1', 'docker service create -q -d --name later nginx:1.26');
   const hash = await hashOf(page);
   await page.reload();
@@ -182,7 +182,7 @@ test('a lesson resumes at its step @long', async ({ swarm }) => {
   await page.getByRole('button', { name: 'Show me' }).click();
   await page.getByRole('button', { name: 'Next', exact: true }).click();
   await expect(page.getByText('Step 2 of')).toBeVisible();
-  await isKept(page);
+  await waitForAutosave(page);
   await swarm.run('node1', 'docker ps');
   await page.reload();
   await expect(page.getByText('Step 2 of')).toBeVisible();
@@ -191,8 +191,8 @@ test('a lesson resumes at its step @long', async ({ swarm }) => {
 
 test('a damaged autosave is reported and can be downloaded', async ({ context, page }) => {
   await page.close();
-  const first = await tab(context);
-  await isKept(first.page);
+  const first = await openTab(context);
+  await waitForAutosave(first.page);
   await first.run('node1', 'docker service create -q -d --name api nginx:1.26');
   await first.page.evaluate(
     () =>
@@ -210,14 +210,14 @@ test('a damaged autosave is reported and can be downloaded', async ({ context, p
       }),
   );
   await first.page.close();
-  const again = await tab(context);
+  const again = await openTab(context);
   const note = again.page.getByRole('complementary', { name: 'Autosave' });
   await expect(note).toContainText('cannot be opened');
   const download = again.page.waitForEvent('download');
   await note.getByRole('button', { name: 'Download it' }).click();
   expect((await download).suggestedFilename()).toBe('swarmscope-kept.json');
   expect((await again.snapshot()).services.map(({ name }) => name)).toContain('web');
-  expect(again.complaints).toEqual([]);
+  expect(again.errors).toEqual([]);
 });
 
 test('the autosaves of a newer version are left alone @long', async ({ context, page }) => {
@@ -235,14 +235,14 @@ test('the autosaves of a newer version are left alone @long', async ({ context, 
       }),
   );
   await page.close();
-  const first = await tab(context);
+  const first = await openTab(context);
   await expect(first.page.getByRole('complementary', { name: 'Autosave' })).toContainText('newer version');
-  await isKept(first.page);
+  await waitForAutosave(first.page);
   await pause(first.page);
   await first.run('node1', 'docker service create -q -d --name api nginx:1.26');
   const hash = await hashOf(first.page);
   await first.page.close();
-  const again = await tab(context);
+  const again = await openTab(context);
   expect(await hashOf(again.page)).toBe(hash);
 });
 
@@ -269,5 +269,5 @@ test('saved work with another outcome opens with its files, and says what differ
   });
   await notice.getByRole('button', { name: 'Dismiss' }).click();
   await expect(notice).toBeHidden();
-  expect(swarm.complaints).toEqual([]);
+  expect(swarm.errors).toEqual([]);
 });

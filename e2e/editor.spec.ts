@@ -22,7 +22,7 @@ async function edit(swarm: SwarmPage, terminal: TerminalPane, command: string): 
 
 const textOf = (page: Page) => page.locator('.cm-content');
 const lineOf = (page: Page, number: number) => page.locator('.cm-line').nth(number - 1);
-const complaints = (page: Page) => page.getByRole('list', { name: 'Problems' });
+const diagnostics = (page: Page) => page.getByRole('list', { name: 'Problems' });
 
 async function printed(swarm: SwarmPage, command: string): Promise<string> {
   return (await swarm.run('node1', command)).screen;
@@ -34,7 +34,7 @@ test('nano writes a stack file that is then deployed, and marks errors at their 
   const terminal = await swarm.openTerminal('node1');
   await edit(swarm, terminal, 'nano shop.yml; echo "exit $?"');
   await page.keyboard.insertText(stack.replace('replicas', 'replica'));
-  const problem = complaints(page).getByRole('button');
+  const problem = diagnostics(page).getByRole('button');
   await expect(problem).toHaveText(/line 5\s*services\.web\.deploy Additional property replica is not allowed/);
   await expect(page.locator('.cm-lint-marker-error')).toHaveCount(1);
   await expect(lineOf(page, 5).locator('.cm-lintRange-error')).toHaveText('replica: 2');
@@ -154,7 +154,7 @@ test('stack file keys and values are completed while typing @long', async ({ swa
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
   await expect(lineOf(page, 5)).toHaveText('      mode: global');
-  await expect(complaints(page).getByRole('button')).toHaveCount(0);
+  await expect(diagnostics(page).getByRole('button')).toHaveCount(0);
 });
 
 test('an open editor stays with its host when another is selected, and a power cut closes it @long', async ({
@@ -219,7 +219,7 @@ for (const theme of ['dark', 'light'] as const) {
     const terminal = await swarm.openTerminal('node1');
     await edit(swarm, terminal, 'nano compose.yaml');
     await page.keyboard.insertText(`${stack}      replica: 3\n    restart: always\n    dep`);
-    await expect(complaints(page).getByRole('button')).not.toHaveCount(0);
+    await expect(diagnostics(page).getByRole('button')).not.toHaveCount(0);
     await page.keyboard.press('Control+f');
     await page.keyboard.press('Escape');
     await page.keyboard.press('Control+x');

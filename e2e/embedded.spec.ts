@@ -9,7 +9,7 @@ test('a frame shows the shared moment in its view, with its bookmarks, and leads
 }) => {
   const { page } = swarm;
   await swarm.open();
-  await swarm.leaveText();
+  await swarm.blur();
   await page.keyboard.press('m');
   await page.getByRole('tab', { name: 'Raft' }).click();
   await page.getByRole('button', { name: 'Share this moment' }).click();
@@ -47,5 +47,5 @@ test('the URL chooses the panels and the view, and pauses time @long', async ({ 
   const now = (await swarm.snapshot()).now;
   await page.getByRole('tab', { name: 'Overview' }).click();
   expect((await swarm.snapshot()).now).toBe(now);
-  expect(swarm.complaints).toEqual([]);
+  expect(swarm.errors).toEqual([]);
 });

@@ -20,7 +20,7 @@ async function chooseTool(page: Page, name: string): Promise<void> {
 
 /** Returns a vertical line through the gap between two neighbouring nodes. */
 async function lineBetween(swarm: SwarmPage, left: string, right: string): Promise<Spot[]> {
-  const [{ box: a }, { box: b }] = [await swarm.placeOf(`machine:${left}`), await swarm.placeOf(`machine:${right}`)];
+  const [{ box: a }, { box: b }] = [await swarm.locate(`machine:${left}`), await swarm.locate(`machine:${right}`)];
   const x = (a.x + a.w + b.x) / 2;
   return [
     { x, y: a.y + 2 },
@@ -40,7 +40,7 @@ test('a line partitions the network, and says beforehand what each side can do',
   await expect(hint(page)).toBeHidden();
   expect((await swarm.snapshot()).links, 'Escape cancels').toEqual([]);
 
-  await swarm.leaveText();
+  await swarm.blur();
   await page.keyboard.press('x');
   await drag(page, line, false);
   await expect(hint(page).getByRole('listitem')).toHaveText([
@@ -74,7 +74,7 @@ test('the tools also work on the map of a large cluster and in the Raft view @lo
 
   await swarm.view('Raft').click();
   await swarm.painted();
-  const { x, y, w, h } = (await swarm.placeOf('machine:node3')).box;
+  const { x, y, w, h } = (await swarm.locate('machine:node3')).box;
   const loop = [
     [0, 0],
     [w, 0],
@@ -107,7 +107,7 @@ test('several nodes are selected by Shift-click, lasso or keys, and acted on tog
   await expect(bar).toBeHidden();
 
   await swarm.painted();
-  const [{ box: left }, { box: right }] = [await swarm.placeOf('machine:node4'), await swarm.placeOf('machine:node5')];
+  const [{ box: left }, { box: right }] = [await swarm.locate('machine:node4'), await swarm.locate('machine:node5')];
   await chooseTool(page, 'Select several');
   await drag(page, [
     { x: left.x + 10, y: left.y + 4 },
@@ -122,7 +122,7 @@ test('several nodes are selected by Shift-click, lasso or keys, and acted on tog
     .toBe(2);
   await swarm.terminal('node1').expectText('docker node update --availability drain node5');
 
-  await swarm.leaveText();
+  await swarm.blur();
   for (const key of ['Escape', 'ArrowRight', 'Shift+ArrowRight', 'Shift+ArrowRight']) await page.keyboard.press(key);
   await expect(bar).toContainText('3 selected: node1, node2, node3');
 });

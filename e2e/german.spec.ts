@@ -31,7 +31,7 @@ test('a leader dies in German, in every view, and the page leads back to English
   const { page } = swarm;
   await swarm.open('./de/');
   expect(await page.evaluate(() => document.documentElement.lang)).toBe('de');
-  await expect(swarm.narrator).toContainText('5 Knoten');
+  await expect(swarm.caption).toContainText('5 Knoten');
   expect(await englishLines(page)).toEqual([]);
 
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));

@@ -6,7 +6,7 @@ import { test } from './support/swarm-page.ts';
 test('the mini-map shows what is in sight, and moves it', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('?start=50x200');
-  await swarm.leaveText();
+  await swarm.blur();
   const map = page.getByRole('button', { name: /^Mini-map/ });
   await expect(map).toBeHidden();
   const whole = await swarm.pixels();
@@ -26,7 +26,7 @@ test('the mini-map shows what is in sight, and moves it', async ({ swarm }) => {
   const box = (await map.boundingBox())!;
   await page.mouse.click(box.x + box.width - 4, box.y + box.height - 4);
   await expect.poll(() => swarm.pixels()).not.toBe(moved);
-  await swarm.leaveText();
+  await swarm.blur();
   await page.keyboard.press('0');
   await expect(map).toBeHidden();
   await expect.poll(() => swarm.pixels()).toBe(whole);
@@ -35,7 +35,7 @@ test('the mini-map shows what is in sight, and moves it', async ({ swarm }) => {
 test('nodes keep their positions after a failure, and zooming in names every task @long', async ({ swarm }) => {
   await swarm.page.setViewportSize({ width: 1280, height: 600 });
   await swarm.open('?start=50x200');
-  const area = await swarm.stageArea();
+  const area = await swarm.viewArea();
   const sceneAt = async (zoom: number) => {
     const snapshot = await swarm.snapshot();
     return swarm.measured((measure) =>

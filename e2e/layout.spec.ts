@@ -194,10 +194,10 @@ test('a window that becomes narrow keeps its caption, and leaves no menu behind 
   const { page } = swarm;
   await swarm.open();
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node4'));
-  await expect(swarm.narrator).toContainText('node4');
+  await expect(swarm.caption).toContainText('node4');
   await swarm.clickOn('machine:node4', 'right');
   await expect(page.getByRole('menu')).toBeVisible();
   await page.setViewportSize(phoneSize);
   await expect(page.getByRole('menu')).toBeHidden();
-  await expect(swarm.narrator).toContainText('node4');
+  await expect(swarm.caption).toContainText('node4');
 });

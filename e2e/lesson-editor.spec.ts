@@ -106,5 +106,5 @@ test('recorded actions become a lesson, which can be taken at once or from a fil
   await expect(other.page.getByRole('alert')).toBeHidden();
   await other.page.getByRole('button', { name: /^Less, and then a loss/ }).click();
   await take(other);
-  expect(other.complaints).toEqual([]);
+  expect(other.errors).toEqual([]);
 });

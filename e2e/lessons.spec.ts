@@ -14,19 +14,19 @@ async function begin(swarm: SwarmPage, title: string): Promise<Locator> {
   await page.getByRole('dialog', { name: 'Learn' }).getByRole('button', { name: title }).click();
   const lesson = lessonOf(page);
   await expect(lesson.getByRole('heading', { level: 2 })).toHaveText(title);
-  await standStill(swarm);
+  await pauseLesson(swarm);
   return lesson;
 }
 
 /** Waits until the lesson has created its cluster and started the clock, then pauses it again. */
-async function standStill(swarm: SwarmPage): Promise<void> {
+async function pauseLesson(swarm: SwarmPage): Promise<void> {
   await expect(lessonOf(swarm.page).getByRole('heading', { level: 2 })).toBeVisible();
   await expect(lessonOf(swarm.page).getByText('Setting up the cluster for this lesson')).toBeHidden();
   await swarm.page.evaluate(() => window.swarmscope.time.pause());
 }
 
 /** Advances time until the step is done. */
-async function passUntilDone(swarm: SwarmPage, limitSeconds = 90): Promise<void> {
+async function advanceUntilDone(swarm: SwarmPage, limitSeconds = 90): Promise<void> {
   for (let passed = 0; passed < limitSeconds; passed += 2) {
     if (await next(swarm.page).isEnabled()) return;
     await swarm.advance(2);
@@ -38,7 +38,7 @@ async function passUntilDone(swarm: SwarmPage, limitSeconds = 90): Promise<void>
  * Returns a snapshot that can be compared between pages. The start of a leaderless period is left out: it depends on
  * when a page first saw it.
  */
-async function picture(swarm: SwarmPage): Promise<Snapshot> {
+async function comparableSnapshot(swarm: SwarmPage): Promise<Snapshot> {
   const snapshot = await swarm.snapshot();
   return { ...snapshot, quorum: snapshot.quorum && { ...snapshot.quorum, leaderlessSince: null } };
 }
@@ -51,7 +51,7 @@ async function takeStep(swarm: SwarmPage, title: string): Promise<void> {
     await button.click();
     await swarm.advance(8);
   }
-  await passUntilDone(swarm);
+  await advanceUntilDone(swarm);
   await next(swarm.page).click();
 }
 
@@ -72,7 +72,7 @@ test('a service is created, scaled and removed, and the lesson stays done', asyn
   await lesson.getByRole('radio', { name: 'One on each node, including the managers' }).check();
   await expect(missing).toContainText('node4: 1 more web task');
   await page.evaluate(() => window.swarmscope.run('node2', 'docker service update -d --replicas 5 web'));
-  await passUntilDone(swarm);
+  await advanceUntilDone(swarm);
   await expect(lesson.getByText('Correct.')).toBeVisible();
   await expect(missing).toBeHidden();
   await next(page).click();
@@ -107,7 +107,7 @@ test('a step can be restarted @long', async ({ swarm }) => {
 test('the goals and buttons of a long step stay in sight on a school laptop @long', async ({ swarm }) => {
   await swarm.page.setViewportSize({ width: 1366, height: 650 });
   await swarm.openRunning('?lesson=ports');
-  await standStill(swarm);
+  await pauseLesson(swarm);
   await expect(lessonOf(swarm.page).getByRole('list', { name: 'Goals' })).toBeInViewport({ ratio: 1 });
   await expect(next(swarm.page)).toBeInViewport({ ratio: 1 });
 });
@@ -157,11 +157,11 @@ test('a shared link opens the same moment in another page, which continues from 
   const other = new SwarmPage(await context.newPage());
   await other.openRunning(link);
   await other.painted();
-  expect(await picture(other)).toEqual(await picture(swarm));
+  expect(await comparableSnapshot(other)).toEqual(await comparableSnapshot(swarm));
   await expect(other.view('Raft')).toHaveAttribute('aria-selected', 'true');
   for (const each of [swarm, other]) await each.advance(40);
   expect(await other.snapshot()).toEqual(await swarm.snapshot());
-  expect(other.complaints).toEqual([]);
+  expect(other.errors).toEqual([]);
 
   // A truncated link is reported, and a cluster still opens.
   await other.page.goto('about:blank');
@@ -209,10 +209,10 @@ test('fixing an incident without help earns points @long', async ({ swarm }) => 
   await page.getByRole('button', { name: 'Incident of the day' }).click();
   await expect(lessonOf(page).getByRole('heading', { level: 3 })).toHaveText('Find and fix the problem');
   await swarm.openRunning('?lesson=incident-8-scaled-to-zero');
-  await standStill(swarm);
+  await pauseLesson(swarm);
   const [service] = (await swarm.snapshot()).services;
   await page.evaluate((name) => window.swarmscope.run('node1', `docker service scale -d ${name}=2`), service!.name);
-  await passUntilDone(swarm);
+  await advanceUntilDone(swarm);
   await next(page).click();
   await next(page).click();
   await expect(lessonOf(page)).toContainText('100 points');

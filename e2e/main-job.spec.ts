@@ -8,14 +8,14 @@ test('one click on "Kill the leader" reaches a recap in 10 to 35 s, and a comman
   swarm,
 }) => {
   test.setTimeout(120_000);
-  const { page, narrator } = swarm;
+  const { page, caption } = swarm;
   await swarm.openRunning();
-  await expect(narrator).toHaveText(
+  await expect(caption).toHaveText(
     'A swarm of 5 nodes runs the web service. The leader keeps 6 tasks (containers) running. What happens when it fails?',
   );
   const picture = page.getByRole('tabpanel', { name: 'The swarm' });
   const box = await picture.boundingBox();
-  const captions = await narrator.evaluateHandle((status) => {
+  const captions = await caption.evaluateHandle((status) => {
     const texts = [];
     const note = () => texts.push(status.textContent.replaceAll('\u00a0', ' '));
     new MutationObserver(note).observe(status, { subtree: true, childList: true, characterData: true });
@@ -45,7 +45,7 @@ test('one click on "Kill the leader" reaches a recap in 10 to 35 s, and a comman
     ),
   );
   expect(await picture.boundingBox(), 'the picture has not moved').toEqual(box);
-  const tasks = await swarm.wantedTasks('web');
+  const tasks = await swarm.desiredTasks('web');
   expect(tasks.filter(({ state, machine }) => state === 'running' && machine !== 'node1')).toHaveLength(6);
 
   // The terminal has moved to a live manager by itself.
@@ -57,18 +57,18 @@ test('one click on "Kill the leader" reaches a recap in 10 to 35 s, and a comman
 });
 
 test('a typed service survives the loss of the leader, and the node comes back by a click', async ({ swarm }) => {
-  const { page, narrator } = swarm;
+  const { page, caption } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
   await terminal.enter('docker service create --name shop --replicas 5 -p 8080:80 nginx:1.26');
   await swarm.advance(30);
   await terminal.expectText(/verify: Service \w+ converged/);
-  await expect(narrator).toContainText(/shop was deployed in .* 5 new tasks started on 5 nodes\./);
-  const lost = (await swarm.wantedTasks()).filter(({ machine }) => machine === 'node1');
+  await expect(caption).toContainText(/shop was deployed in .* 5 new tasks started on 5 nodes\./);
+  const lost = (await swarm.desiredTasks()).filter(({ machine }) => machine === 'node1');
   expect(lost.length).toBeGreaterThan(2);
 
   await page.getByRole('button', { name: 'Kill node1', exact: true }).click();
-  await expect(narrator).toContainText('node1 is powered off.');
+  await expect(caption).toContainText('node1 is powered off.');
   // Followers wait for at least 10 ticks of a second, and tasks stay until their node is marked Down.
   await swarm.advance(8);
   expect((await swarm.snapshot()).quorum.leader).toBeNull();
@@ -79,8 +79,8 @@ test('a typed service survives the loss of the leader, and the node comes back b
   expect((await swarm.snapshot()).services.map(({ running }) => running)).toEqual([6, 5]);
 
   await page.getByRole('button', { name: 'Start node1', exact: true }).click();
-  await expect(narrator).toContainText('node1 is back.');
+  await expect(caption).toContainText('node1 is back.');
   await swarm.advance(30);
-  await expect(narrator).toContainText('node1 has rejoined as a follower. Nothing is rebalanced');
+  await expect(caption).toContainText('node1 has rejoined as a follower. Nothing is rebalanced');
   expect(await swarm.node('node1')).toMatchObject({ state: 'ready', manager: { reachability: 'reachable' } });
 });

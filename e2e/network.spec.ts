@@ -99,7 +99,7 @@ async function deployVotingApp(swarm: SwarmPage): Promise<void> {
 }
 
 const machineOf = async (swarm: SwarmPage, service: string): Promise<string> =>
-  (await swarm.wantedTasks(service)).find(({ state }) => state === 'running')!.machine!;
+  (await swarm.desiredTasks(service)).find(({ state }) => state === 'running')!.machine!;
 
 test('the voting app counts clicks, survives a node failure, and loses its votes with the volume @long', async ({
   swarm,
@@ -121,7 +121,7 @@ test('the voting app counts clicks, survives a node failure, and loses its votes
 
   // A node without the database fails: its tasks are rescheduled, and no vote is lost.
   const db = await machineOf(swarm, 'voting_db');
-  const voters = (await swarm.wantedTasks('voting_vote')).map(({ machine }) => machine!);
+  const voters = (await swarm.desiredTasks('voting_vote')).map(({ machine }) => machine!);
   const victim = [...voters, 'node5', 'node4', 'node3'].find((name) => name !== db && name !== 'node1')!;
   await swarm.page.evaluate((name) => window.swarmscope.fault('power-off', name), victim);
   await swarm.advance(45);
@@ -184,7 +184,7 @@ test('a request to a dead node fails, says why, and leads to its causes', async 
 test('a name on another network is not found, and the view says why @long', async ({ swarm }) => {
   await swarm.open('./?start=voting-app');
   const network = await Network.open(swarm);
-  const { machine } = (await swarm.wantedTasks('vote'))[0]!;
+  const { machine } = (await swarm.desiredTasks('vote'))[0]!;
   const inside = 'docker exec $(docker ps -q -f name=vote | head -1)';
   expect((await swarm.run(machine!, `${inside} curl -s -m 3 db:5432`)).exit).toBe(6);
   await expect(network.outcome).toContainText(/db is on backend, but vote\.\d is on frontend\./);
@@ -205,7 +205,7 @@ test("with 4789/udp blocked, only requests to that node's tasks time out @long",
   await swarm.advance(1);
   const network = await Network.open(swarm);
   await expect(network.outcome).toContainText('Every node accepts port 80 for web.');
-  const tasks = await swarm.wantedTasks('web');
+  const tasks = await swarm.desiredTasks('web');
   const victim = tasks.find(({ machine }) => machine !== 'node1')!.machine!;
   const remote = tasks.filter(({ machine }) => machine === victim).length;
   await page.evaluate((name) => window.swarmscope.fault('port-close', name, 4789, 'udp'), victim);

@@ -55,7 +55,7 @@ test('the content security policy blocks eval and injected scripts', async ({ sw
   await swarm.advance(1);
   expect(await page.evaluate(() => 'wasRun' in window)).toBe(false);
   // The browser logs each violation to the console.
-  expect(swarm.complaints.splice(0).every((text) => /Content Security Policy|x: csp/.test(text))).toBe(true);
+  expect(swarm.errors.splice(0).every((text) => /Content Security Policy|x: csp/.test(text))).toBe(true);
 });
 
 test('the single-file build works from disk', async ({ swarm }) => {

@@ -32,7 +32,7 @@ for (const start of ['first-swarm', 'voting-app', '7+0', '10x40']) {
     const { machines } = await swarm.snapshot();
     const names = [
       ...machines.map(({ name }) => name),
-      ...(await swarm.wantedTasks()).map(({ serviceName, slot }) => `${serviceName}.${slot}`),
+      ...(await swarm.desiredTasks()).map(({ serviceName, slot }) => `${serviceName}.${slot}`),
     ];
     for (const size of [...laptopSizes, phoneSize]) {
       await swarm.page.setViewportSize(size);
@@ -110,7 +110,7 @@ test('killing the leader shows timers, votes, the new leader and the replaced ta
   await swarm.advance(45);
   await expect(swarm.card('node1')).toContainText('Marked Down');
   for (const name of lost) {
-    const { machine } = (await swarm.wantedTasks()).find(({ slot }) => `web.${slot}` === name)!;
+    const { machine } = (await swarm.desiredTasks()).find(({ slot }) => `web.${slot}` === name)!;
     expect((await swarm.tasksShown()).node1).toContain(`${name}, Replaced on ${machine}`);
     await expect(swarm.card(machine!).getByRole('button', { name: `Kill ${name}` })).toBeVisible();
   }

@@ -89,7 +89,7 @@ for (const [from, prepare] of [
     expect(missing).toEqual([]);
     expect((await other.run('node1', 'docker node ls -q | wc -l')).screen).toBe('3');
     await accept(other.page);
-    expect(other.complaints).toEqual([]);
+    expect(other.errors).toEqual([]);
 
     await other.page.close();
     await swarm.open(host.address);
@@ -120,5 +120,5 @@ test('a half-deployed release is not installed, and an update leaves the German 
   await removeFiles(page, next);
   await german.open(`${host.address}de/`);
   await expect(german.page.locator('html')).toHaveAttribute('lang', 'de');
-  expect(german.complaints).toEqual([]);
+  expect(german.errors).toEqual([]);
 });

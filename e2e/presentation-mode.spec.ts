@@ -10,7 +10,7 @@ for (const theme of ['dark', 'light'] as const) {
     const { page } = swarm;
     await page.addInitScript((chosen) => localStorage.setItem('swarmscope.theme', chosen), theme);
     await swarm.open();
-    await swarm.leaveText();
+    await swarm.blur();
     await page.keyboard.press('v');
     await expect(page.getByRole('button', { name: 'Exit presentation mode' })).toBeVisible();
     await swarm.painted();
@@ -40,7 +40,7 @@ test('presentation mode takes clicks where they land, shows the last command, an
   const desktop = await stage.boundingBox();
   await swarm.more('Presentation mode');
   await expect(page.getByRole('button', { name: 'Exit presentation mode' })).toBeVisible();
-  const { spot } = await swarm.placeOf('machine:node2');
+  const { spot } = await swarm.locate('machine:node2');
   await page.mouse.click(spot.x, spot.y, { button: 'right' });
   const menu = page.getByRole('menu', { name: 'node2' });
   await expect(menu).toBeInViewport();

@@ -32,7 +32,7 @@ test("a clicker's keys play a scene, the same way each time, with notes in a sec
   }
   expect(leaders[1]).toBe(leaders[0]);
   await expect(notes.getByText(/^Next: Once reconnected/)).toBeVisible();
-  await swarm.leaveText();
+  await swarm.blur();
   await page.keyboard.press('b');
   await expect(page.getByRole('img', { name: /Blank screen/ })).toBeVisible();
   await page.keyboard.press('.');
@@ -62,7 +62,7 @@ test('each scene produces the same events, however long the presenter waits betw
   const strip = page.getByRole('complementary', { name: 'Presenter' });
   await expect(page.locator('dialog')).toHaveCount(0);
   await page.evaluate(() => window.swarmscope.time.speed(1000));
-  await swarm.leaveText();
+  await swarm.blur();
   const rounds: Record<string, string>[] = [{}, {}];
   for (const round of rounds)
     for (const [index, { id, title, steps }] of shows.entries()) {

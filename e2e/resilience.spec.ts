@@ -49,7 +49,7 @@ test('the built folder works from a path below the root of a server, and asks no
 test('once loaded, the page needs no network @long', async ({ swarm, context }) => {
   const { page } = swarm;
   const askedForTools = page.waitForRequest(/\/registry-/);
-  await swarm.openWhole();
+  await swarm.openFullyLoaded();
   // The worker fetches the shell's tools by itself. Running one of them finishes only when all have loaded.
   await askedForTools;
   await swarm.run('node1', 'echo 1 | jq .');
@@ -58,7 +58,7 @@ test('once loaded, the page needs no network @long', async ({ swarm, context }) 
   await page.getByRole('menu').getByRole('menuitem', { name: 'Kill node' }).click();
   await swarm.clickOn('machine:node3');
   await expect(swarm.selected).toHaveText(/^node3/);
-  await swarm.leaveText();
+  await swarm.blur();
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog', { name: 'Help and shortcuts' })).toBeVisible();
   await page.keyboard.press('Escape');
@@ -86,7 +86,7 @@ test('if the worker cannot be started, the page says so', async ({ swarm }) => {
   await page.goto('./');
   await expect(page.getByRole('dialog', { name: 'The simulation has stopped' })).toBeVisible();
   await expect(page.getByRole('dialog')).toContainText("The simulator's worker could not be started.");
-  swarm.complaints.splice(0);
+  swarm.errors.splice(0);
 });
 
 test('a chunk that fails to load is retried or reported, and the rest of the page keeps working @long', async ({
@@ -104,7 +104,7 @@ test('a chunk that fails to load is retried or reported, and the rest of the pag
   await expect(page.getByText('This part of the page could not be loaded.')).toBeVisible();
   await swarm.clickOn('machine:node2');
   expect((await swarm.run('node1', 'docker node ls -q | wc -l')).screen).toBe('5');
-  swarm.complaints.splice(0);
+  swarm.errors.splice(0);
 });
 
 test('theme and motion follow the system, and a chosen theme persists @long', async ({ swarm }) => {

@@ -45,7 +45,7 @@ test('the dialog creates the scenarios that it names, and any size from 1 to 50 
 
 test('blank hosts become a swarm through typed commands @long', async ({ swarm }) => {
   await swarm.open('./?start=blank');
-  await expect(swarm.narrator).toHaveText(/docker swarm init/);
+  await expect(swarm.caption).toHaveText(/docker swarm init/);
   await expect(swarm.card('node3')).toContainText('Not in a swarm');
   const blank = await swarm.pixels();
 

@@ -30,7 +30,7 @@ test('an update goes through the slots two at a time, and failed tasks are repla
 
   await lane(3).click();
   await expect(swarm.selected).toContainText('web.3');
-  const task = (await swarm.wantedTasks('web')).find(({ slot }) => slot === 3)!;
+  const task = (await swarm.desiredTasks('web')).find(({ slot }) => slot === 3)!;
   await page.evaluate(
     ([host, container]) => window.swarmscope.fault('container-crash', host!, container!, 1),
     [task.machine!, task.containerId!],

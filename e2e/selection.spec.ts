@@ -4,7 +4,7 @@ import { type SwarmPage, test } from './support/swarm-page.ts';
 
 /** Returns the first task that should run on a node. */
 async function taskOn(swarm: SwarmPage, node: string) {
-  const task = (await swarm.wantedTasks()).find((row) => row.machine === node);
+  const task = (await swarm.desiredTasks()).find((row) => row.machine === node);
   if (!task) throw new Error(`nothing runs on ${node}`);
   return { ...task, name: `${task.serviceName}.${task.slot}` };
 }

@@ -7,7 +7,7 @@ const button = (page, name) => page.getByRole('button', { name, exact: true });
 const currentStep = (page) => page.getByRole('list', { name: 'Steps' }).locator('[aria-current=step]');
 
 test('step by step, a story waits for Next or PageDown, also from the terminal @long', async ({ swarm }) => {
-  const { page, narrator } = swarm;
+  const { page, caption } = swarm;
   await swarm.openRunning();
   await button(page, 'Step by step').click();
   await swarm.openTerminal('node1');
@@ -15,26 +15,26 @@ test('step by step, a story waits for Next or PageDown, also from the terminal @
   await expect(currentStep(page)).toContainText('Desired state stored');
   await expect(button(page, 'Play')).toBeVisible();
   await page.keyboard.press('PageDown');
-  await expect(narrator).toContainText('The orchestrator creates web.7.');
+  await expect(caption).toContainText('The orchestrator creates web.7.');
   await expect(button(page, 'Play')).toBeVisible();
   await button(page, 'Next').click();
   await expect(currentStep(page)).toContainText('Tasks scheduled');
 });
 
 test('a recap is replayed without a branch, explained by Why?, and dismissed', async ({ swarm }) => {
-  const { page, narrator } = swarm;
+  const { page, caption } = swarm;
   await swarm.open();
   await button(page, 'Kill web.3').click();
-  await expect(narrator).toContainText(/web\.3 on node\d exited with code 137\./);
+  await expect(caption).toContainText(/web\.3 on node\d exited with code 137\./);
   await swarm.advance(600);
-  await expect(narrator).toContainText('web.3 is running again');
-  const recap = await narrator.textContent();
+  await expect(caption).toContainText('web.3 is running again');
+  const recap = await caption.textContent();
   const { now } = await swarm.snapshot();
 
   await button(page, 'Replay').click();
   await expect(currentStep(page)).toContainText('Task fails');
   await expect(button(page, 'Back to now')).toBeVisible();
-  await expect(narrator).toHaveText(recap, { timeout: 20_000 });
+  await expect(caption).toHaveText(recap, { timeout: 20_000 });
   await expect(button(page, 'Back to now')).toBeHidden();
   expect((await swarm.snapshot()).now).toBe(now);
   expect((await page.evaluate(() => window.swarmscope.branches())).length).toBeLessThanOrEqual(1);
@@ -42,47 +42,47 @@ test('a recap is replayed without a branch, explained by Why?, and dismissed', a
   await button(page, 'Why?').click();
   await expect(page.getByRole('list', { name: 'Chain of causes' })).toContainText('137');
   await button(page, 'Dismiss the recap').click();
-  await expect(narrator).toContainText('A swarm of 5 nodes runs the web service.');
+  await expect(caption).toContainText('A swarm of 5 nodes runs the web service.');
 });
 
 test('the caption options offer three levels and the rule with its source @long', async ({ swarm }) => {
-  const { page, narrator } = swarm;
+  const { page, caption } = swarm;
   await swarm.open();
   await swarm.run('node1', 'docker service scale -d web=7');
-  await expect(narrator).toContainText('web should have 7 replicas.');
+  await expect(caption).toContainText('web should have 7 replicas.');
   await button(page, 'Caption options').click();
   const options = page.getByRole('dialog', { name: 'Caption options' });
   await expect(options).toContainText('Source');
   await options.getByRole('radio', { name: /Engineer/ }).check();
   await page.keyboard.press('Escape');
-  await expect(narrator).toContainText(/\[service\.updated .*#\d+\]/);
+  await expect(caption).toContainText(/\[service\.updated .*#\d+\]/);
   await button(page, 'Caption options').click();
   await options.getByRole('radio', { name: /Beginner/ }).check();
   await page.keyboard.press('Escape');
-  await expect(narrator).toContainText('The desired state is stored');
-  await expect(narrator).not.toContainText('7 replicas');
+  await expect(caption).toContainText('The desired state is stored');
+  await expect(caption).not.toContainText('7 replicas');
 });
 
 test('at every size the caption keeps its height, its whole text and the kill button @long', async ({ swarm }) => {
-  const { page, narrator } = swarm;
+  const { page, caption } = swarm;
   await swarm.open();
-  const caption = narrator.locator('..');
+  const captionBox = caption.locator('..');
   const heights = new Map();
   const check = async (situation) => {
     for (const size of [laptopSizes[0], laptopSizes[1], phoneSize]) {
       await page.setViewportSize(size);
       await swarm.painted();
       await expect(button(page, 'Kill the leader')).toBeInViewport({ ratio: 1 });
-      await expect.poll(() => narrator.evaluate((box) => box.scrollHeight - box.clientHeight), situation).toBe(0);
+      await expect.poll(() => caption.evaluate((box) => box.scrollHeight - box.clientHeight), situation).toBe(0);
       await expectCleanLayout(caption, `${situation} at ${size.width}`);
-      const { height } = await caption.boundingBox();
+      const { height } = await captionBox.boundingBox();
       expect(height).toBe(heights.get(size.width) ?? height);
       heights.set(size.width, height);
     }
   };
   await check('at rest');
   await button(page, 'Kill the leader').click();
-  await expect(narrator).toContainText('node1 is powered off.');
+  await expect(caption).toContainText('node1 is powered off.');
   await swarm.advance(30);
   await check('during a story');
   await swarm.advance(40);
@@ -92,7 +92,7 @@ test('at every size the caption keeps its height, its whole text and the kill bu
     'docker service create -d --name db --constraint node.role==worker --reserve-cpu 8 nginx:1.26',
   );
   await swarm.advance(5);
-  await expect(narrator).toContainText(/db\.1 stays Pending: no suitable node \(.*insufficient resources.*\)\./);
+  await expect(caption).toContainText(/db\.1 stays Pending: no suitable node \(.*insufficient resources.*\)\./);
   await check('with a long error');
   expect(heights.get(1366)).toBe(72);
 });

@@ -311,7 +311,7 @@ test('names link to objects in the view and back, and a URL opens the simulated 
   await page.mouse.click(name.x, name.y);
   await expect(swarm.selected).toHaveText(/node4/);
 
-  const { spot: machine } = await swarm.placeOf('machine:node5');
+  const { spot: machine } = await swarm.locate('machine:node5');
   await page.mouse.move(machine.x, machine.y);
   const marked = async () =>
     (
@@ -339,7 +339,7 @@ test('docker-machine create adds a blank machine with its own terminal @long', a
   await swarm.advance(30);
   await terminal.expectText('Docker is up and running!');
   expect((await swarm.snapshot()).machines.map(({ name }) => name)).toContain('m6');
-  await swarm.placeOf('machine:m6');
+  await swarm.locate('machine:m6');
   const blank = await swarm.openTerminal('m6');
   await runTyped(swarm, blank, "docker info --format '{{.Swarm.LocalNodeState}}'");
   await blank.expectText('inactive');

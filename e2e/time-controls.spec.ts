@@ -28,7 +28,7 @@ test('pause and play, by mouse and by keyboard', async ({ swarm }) => {
   expect((await swarm.snapshot()).now).toBe(stopped + 12.5e6);
   await expect.poll(() => clockSeconds(swarm)).toBe(Math.floor(stopped / 1e6 + 12.5));
 
-  await swarm.leaveText();
+  await swarm.blur();
   await page.keyboard.press('Space');
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
   await expect.poll(() => now(swarm)).toBeGreaterThan(stopped / 1e6 + 12.5);
@@ -48,7 +48,7 @@ test('step goes to the next event and no further @long', async ({ swarm }) => {
   await swarm.painted();
   const first = await swarm.snapshot();
   expect(first.now).toBeGreaterThan(before.now);
-  await swarm.leaveText();
+  await swarm.blur();
   await page.keyboard.press('.');
   await expect.poll(async () => (await swarm.snapshot()).eventCount).toBeGreaterThan(first.eventCount);
   expect((await swarm.snapshot()).now).toBeGreaterThanOrEqual(first.now);
@@ -114,7 +114,7 @@ test('an election is slow at any speed, unless that is turned off @long', async 
 });
 
 test('scheduling is slowed and waits are skipped; either can be turned off, and stays off @long', async ({ swarm }) => {
-  const { page, speedButton, narrator } = swarm;
+  const { page, speedButton, caption } = swarm;
   await swarm.open();
   await swarm.run('node1', 'docker service scale -d web=7');
   await expect(speedButton).toHaveText('Slow motion: scheduling');
@@ -125,13 +125,13 @@ test('scheduling is slowed and waits are skipped; either can be turned off, and 
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
   await swarm.advance(7);
   await expect(speedButton).toHaveText('Skipping a wait');
-  await expect(narrator).toContainText(/^Skipping a wait of \d+\ss: the leader waits before it gives up on node5\./);
+  await expect(caption).toContainText(/^Skipping a wait of \d+\ss: the leader waits before it gives up on node5\./);
   await toggleAutoSpeed(swarm, 'Skip waits');
   await expect(speedButton).toHaveText('×1');
-  await expect(narrator).toContainText(/^The leader waits before it gives up on node5\./);
+  await expect(caption).toContainText(/^The leader waits before it gives up on node5\./);
 
   await swarm.open('./?start=first-swarm');
   await swarm.run('node1', 'docker service scale -d web=7');
-  await expect(narrator).toContainText('web should have 7 replicas.');
+  await expect(caption).toContainText('web should have 7 replicas.');
   await expect(speedButton).toHaveText('×1');
 });

@@ -33,7 +33,7 @@ test('scrubbing shows each past moment, and one key returns to the present', asy
   await page.mouse.up();
   await expect(button(swarm, 'Back to now')).toBeVisible();
   await expect.poll(async () => (await swarm.snapshot()).now).toBeLessThan(newest - 15e6);
-  await swarm.leaveText();
+  await swarm.blur();
   await page.keyboard.press('n');
   await expect.poll(async () => (await swarm.snapshot()).now).toBe(newest);
   await expect(button(swarm, 'Back to now')).toBeHidden();

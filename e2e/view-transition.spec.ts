@@ -3,13 +3,13 @@ import { expect, type Page } from '@playwright/test';
 import { test } from './support/swarm-page.ts';
 
 /** The canvas over the view has a width only during a transition. */
-const over = (page: Page) => page.locator('#stage > canvas');
-const width = (page: Page) => over(page).evaluate((canvas) => (canvas as HTMLCanvasElement).width);
+const overlay = (page: Page) => page.locator('#stage > canvas');
+const width = (page: Page) => overlay(page).evaluate((canvas) => (canvas as HTMLCanvasElement).width);
 
 test('objects move from view to view, and the transition ends', async ({ swarm }) => {
   const { page } = swarm;
-  await swarm.openWhole();
-  await swarm.leaveText();
+  await swarm.openFullyLoaded();
+  await swarm.blur();
   const cluster = await swarm.tasksShown();
   for (const key of ['3', '4', '5', '1']) {
     const moved = await page.evaluate(async (pressed) => {
@@ -38,7 +38,7 @@ test('with reduced motion the next view appears at once @long', async ({ swarm }
   const { page } = swarm;
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await swarm.open();
-  await swarm.leaveText();
+  await swarm.blur();
   await page.keyboard.press('2');
   expect(await width(page)).toBe(0);
   expect(await page.locator('#stage > div').evaluate((content) => content.style.opacity)).toBe('');

@@ -30,7 +30,7 @@ async function start(...program: string[]): Promise<ChildProcess> {
 const startSwarm = () => start('src/node/serve/main.ts', '--start', '3+2', '--base-port', String(base));
 
 /** Sends an Engine API request to the first host. */
-const ask = (method: string, path: string, body?: unknown) =>
+const request = (method: string, path: string, body?: unknown) =>
   fetch(`http://127.0.0.1:${daemon}${path}`, {
     method,
     headers: { 'Content-Type': 'application/json' },
@@ -57,9 +57,9 @@ test("the page shows the daemon's data, says what is unavailable, and confirms c
   const running = shown.stage.locator('[data-look="running"]');
 
   const spec = { Name: 'web', TaskTemplate: { ContainerSpec: { Image: 'nginx:1.25', Env: ['API_TOKEN=hunter2'] } } };
-  expect((await ask('POST', '/v1.41/services/create', { ...spec, Mode: { Replicated: { Replicas: 3 } } })).status).toBe(
-    201,
-  );
+  expect(
+    (await request('POST', '/v1.41/services/create', { ...spec, Mode: { Replicated: { Replicas: 3 } } })).status,
+  ).toBe(201);
   await expect(running).toHaveCount(3);
 
   await test.step('nodes cannot be killed here', async () => {
@@ -84,7 +84,7 @@ test("the page shows the daemon's data, says what is unavailable, and confirms c
     await expect.poll(() => terminal.text()).toContain('Go on? [y/N]');
     await terminal.type('y');
     await expect(running).toHaveCount(5);
-    const { Spec } = (await (await ask('GET', '/v1.41/services/web')).json()) as { Spec: typeof spec };
+    const { Spec } = (await (await request('GET', '/v1.41/services/web')).json()) as { Spec: typeof spec };
     expect(Spec.TaskTemplate.ContainerSpec.Env).toEqual(['API_TOKEN=hunter2']);
   });
 

@@ -46,7 +46,7 @@ test('details come first, and their links lead from a task to its service, netwo
 }) => {
   const { inspector, selected } = swarm;
   await swarm.open();
-  const [task] = await swarm.wantedTasks();
+  const [task] = await swarm.desiredTasks();
   await swarm.clickOn(`task:${task.id}`);
   await expect(tab(swarm, 'Details')).toHaveAttribute('aria-selected', 'true');
   await expect(inspector).toContainText(`Running on ${task.machine}`);
@@ -67,7 +67,7 @@ test('details come first, and their links lead from a task to its service, netwo
 
 test('a task replaced one that crashed', async ({ swarm }) => {
   await swarm.open();
-  const lost = (await swarm.wantedTasks()).find(({ machine }) => machine === 'node5');
+  const lost = (await swarm.desiredTasks()).find(({ machine }) => machine === 'node5');
   await fault(swarm, 'container-crash', 'node5', lost.containerId, 3);
   await swarm.advance(12);
   const { successor } = (await swarm.snapshot()).tasks.find(({ id }) => id === lost.id);
@@ -193,7 +193,7 @@ for (const size of [{ width: 1280, height: 600 }, phoneSize])
     const { page, inspector } = swarm;
     await page.setViewportSize(size);
     await swarm.open();
-    const [task] = await swarm.wantedTasks();
+    const [task] = await swarm.desiredTasks();
     await swarm.clickOn(`task:${task.id}`);
     await inspector.getByText('More details').click();
     for (const [name, content] of [

@@ -44,7 +44,7 @@ for (const [picture, address] of [
 test('a paused cluster is not mistaken for a silent worker @long', async ({ swarm }) => {
   const { page } = swarm;
   await page.clock.install();
-  await swarm.openWhole();
+  await swarm.openFullyLoaded();
   const [worker] = page.workers();
   // The worker's own listener runs before this one, so a counted ping has been answered.
   const pings = await worker!.evaluateHandle(() => {

@@ -8,20 +8,20 @@ import { clusterTargets, indexTargets } from '../../src/ui/views/canvas/map/scen
 import { layoutScene, type Measure } from '../../src/ui/views/canvas/map/scene/layout.ts';
 
 /** A point on the page. */
-export interface Spot {
+export interface Point {
   x: number;
   y: number;
 }
 
 /** Fractions of a box's width and height at which a click is tried, the centre first. */
-const clickSpots = [0.5, 0.12, 0.3, 0.7, 0.88].flatMap((down) =>
+const clickOffsets = [0.5, 0.12, 0.3, 0.7, 0.88].flatMap((down) =>
   [0.5, 0.25, 0.75, 0.08, 0.92].map((across) => [across, down] as const),
 );
 
 /** On the map, a click selects a small object within this distance. */
 const CLICK_SLACK = 2;
 
-export class PicturePage {
+export class CanvasPage {
   readonly page: Page;
   readonly stage: Locator;
   /** The canvas map that replaces the cards of a large cluster. */
@@ -48,7 +48,7 @@ export class PicturePage {
 
   /** The button that selects a node or task in the Overview, by the start of its name: `node1, Leader`, `web.3, Running`. */
   selectButton(beginning: string): Locator {
-    return this.stage.getByRole('button', { name: new RegExp(`^${escaped(beginning)}`) });
+    return this.stage.getByRole('button', { name: new RegExp(`^${escapeRegExp(beginning)}`) });
   }
 
   /** Lists the tiles of each card in the Overview, as `web.3, Running`. */
@@ -66,7 +66,7 @@ export class PicturePage {
   }
 
   /** Returns an object's box, and a point in it that belongs to no smaller object and to no action button. */
-  async placeOf(ref: ObjectRef): Promise<{ box: Box; spot: Spot }> {
+  async locate(ref: ObjectRef): Promise<{ box: Box; spot: Point }> {
     if (!ref.startsWith('service:') && (await this.map.count()) > 0) return this.#placeOnMap(ref);
     await this.object(ref).scrollIntoViewIfNeeded();
     return this.object(ref).evaluate((element, spots) => {
@@ -79,19 +79,19 @@ export class PicturePage {
         if (hit?.closest('[data-ref]') === element && !isAction) return { box: { x, y, w, h }, spot };
       }
       throw new Error(`${element.getAttribute('data-ref')} is covered`);
-    }, clickSpots);
+    }, clickOffsets);
   }
 
-  async #placeOnMap(ref: ObjectRef): Promise<{ box: Box; spot: Spot }> {
+  async #placeOnMap(ref: ObjectRef): Promise<{ box: Box; spot: Point }> {
     const snapshot = await this.page.evaluate(() => window.swarmscope.snapshot());
-    const area = await this.stageArea();
+    const area = await this.viewArea();
     const scene = await this.measured((measure) =>
       layoutScene(snapshot, { width: area.w, height: area.h, zoom: 1, measure }, snapshot.now, null),
     );
     const index = indexTargets(clusterTargets(scene));
     const box = index.boxOf(ref);
     if (!box) throw new Error(`${ref} is not on the map`);
-    for (const [across, down] of clickSpots) {
+    for (const [across, down] of clickOffsets) {
       // A click reports whole pixels.
       const spot = { x: Math.floor(area.x + box.x + box.w * across), y: Math.floor(area.y + box.y + box.h * down) };
       if (index.at(spot.x - area.x, spot.y - area.y, CLICK_SLACK)?.ref !== ref) continue;
@@ -101,7 +101,7 @@ export class PicturePage {
   }
 
   /** Returns the box of the map if it is shown, else of the whole region. */
-  async stageArea(): Promise<Box> {
+  async viewArea(): Promise<Box> {
     const area = await ((await this.map.count()) > 0 ? this.map : this.stage).boundingBox();
     if (!area) throw new Error('the picture is not on the page');
     return { x: area.x, y: area.y, w: Math.floor(area.width), h: Math.floor(area.height) };
@@ -119,10 +119,10 @@ export class PicturePage {
       if (missing.size === 0) return layout;
       const widths = await this.page.evaluate(
         (texts) => {
-          const pen = new OffscreenCanvas(1, 1).getContext('2d')!;
+          const ctx = new OffscreenCanvas(1, 1).getContext('2d')!;
           return texts.map(([key, font]) => {
-            pen.font = font;
-            return pen.measureText(key.slice(key.indexOf(' ') + 1)).width / 40;
+            ctx.font = font;
+            return ctx.measureText(key.slice(key.indexOf(' ') + 1)).width / 40;
           });
         },
         [...missing],
@@ -132,12 +132,12 @@ export class PicturePage {
   }
 
   async clickOn(ref: ObjectRef, button: 'left' | 'right' = 'left'): Promise<void> {
-    const { spot } = await this.placeOf(ref);
+    const { spot } = await this.locate(ref);
     await this.page.mouse.click(spot.x, spot.y, { button });
   }
 
   async tapOn(ref: ObjectRef): Promise<void> {
-    const { spot } = await this.placeOf(ref);
+    const { spot } = await this.locate(ref);
     await this.page.touchscreen.tap(spot.x, spot.y);
   }
 
@@ -145,7 +145,7 @@ export class PicturePage {
   async pixels(box?: Box, layer: 'standing' | 'moving' = 'standing'): Promise<string> {
     if ((await this.map.count()) > 0)
       return fingerprint(this.map.locator('canvas').nth(layer === 'standing' ? 0 : 1), box);
-    const { x, y, w, h } = box ?? (await this.stageArea());
+    const { x, y, w, h } = box ?? (await this.viewArea());
     const image = await this.page.screenshot({ clip: { x, y, width: w, height: h }, animations: 'disabled' });
     return createHash('sha1').update(image).digest('hex');
   }
@@ -156,7 +156,7 @@ export class PicturePage {
 
   /** A line of the map's outline for screen readers, by the start of its text. */
   outlineLine(beginning: string | RegExp): Locator {
-    const name = typeof beginning === 'string' ? new RegExp(`^${escaped(beginning)}`) : beginning;
+    const name = typeof beginning === 'string' ? new RegExp(`^${escapeRegExp(beginning)}`) : beginning;
     return this.map.getByRole('treeitem', { name });
   }
 }
@@ -180,4 +180,4 @@ function fingerprint(canvas: Locator, box?: Box): Promise<string> {
   }, box ?? null);
 }
 
-const escaped = (text: string) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+const escapeRegExp = (text: string) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');

@@ -8,7 +8,7 @@ import { test as base, expect, type Locator, type Page } from '@playwright/test'
 import type { MachineView, NodeView, Snapshot, TaskView } from '../../src/protocol/snapshot.ts';
 import type { AdvanceResult, RunResult } from '../../src/protocol/worker-messages.ts';
 import type { Swarmscope } from '../../src/ui/app/scripting.ts';
-import { PicturePage } from './canvas-page.ts';
+import { CanvasPage } from './canvas-page.ts';
 import { TerminalPane } from './terminal-pane.ts';
 
 declare global {
@@ -22,7 +22,7 @@ export const test = base.extend<{ swarm: SwarmPage }>({
     const swarm = new SwarmPage(page);
     if (process.env.SWARMSCOPE_LAG) await lag(page, Number(process.env.SWARMSCOPE_LAG));
     await use(swarm);
-    expect(swarm.complaints, 'what the page complained of').toEqual([]);
+    expect(swarm.errors, 'what the page complained of').toEqual([]);
   },
 });
 
@@ -51,32 +51,32 @@ export const viewNames = ['Overview', 'Application', 'Raft', 'Network', 'Schedul
 /** xterm warns when a busy machine makes one of its idle tasks late. Speed is not asserted in tests. */
 const XTERM_WAS_SLOW = 'task queue exceeded allotted deadline';
 
-export class SwarmPage extends PicturePage {
+export class SwarmPage extends CanvasPage {
   readonly inspector: Locator;
   /** The inspector's heading, which names the selected object. */
   readonly selected: Locator;
-  readonly narrator: Locator;
+  readonly caption: Locator;
   readonly clock: Locator;
   /** Uncaught errors, console errors and warnings, and failed requests. A test that expects some must remove them. */
-  readonly complaints: string[] = [];
+  readonly errors: string[] = [];
 
   constructor(page: Page) {
     super(page);
     this.inspector = page.getByLabel('Inspector', { exact: true });
     this.selected = this.inspector.getByRole('heading', { level: 2 });
-    this.narrator = page.getByRole('main').getByRole('status').first();
+    this.caption = page.getByRole('main').getByRole('status').first();
     this.clock = page.getByRole('region', { name: 'Time' }).getByRole('timer', { name: 'Virtual time' }).first();
-    page.on('pageerror', (error) => this.complaints.push(`uncaught: ${error.stack ?? error.message}`));
+    page.on('pageerror', (error) => this.errors.push(`uncaught: ${error.stack ?? error.message}`));
     page.on('console', (message) => {
       if (!['error', 'warning'].includes(message.type())) return;
       if ([NETWORK_CHANGED, NO_SERVICE_WORKER, XTERM_WAS_SLOW].some((text) => message.text().includes(text))) return;
-      this.complaints.push(`${message.type()}: ${message.text()}`);
+      this.errors.push(`${message.type()}: ${message.text()}`);
     });
     page.on('requestfailed', (request) => {
       // The browser aborts pending requests when it leaves a page, which is harmless.
       const reason = request.failure()?.errorText;
       if (reason !== 'net::ERR_ABORTED' && reason !== NETWORK_CHANGED)
-        this.complaints.push(`failed: ${request.url()} ${reason}`);
+        this.errors.push(`failed: ${request.url()} ${reason}`);
     });
   }
 
@@ -90,7 +90,7 @@ export class SwarmPage extends PicturePage {
   /**
    * Like `open`, but also waits until every chunk has loaded. Registering the service worker is the page's last step.
    */
-  async openWhole(): Promise<void> {
+  async openFullyLoaded(): Promise<void> {
     const asked = this.page.waitForEvent('console', (message) => message.text().includes(NO_SERVICE_WORKER));
     await this.open();
     await asked;
@@ -106,12 +106,12 @@ export class SwarmPage extends PicturePage {
 
   /** Blocks matching requests until the returned function is called. */
   async holdBack(address: RegExp): Promise<() => void> {
-    let letCome = (): void => {};
-    const mayCome = new Promise<void>((resolve) => {
-      letCome = resolve;
+    let release = (): void => {};
+    const released = new Promise<void>((resolve) => {
+      release = resolve;
     });
-    await this.page.route(address, (route) => mayCome.then(() => route.continue()));
-    return letCome;
+    await this.page.route(address, (route) => released.then(() => route.continue()));
+    return release;
   }
 
   // --- simulation -------------------------------------------------------------------------------------------------------
@@ -124,9 +124,9 @@ export class SwarmPage extends PicturePage {
   }
 
   /** Advances time one second at a time until the condition holds. Returns the virtual seconds that passed. */
-  async advanceUntil(what: string, isSo: (snapshot: Snapshot) => boolean, limitSeconds = 60): Promise<number> {
+  async advanceUntil(what: string, condition: (snapshot: Snapshot) => boolean, limitSeconds = 60): Promise<number> {
     for (let passed = 0; passed <= limitSeconds; passed++) {
-      if (isSo(await this.snapshot())) {
+      if (condition(await this.snapshot())) {
         await this.painted();
         return passed;
       }
@@ -148,11 +148,11 @@ export class SwarmPage extends PicturePage {
   }
 
   async machine(name: string): Promise<MachineView> {
-    return found((await this.snapshot()).machines, (machine) => machine.name === name, `machine ${name}`);
+    return findOrThrow((await this.snapshot()).machines, (machine) => machine.name === name, `machine ${name}`);
   }
 
   async node(name: string): Promise<NodeView> {
-    return found((await this.snapshot()).nodes, (node) => node.machine === name, `node ${name}`);
+    return findOrThrow((await this.snapshot()).nodes, (node) => node.machine === name, `node ${name}`);
   }
 
   async leader(): Promise<string> {
@@ -162,7 +162,7 @@ export class SwarmPage extends PicturePage {
   }
 
   /** Returns the tasks whose desired state is Running, of one service or of all. */
-  async wantedTasks(service?: string): Promise<TaskView[]> {
+  async desiredTasks(service?: string): Promise<TaskView[]> {
     const { tasks } = await this.snapshot();
     return tasks.filter((task) => task.desiredState === 'running' && (!service || task.serviceName === service));
   }
@@ -250,13 +250,13 @@ export class SwarmPage extends PicturePage {
   }
 
   /** Blurs the focused text field, so that keyboard shortcuts work. */
-  async leaveText(): Promise<void> {
+  async blur(): Promise<void> {
     await this.page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
   }
 }
 
-function found<Row>(rows: readonly Row[], isIt: (row: Row) => boolean, what: string): Row {
-  const row = rows.find(isIt);
+function findOrThrow<Row>(rows: readonly Row[], predicate: (row: Row) => boolean, what: string): Row {
+  const row = rows.find(predicate);
   if (!row) throw new Error(`there is no ${what}`);
   return row;
 }
