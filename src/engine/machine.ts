@@ -21,8 +21,9 @@ import { hostOf } from './manager/raft-node.ts';
 import { Attachments, type AttachmentsState, initialAttachments } from './network/attachments.ts';
 import type { Fabric } from './network/flows/fabric.ts';
 import { GOSSIP_PORT } from './network/gossip/messages.ts';
+import type { LocalNetworkInfo } from './network/local-bridges.ts';
 import { peersOf, servicesOn } from './network/network-inspect.ts';
-import { type LocalNetworkInfo, NodeNetwork } from './network/node-network.ts';
+import { NodeNetwork } from './network/node-network.ts';
 import { initialNodeNetwork, type NodeNetworkState } from './network/node-state.ts';
 import { processNetwork } from './network/process-sockets.ts';
 import { type Container, isUp, type LogLine } from './runtime/container.ts';
@@ -521,7 +522,7 @@ export class Machine {
       get networks() {
         return [...network.state.present.values()].map(({ told }) => told);
       },
-      gateways: () => network.gateways(),
+      gateways: () => network.bridges.gateways(),
       peers: (networkId) => peersOf(network, networkId),
       services: (networkId) => servicesOn(network, networkId),
       attachment: (networkId) => swarm.state.agent?.node?.attachments[networkId] ?? null,

@@ -12,12 +12,14 @@ import type { Kernel } from '../kernel/kernel.ts';
 import { primaryOf } from '../manager/keymanager/key-manager.ts';
 import type { Container } from '../runtime/container.ts';
 import type { ContainerNetwork, TaskNetwork } from '../runtime/container-network.ts';
-import { hash64 } from '../runtime/registry.ts';
 import type { Network, NetworkKey, Node, PortConfig, Task } from '../store/objects.ts';
-import { balance, byPublishedPort } from './balancer.ts';
+import { balance } from './balancer.ts';
 import type { EndpointRecord, TableEntry } from './gossip/messages.ts';
 import { NetworkDb } from './gossip/network-db.ts';
-import { bare, isWithin, lowestFree, macOf } from './ipv4.ts';
+import { addressOf, HostPorts } from './host-ports.ts';
+import { addInterface } from './interfaces.ts';
+import { bare } from './ipv4.ts';
+import { GATEWAY_BRIDGE, LocalBridges, type LocalNetworkInfo } from './local-bridges.ts';
 import {
   DEFAULT_DATA_PATH_PORT,
   FIRST_EPHEMERAL_PORT,
@@ -25,24 +27,9 @@ import {
   type Interface,
   initialNodeNetwork,
   type NodeNetworkState,
-  type PortMapping,
   type Sandbox,
 } from './node-state.ts';
 import { type ServiceRecords, serviceRecords } from './service-records.ts';
-
-/** A network of the host alone, as its daemon keeps it. */
-export interface LocalNetworkInfo {
-  readonly id: string;
-  readonly name: string;
-  readonly driver: string;
-  readonly subnet: string;
-  readonly gateway: string;
-  readonly internal: boolean;
-  /** Its subnet was asked for. */
-  readonly configured?: boolean;
-  /** Part of the subnet that addresses are given from; empty: all of it. */
-  readonly range?: string;
-}
 
 export interface NodeNetworkHost {
   /** Bridges of this host. */
@@ -66,7 +53,6 @@ export interface Revisions {
   pointers: number;
 }
 
-const GATEWAY_BRIDGE = 'docker_gwbridge';
 /** `moby: drivers/overlay/joinleave.go`: 50 bytes for VXLAN, then 26 for ESP, down to a multiple of 4. */
 const OVERLAY_MTU = 1450;
 const ENCRYPTED_MTU = 1424;
@@ -75,6 +61,8 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
   readonly state: NodeNetworkState;
   readonly machine: string;
   readonly db: NetworkDb;
+  readonly bridges: LocalBridges;
+  readonly hostPorts: HostPorts;
   private readonly kernel: Kernel;
   private readonly hardware: Hardware;
   private readonly host: NodeNetworkHost;
@@ -89,6 +77,11 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     this.machine = machine;
     this.state = state;
     this.host = host;
+    this.bridges = new LocalBridges(state, host);
+    this.hostPorts = new HostPorts(state, this.bridges, {
+      ingressId: () => this.ingress?.id ?? null,
+      listensOn: (port, protocol) => host.listensOn(port, protocol),
+    });
     this.db = new NetworkDb(kernel, hardware, machine, state.db, {
       bootstrap: () => host.managers(),
       memberChanged: () => this.revisions.gossip++,
@@ -100,7 +93,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     return this.hardware.machine(this.machine).address;
   }
 
-  // ---- part of a swarm
+  // ---- swarm membership
 
   /** The session has told of this node and of the networks that it has addresses on. */
   sessionChanged(networks: readonly Network[], node: Node): void {
@@ -199,7 +192,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     this.state.present.set(overlay.id, { ...overlay });
     this.revisions.places++;
     if (overlay.ingress && this.state.ingressGateway === '')
-      this.state.ingressGateway = this.lease(GATEWAY_BRIDGE) ?? '';
+      this.state.ingressGateway = this.bridges.lease(GATEWAY_BRIDGE) ?? '';
     this.kernel.emit('network.present', this.machine, this.refs(overlay.id), {
       name: overlay.name,
       vni: overlay.vni,
@@ -346,7 +339,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
   attach(container: Container): string | null {
     const { config } = container;
     const networks = wantedNetworks(container);
-    const trouble = this.addressTrouble(networks) ?? this.portTrouble(container, networks);
+    const trouble = this.bridges.addressTrouble(networks) ?? this.hostPorts.portTrouble(container, networks);
     if (trouble !== null) return trouble;
     const task = container.taskId ? this.host.task(container.taskId) : null;
     const sandbox: Sandbox = {
@@ -370,84 +363,9 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     this.state.sandboxes.set(container.id, sandbox);
     this.revisions.places++;
     if (!sandbox.host) this.makeInterfaces(sandbox, networks);
-    this.bindPorts(sandbox, container);
+    this.hostPorts.bindPorts(sandbox, container);
     if (!container.taskId) this.register(sandbox, false);
     return null;
-  }
-
-  /** Addresses that a user asked for on bridges of this host: why one cannot be had. */
-  private addressTrouble(wanted: Container['config']['networks']): string | null {
-    for (const { id, name, address, aliases } of wanted) {
-      const local = this.localNetwork(id, name);
-      if (local?.driver !== 'bridge') continue;
-      if (aliases.length > 0 && local.name === 'bridge')
-        return 'network-scoped alias is supported only for containers in user defined networks';
-      if (address === '') continue;
-      if (local.name === 'bridge') return 'user specified IP address is supported on user defined networks only';
-      if (!local.configured)
-        return 'user specified IP address is supported only when connecting to networks with user configured subnets';
-      if (!isWithin(address, local.subnet))
-        return `Invalid address ${address}: It does not belong to any of this network's subnets`;
-      if (this.takenOn(local.name).has(bare(address))) return 'Address already in use';
-    }
-    return null;
-  }
-
-  // ---- host ports
-
-  /** Why a host port that a container asks for cannot be had; with no interface to lead it to, it is not asked for. */
-  private portTrouble(container: Container, networks: Container['config']['networks']): string | null {
-    if (!this.leadsOut(networks)) return null;
-    const { config } = container;
-    for (const port of config.ports) {
-      if (port.published === 0) continue;
-      const numbers = portNumbers(port);
-      const refusals = numbers.map((number) => this.refusalOf(number, port.protocol, port.ip));
-      if (refusals.includes(null)) continue;
-      const why = numbers.length > 1 ? 'all ports are allocated' : refusals[0]!;
-      const endpoint = this.endpointId(GATEWAY_BRIDGE, config.name);
-      return `driver failed programming external connectivity on endpoint ${config.name} (${endpoint}): ${why}`;
-    }
-    return null;
-  }
-
-  /** Why nobody can have this port on this address of the host, or null. */
-  private refusalOf(port: number, protocol: PortMapping['protocol'], ip: string): string | null {
-    const wanted = ip || ANY_ADDRESS;
-    const holders: PortMapping[] = [];
-    for (const { hostPorts } of this.state.sandboxes.values())
-      holders.push(...hostPorts.filter((one) => one.published === port && one.protocol === protocol));
-    if (holders.some((one) => addressOf(one) === wanted))
-      return `Bind for ${wanted}:${port} failed: port is already allocated`;
-    const isHeard =
-      holders.some((one) => addressOf(one) === ANY_ADDRESS || wanted === ANY_ADDRESS) ||
-      this.isPublished(port, protocol) ||
-      this.host.listensOn(port, protocol);
-    const family = `${protocol}4`;
-    return isHeard
-      ? `Error starting userland proxy: listen ${family} ${wanted}:${port}: bind: address already in use`
-      : null;
-  }
-
-  /** The daemon itself listens on ports of the routing mesh. */
-  private isPublished(port: number, protocol: string): boolean {
-    const { ingress } = this;
-    return ingress !== null && byPublishedPort(this.state, ingress.id, port, protocol) !== null;
-  }
-
-  private leadsOut(networks: Container['config']['networks']): boolean {
-    return networks.some(({ id, name }) => !['host', 'none'].includes(this.localNetwork(id, name)?.name ?? ''));
-  }
-
-  private bindPorts(sandbox: Sandbox, { config }: Container): void {
-    sandbox.hostPorts = [];
-    if (!sandbox.interfaces.some(({ kind }) => kind !== 'overlay')) return;
-    for (const port of config.ports) {
-      const { protocol, target, published, ip } = port;
-      const free = portNumbers(port).find((number) => this.refusalOf(number, protocol, ip) === null);
-      const number = published === 0 ? this.ephemeralHostPort(protocol) : (free ?? published);
-      sandbox.hostPorts.push({ protocol, target, published: number, ...(ip !== '' && { ip }) });
-    }
   }
 
   // ---- interfaces
@@ -457,7 +375,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
       const overlay = this.overlayOf(id, name);
       if (overlay && address !== '') {
         sandbox.aliases[overlay.id] = aliases;
-        const made = this.addInterface(sandbox, 'overlay', overlay.id, overlay.name, bare(address), overlay.subnet);
+        const made = addInterface(sandbox, 'overlay', overlay.id, overlay.name, bare(address), overlay.subnet);
         this.db.putPeer(overlay.id, made.endpoint, {
           endpointIp: `${made.address}/${overlay.subnet.split('/')[1] ?? '24'}`,
           endpointMac: made.mac,
@@ -465,33 +383,13 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
         });
         continue;
       }
-      const local = this.localNetwork(id, name);
+      const local = this.bridges.localNetwork(id, name);
       if (local?.driver !== 'bridge') continue;
       sandbox.aliases[local.id] = aliases;
-      const given = address !== '' ? bare(address) : this.lease(local.name);
-      if (given) this.addInterface(sandbox, 'bridge', local.id, local.name, given, local.subnet);
+      const given = address !== '' ? bare(address) : this.bridges.lease(local.name);
+      if (given) addInterface(sandbox, 'bridge', local.id, local.name, given, local.subnet);
     }
-    this.settleGateway(sandbox);
-  }
-
-  /** Whoever is on overlays that are not internal, and on no bridge, goes out by docker_gwbridge. */
-  private settleGateway(sandbox: Sandbox): void {
-    const overlays = sandbox.interfaces.filter(({ kind }) => kind === 'overlay');
-    const isInternal = overlays.every(({ network }) => this.state.present.get(network)?.internal);
-    const isNeeded = overlays.length > 0 && !isInternal && !sandbox.interfaces.some(({ kind }) => kind === 'bridge');
-    const has = sandbox.interfaces.some(({ kind }) => kind === 'gateway');
-    if (has === isNeeded) return;
-    if (has) {
-      sandbox.interfaces = sandbox.interfaces.filter(({ kind }) => kind !== 'gateway');
-      return;
-    }
-    const given = this.lease(GATEWAY_BRIDGE);
-    const subnet = this.localNetwork(GATEWAY_BRIDGE, GATEWAY_BRIDGE)?.subnet ?? '';
-    if (given) this.addInterface(sandbox, 'gateway', GATEWAY_BRIDGE, GATEWAY_BRIDGE, given, subnet);
-  }
-
-  private localNetwork(id: string, name: string): LocalNetworkInfo | undefined {
-    return this.host.localNetworks().find((one) => one.id === id || one.name === (name || id));
+    this.bridges.settleGateway(sandbox);
   }
 
   private overlayOf(id: string, name: string): HostOverlay | null {
@@ -505,24 +403,6 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     return null;
   }
 
-  private addInterface(
-    sandbox: Sandbox,
-    kind: Interface['kind'],
-    network: string,
-    networkName: string,
-    address: string,
-    subnet: string,
-  ): Interface {
-    const used = new Set(sandbox.interfaces.map(({ device }) => device));
-    let number = 0;
-    while (used.has(`eth${number}`)) number++;
-    const device = `eth${number}`;
-    const endpoint = this.endpointId(network, sandbox.name);
-    const made: Interface = { device, kind, network, networkName, address, subnet, mac: macOf(address), endpoint };
-    sandbox.interfaces.push(made);
-    return made;
-  }
-
   rewire(container: Container): string | null {
     const sandbox = this.state.sandboxes.get(container.id);
     if (!sandbox) return null;
@@ -530,7 +410,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     const has = (one: Interface, { id, name }: { id: string; name: string }): boolean =>
       one.network === id || one.networkName === (name || id);
     const added = networks.filter((wanted) => !sandbox.interfaces.some((one) => has(one, wanted)));
-    const trouble = this.addressTrouble(added);
+    const trouble = this.bridges.addressTrouble(added);
     if (trouble !== null) return trouble;
     const gone = sandbox.interfaces.filter(
       (one) => one.kind !== 'gateway' && !networks.some((wanted) => has(one, wanted)),
@@ -544,7 +424,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     }
     this.makeInterfaces(sandbox, added);
     const isOut = sandbox.interfaces.some(({ kind }) => kind !== 'overlay');
-    if (wasOut !== isOut) this.bindPorts(sandbox, container);
+    if (wasOut !== isOut) this.hostPorts.bindPorts(sandbox, container);
     this.dropUnneeded(gone.map(({ network }) => network));
     this.revisions.places++;
     if (!container.taskId) this.register(sandbox, false);
@@ -565,41 +445,10 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     this.dropUnneeded(overlays.map(({ network }) => network));
   }
 
-  /** The same for the same container and network, as the daemon's own views have it. */
-  private endpointId(network: string, name: string): string {
-    return hash64(`endpoint ${network} ${name}`);
-  }
-
-  /** The lowest free address of a bridge of this host. */
-  private lease(bridge: string): string | null {
-    const info = this.localNetwork(bridge, bridge);
-    const subnet = info?.subnet || (bridge === GATEWAY_BRIDGE ? '172.18.0.0/16' : '');
-    return lowestFree(subnet, this.takenOn(bridge), info?.range ?? '');
-  }
-
-  private takenOn(bridge: string): Set<string> {
-    const taken = new Set<string>([this.localNetwork(bridge, bridge)?.gateway ?? '172.18.0.1']);
-    if (bridge === GATEWAY_BRIDGE && this.state.ingressGateway) taken.add(this.state.ingressGateway);
-    for (const { interfaces } of this.state.sandboxes.values())
-      for (const one of interfaces) if (one.networkName === bridge) taken.add(one.address);
-    return taken;
-  }
-
-  private ephemeralHostPort(protocol: string): number {
-    for (let port = FIRST_EPHEMERAL_PORT; ; port++) if (!this.holderOf(port, protocol, null)) return port;
-  }
-
-  // ---- looking things up
+  // ---- lookups
 
   ofTask(taskId: string): Sandbox | undefined {
     for (const sandbox of this.state.sandboxes.values()) if (sandbox.task === taskId) return sandbox;
-    return undefined;
-  }
-
-  /** The container that holds a host port on an address of the host; `null`: on any of them. */
-  holderOf(port: number, protocol: string, address: string | null): Sandbox | undefined {
-    for (const sandbox of this.state.sandboxes.values())
-      if (sandbox.hostPorts.some((one) => isHeld(one, port, protocol, address))) return sandbox;
     return undefined;
   }
 
@@ -610,20 +459,6 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
       address.startsWith('127.') ||
       this.host.localNetworks().some(({ driver, gateway }) => driver === 'bridge' && gateway === address)
     );
-  }
-
-  /** Who is on docker_gwbridge: the ingress sandbox, then containers. */
-  gateways(): { container: string; address: string }[] {
-    const gateways = [...this.state.sandboxes.values()].flatMap(({ container, interfaces }) =>
-      interfaces.filter(({ kind }) => kind === 'gateway').map(({ address }) => ({ container, address })),
-    );
-    const { ingressGateway } = this.state;
-    return ingressGateway === '' ? gateways : [{ container: 'ingress-sbox', address: ingressGateway }, ...gateways];
-  }
-
-  /** A bridge of this host by its id or name. */
-  bridgeOf(network: string): LocalNetworkInfo | undefined {
-    return this.localNetwork(network, network);
   }
 
   /** The container with this address on a network here. */
@@ -655,31 +490,6 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     return records;
   }
 
-  /** The names of a bridge of this host: those of the containers on it. */
-  bridgeRecords(network: string): ServiceRecords {
-    return serviceRecords(this.onBridge(network));
-  }
-
-  private *onBridge(network: string): Generator<EndpointRecord> {
-    for (const sandbox of this.state.sandboxes.values()) {
-      const one = sandbox.interfaces.find((candidate) => candidate.network === network);
-      if (!one) continue;
-      yield {
-        name: sandbox.name,
-        serviceName: '',
-        serviceId: '',
-        virtualIp: '',
-        endpointIp: one.address,
-        ingressPorts: [],
-        aliases: sandbox.aliases[network] ?? [],
-        taskAliases: [...new Set([sandbox.container.slice(0, 12), sandbox.hostname])],
-        serviceDisabled: false,
-        container: sandbox.container,
-        task: null,
-      };
-    }
-  }
-
   /** A port for an outgoing connection of this host. */
   nextPort(): number {
     const port = this.state.nextPort;
@@ -687,7 +497,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     return port;
   }
 
-  // ---- what gossip tells
+  // ---- gossip updates
 
   private rowChanged(network: string, row: TableEntry, visible: boolean, old: TableEntry | null): void {
     this.forgetDerived(network, row.table);
@@ -736,24 +546,6 @@ function hasKey(keys: readonly NetworkKey[], { lamportTime }: NetworkKey): boole
 
 function same(keys: readonly NetworkKey[], others: readonly NetworkKey[]): boolean {
   return keys.length === others.length && keys.every((key) => hasKey(others, key));
-}
-
-/** Docker's address for all of the host's. */
-const ANY_ADDRESS = '0.0.0.0';
-
-function addressOf({ ip }: PortMapping): string {
-  return ip || ANY_ADDRESS;
-}
-
-export function isHeld(mapping: PortMapping, port: number, protocol: string, address: string | null): boolean {
-  const at = addressOf(mapping);
-  const isHeard = address === null || at === ANY_ADDRESS || at === address || (at === '127.0.0.1' && address === at);
-  return mapping.published === port && mapping.protocol === protocol && isHeard;
-}
-
-/** The ports of a range, or the one port. */
-function portNumbers({ published, last }: { published: number; last?: number }): number[] {
-  return Array.from({ length: (last ?? published) - published + 1 }, (_, i) => published + i);
 }
 
 /** Networks of a container, with the addresses that the swarm has given it there; without any the default bridge. */

@@ -57,7 +57,7 @@ function zonesOf(node: NodeNetwork, sandbox: Sandbox): Zone[] {
   }
   for (const { kind, network, networkName } of sandbox.interfaces)
     if (kind === 'bridge' && networkName !== 'bridge')
-      zones.push({ name: networkName, records: node.bridgeRecords(network) });
+      zones.push({ name: networkName, records: node.bridges.bridgeRecords(network) });
   return zones;
 }
 

@@ -12,9 +12,10 @@ import type { DropReason, Encapsulation, Hop, PacketStage } from '../../../proto
 import type { Random } from '../../kernel/random.ts';
 import type { AppResponse, FlowFailureReason, ResolveResult, Transport } from '../../runtime/programs/sockets.ts';
 import { byAddress, byPublishedPort, choose } from '../balancer.ts';
+import { isHeld } from '../host-ports.ts';
 import { answerFromOutside, isPublic, publicAddress } from '../internet.ts';
 import { isAddress, isWithin } from '../ipv4.ts';
-import { isHeld, type NodeNetwork } from '../node-network.ts';
+import type { NodeNetwork } from '../node-network.ts';
 import type { HostOverlay, Sandbox, VirtualService } from '../node-state.ts';
 import { resolveName } from '../resolver.ts';
 import { espSpi } from './esp.ts';
@@ -303,7 +304,7 @@ function gateway(context: RoutingContext, flow: Flow, walk: Walk, path: Path): G
   const own = bridgeNameOf(node, src);
   const isOwn = node.isOwnAddress(dst);
   const other = isOwn ? null : bridgeNameOf(node, dst);
-  if (!isOwn && own !== null && node.bridgeOf(own)?.internal)
+  if (!isOwn && own !== null && node.bridges.bridgeOf(own)?.internal)
     return context.vanish(
       flow,
       walk,
@@ -426,7 +427,7 @@ function nat(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
     path.service = service.service;
     return next(path, 'published-bridge');
   }
-  const holder = node.holderOf(dstPort, protocol, dst);
+  const holder = node.hostPorts.holderOf(dstPort, protocol, dst);
   if (holder) return natToContainer(context, flow, walk, path, holder);
   for (const sandbox of node.state.sandboxes.values()) {
     if (!sandbox.host || !context.isListening(path.machine, sandbox.container, dstPort, protocol)) continue;

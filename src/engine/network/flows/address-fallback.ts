@@ -1,0 +1,75 @@
+import type { HopRule } from '../../../protocol/hop-rules.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import type { FlowFailureReason } from '../../runtime/programs/sockets.ts';
+import type { FabricState, Flow, Walk } from './flow-state.ts';
+import type { HopRecorder } from './hop-recorder.ts';
+import { header, pathFrom, startWalk } from './packets.ts';
+
+/** Failures after which a client takes the next address. */
+const UNREACHED: ReadonlySet<FlowFailureReason> = new Set([
+  'connection refused',
+  'host unreachable',
+  'network unreachable',
+  'timed out',
+]);
+
+export class AddressFallback {
+  private readonly kernel: Kernel;
+  private readonly state: FabricState;
+  private readonly hops: HopRecorder;
+
+  constructor(kernel: Kernel, state: FabricState, hops: HopRecorder) {
+    this.kernel = kernel;
+    this.state = state;
+    this.hops = hops;
+  }
+
+  resolved(flow: Flow, walk: Walk, addresses: readonly string[]): void {
+    if (addresses.length < 2 || flow.target.protocol !== 'tcp' || flow.firstAddressOnly) return;
+    if (walk.cargo.kind !== 'question') return;
+    const question = walk.cargo.payload;
+    flow.choice = { question, left: addresses.slice(1), since: this.kernel.now, tried: [] };
+    this.limitTry(flow);
+  }
+
+  /** An address with others behind it gets half of the time that is left. `curl: lib/connect.c timeleft_per_addr` */
+  private limitTry(flow: Flow): void {
+    const { choice, id } = flow;
+    if (!choice || choice.left.length === 0) return;
+    const left = flow.openedAt + flow.timeout - this.kernel.now;
+    const data = { flow: id, tried: choice.tried.length };
+    this.kernel.schedule(Math.floor(left / 2), 'flow.next', 'world', data, flow.event);
+  }
+
+  /** The client takes the next address of the name. False: there is none, or the connection was made. */
+  tryNext(flow: Flow, reason: FlowFailureReason): boolean {
+    const { choice, remote } = flow;
+    const [address, ...left] = choice?.left ?? [];
+    if (!choice || !remote || address === undefined || flow.server || !UNREACHED.has(reason)) return false;
+    for (const [id, walk] of this.state.walks) if (walk.flow === flow.id) this.state.walks.delete(id);
+    choice.tried.push({ address: remote.address, reason, took: this.kernel.now - choice.since });
+    choice.left = left;
+    choice.since = this.kernel.now;
+    flow.legs = [];
+    flow.dropped = null;
+    flow.state = 'out';
+    flow.remote = { address, port: remote.port };
+    const path = pathFrom(flow, 'leave', address);
+    const walk = startWalk(
+      this.state,
+      this.kernel.cause,
+      flow,
+      'out',
+      { kind: 'question', payload: choice.question },
+      path,
+    );
+    if (flow.recorded) {
+      const packet = header(path.packet);
+      const rule: HopRule = { code: 'next-address', tried: remote.address, reason, name: flow.target.host, address };
+      this.hops.record(flow, walk, path.machine, packet, packet, { room: 'client', rule });
+    }
+    this.kernel.schedule(0, 'flow.step', 'world', walk.id, walk.cause);
+    this.limitTry(flow);
+    return true;
+  }
+}

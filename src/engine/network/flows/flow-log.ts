@@ -1,0 +1,69 @@
+/** Files the outcome of each flow in the connection log, the request traces and the list of recent requests. */
+import type { Micros } from '../../../protocol/events.ts';
+import type { FlowResult } from '../../runtime/programs/sockets.ts';
+import type { FlowRequest } from '../fabric-api.ts';
+import type { NodeNetwork } from '../node-network.ts';
+import type { Sandbox } from '../node-state.ts';
+import { type ConnectionLog, type FlowEnds, flowEnds, hopEndOf } from './connection-log.ts';
+import type { FabricState, Flow } from './flow-state.ts';
+import { noteRequest } from './recent-requests.ts';
+import type { RequestTraces } from './request-traces.ts';
+
+export interface MachineDirectory {
+  node(machine: string): NodeNetwork;
+  machineNamed(nameOrAddress: string): { name: string } | null;
+}
+
+export class FlowLog {
+  private readonly state: FabricState;
+  private readonly connections: ConnectionLog;
+  private readonly traces: RequestTraces;
+  private readonly machines: MachineDirectory;
+
+  constructor(state: FabricState, connections: ConnectionLog, traces: RequestTraces, machines: MachineDirectory) {
+    this.state = state;
+    this.connections = connections;
+    this.traces = traces;
+    this.machines = machines;
+  }
+
+  /** Returns null for what is no connection to a workload: a container calling itself, or a node calling the internet. */
+  endsOf({ origin, target }: FlowRequest): FlowEnds | null {
+    const isLoopback = target.host === 'localhost' || target.host.startsWith('127.');
+    if (origin.kind !== 'container')
+      return target.protocol !== 'icmp' && (isLoopback || this.machines.machineNamed(target.host))
+        ? flowEnds(null, target)
+        : null;
+    const sandbox = this.machines.node(origin.machine).state.sandboxes.get(origin.container);
+    return sandbox && !isLoopback ? flowEnds(hopEndOf(origin.machine, sandbox), target) : null;
+  }
+
+  logOutcome(flow: Flow, ends: FlowEnds, result: FlowResult, now: Micros): void {
+    const exit = this.exitOf(flow);
+    const network = exit?.kind === 'overlay' ? exit.network : null;
+    noteRequest(this.state.requests, flow, result, { entry: this.entryOf(flow), network, endedAt: now });
+    if (result.ok) {
+      const { status, body } = result.response;
+      this.connections.succeeded(ends, flow.target, now, status, exit?.networkName ?? null);
+      if (flow.tracing.hop) this.traces.ended(flow, { ok: true, status, answer: body });
+      return;
+    }
+    const failure = { at: now, reason: result.reason, drop: flow.dropped?.reason ?? null, connected: ends.to !== null };
+    this.connections.failed(ends, flow.target, failure);
+    this.traces.ended(flow, { ok: false, failure });
+  }
+
+  /** Returns the node whose own address a flow has dialled. */
+  private entryOf({ origin, remote }: Flow): string | null {
+    if (!remote) return null;
+    if (origin.kind === 'host' && remote.address.startsWith('127.')) return origin.machine;
+    return this.machines.machineNamed(remote.address)?.name ?? null;
+  }
+
+  /** Returns the interface by which a container's flow left it. */
+  private exitOf({ origin, local }: Flow): Sandbox['interfaces'][number] | undefined {
+    if (origin.kind !== 'container') return undefined;
+    const { interfaces = [] } = this.machines.node(origin.machine).state.sandboxes.get(origin.container) ?? {};
+    return interfaces.find(({ kind, address }) => kind !== 'gateway' && address === local?.address);
+  }
+}

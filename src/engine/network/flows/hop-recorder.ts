@@ -1,0 +1,111 @@
+import type { DropDetail } from '../../../protocol/hop-rules.ts';
+import type { DropReason, Hop, PacketHeader, PacketStage } from '../../../protocol/network-view.ts';
+import { extended } from '../../kernel/extended.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import type { Flow, Leg, Path, Walk, Wire } from './flow-state.ts';
+import { detailFields, hopRuleText } from './hop-text.ts';
+import { header, originMachine, turned } from './packets.ts';
+import type { HopInfo } from './routing.ts';
+
+/** Maximum number of hops stored per flow. */
+const HOPS_KEPT = 200;
+
+export class HopRecorder {
+  /** Counts changes to traced flows, so that snapshots can be cached. It is not part of the state. */
+  moves = 0;
+  private readonly kernel: Kernel;
+
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+  }
+
+  hop(flow: Flow, walk: Walk, path: Path, info: HopInfo): void {
+    const before = path.packet;
+    const after = info.change ? { ...before, ...info.change } : before;
+    path.packet = after;
+    if (flow.state === 'resolving') flow.state = 'out';
+    if (flow.recorded || info.wire)
+      flow.legs.push({
+        machine: path.machine,
+        room: info.room,
+        rule: info.rule,
+        back: info.back ?? null,
+        before,
+        after,
+        network: info.network ?? null,
+        wire: info.wire ?? null,
+      });
+    if (flow.recorded) this.record(flow, walk, path.machine, header(before), header(after), info);
+    if (info.result === 'dropped') noteDrop(flow, path.machine, info.room, info.reason ?? 'timed out', info.detail);
+  }
+
+  /** Records a later packet passing a leg. `wire` is the leg's wire in the packet's direction. */
+  passedBy(flow: Flow, walk: Walk, leg: Leg, wire: Wire | null): void {
+    if (!flow.recorded) return;
+    const back = walk.way === 'back';
+    if (back && leg.back === null) return;
+    const [before, after] = back ? [turned(leg.after), turned(leg.before)] : [leg.before, leg.after];
+    const info: HopInfo = {
+      room: leg.room,
+      rule: back ? leg.back! : { code: 'conntrack', rule: leg.rule },
+      ...(leg.network !== null && { network: leg.network }),
+      ...(wire?.encapsulation && { encapsulation: wire.encapsulation }),
+    };
+    const machine = back && leg.wire ? leg.wire.to : leg.machine;
+    this.record(flow, walk, machine, header(before), header(after), info);
+  }
+
+  record(flow: Flow, walk: Walk, machine: string, before: PacketHeader, after: PacketHeader, info: HopInfo): void {
+    const { change: _change, wire: _wire, back: _back, rule, detail, ...told } = info;
+    const step = ++flow.steps;
+    const hop: Omit<Hop, 'event'> = {
+      result: 'passed',
+      flow: flow.id,
+      step,
+      at: this.kernel.now,
+      way: walk.way,
+      machine,
+      before,
+      after,
+      rule: hopRuleText(rule),
+      ruleCode: rule,
+      ...told,
+      ...detailFields(detail),
+    };
+    if (!flow.traced) {
+      // A sampled request emits no events, so its hops point to the event that started its load generator.
+      if (flow.hops.length < HOPS_KEPT) flow.hops.push(extended(hop, { event: flow.event }));
+      return;
+    }
+    this.moves++;
+    const event = this.kernel.emit(
+      'packet.hop',
+      machine === '' ? undefined : machine,
+      flowRefs(flow, hop),
+      hop,
+      walk.cause,
+    );
+    walk.cause = event;
+    flow.event = event;
+    if (flow.hops.length < HOPS_KEPT) flow.hops.push(extended(hop, { event }));
+  }
+}
+
+export function noteDrop(
+  flow: Flow,
+  machine: string,
+  room: PacketStage,
+  reason: DropReason,
+  detail?: DropDetail,
+): void {
+  flow.dropped = { machine, room, reason, detail: '', ...detailFields(detail) };
+}
+
+export function flowRefs(flow: Flow, hop?: Pick<Hop, 'container' | 'task'>): `${string}:${string}`[] {
+  const refs: `${string}:${string}`[] = [`flow:${flow.id}`];
+  const machine = originMachine(flow);
+  if (machine) refs.push(`machine:${machine}`);
+  if (hop?.container) refs.push(`container:${hop.container}`);
+  if (hop?.task) refs.push(`task:${hop.task}`);
+  return refs;
+}

@@ -1,0 +1,59 @@
+/** Creates packets and reads their headers. */
+import type { EventId } from '../../../protocol/events.ts';
+import type { PacketHeader } from '../../../protocol/network-view.ts';
+import { type Cargo, endText, type FabricState, type Flow, type Packet, type Path, type Walk } from './flow-state.ts';
+
+/** Puts a new packet in flight. With a `path` it is routed; without one it follows the legs of its flow. */
+export function startWalk(
+  state: FabricState,
+  cause: EventId,
+  flow: Flow,
+  way: Walk['way'],
+  cargo: Cargo,
+  path: Path | null,
+): Walk {
+  const at = way === 'out' ? 0 : flow.legs.length - 1;
+  const id = state.nextWalk++;
+  const walk: Walk = {
+    id,
+    flow: flow.id,
+    way,
+    path,
+    at,
+    cargo,
+    cause: path ? flow.event : cause,
+    attempts: 0,
+    message: null,
+  };
+  state.walks.set(id, walk);
+  return walk;
+}
+
+/** The beginning of a way to an address (or, before it is known, to none). */
+export function pathFrom(flow: Flow, stage: 'resolve' | 'leave', address: string): Path {
+  const { protocol, port } = flow.target;
+  return {
+    stage,
+    machine: originMachine(flow) ?? '',
+    packet: { protocol, src: '', srcPort: 0, dst: address, dstPort: port },
+    network: null,
+    service: null,
+    mesh: false,
+    container: null,
+  };
+}
+
+export function originMachine(flow: Flow): string | undefined {
+  return flow.origin.kind === 'outside' ? undefined : flow.origin.machine;
+}
+
+export function header({ protocol, src, srcPort, dst, dstPort }: Packet): PacketHeader {
+  return { protocol, src: endText(protocol, src, srcPort), dst: endText(protocol, dst, dstPort) };
+}
+
+/** The answer to a packet at the same place. */
+export function turned({ protocol, src, srcPort, dst, dstPort }: Packet): Packet {
+  return { protocol, src: dst, srcPort: dstPort, dst: src, dstPort: srcPort };
+}
+
+export const EMPTY: PacketHeader = { protocol: 'tcp', src: '', dst: '' };

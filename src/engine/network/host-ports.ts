@@ -1,0 +1,108 @@
+import type { Container } from '../runtime/container.ts';
+import { byPublishedPort } from './balancer.ts';
+import { endpointId } from './interfaces.ts';
+import { GATEWAY_BRIDGE, type LocalBridges } from './local-bridges.ts';
+import { FIRST_EPHEMERAL_PORT, type NodeNetworkState, type PortMapping, type Sandbox } from './node-state.ts';
+
+/** Docker's address for all of the host's. */
+const ANY_ADDRESS = '0.0.0.0';
+
+export interface HostPortsHost {
+  /** Returns the ID of the ingress network, or null if this node has none. */
+  ingressId(): string | null;
+  /** Returns true if a process of the host itself listens on the port. */
+  listensOn(port: number, protocol: string): boolean;
+}
+
+export class HostPorts {
+  private readonly state: NodeNetworkState;
+  private readonly bridges: LocalBridges;
+  private readonly host: HostPortsHost;
+
+  constructor(state: NodeNetworkState, bridges: LocalBridges, host: HostPortsHost) {
+    this.state = state;
+    this.bridges = bridges;
+    this.host = host;
+  }
+
+  /** Why a host port that a container asks for cannot be had; with no interface to lead it to, it is not asked for. */
+  portTrouble(container: Container, networks: Container['config']['networks']): string | null {
+    if (!this.leadsOut(networks)) return null;
+    const { config } = container;
+    for (const port of config.ports) {
+      if (port.published === 0) continue;
+      const numbers = portNumbers(port);
+      const refusals = numbers.map((number) => this.refusalOf(number, port.protocol, port.ip));
+      if (refusals.includes(null)) continue;
+      const why = numbers.length > 1 ? 'all ports are allocated' : refusals[0]!;
+      const endpoint = endpointId(GATEWAY_BRIDGE, config.name);
+      return `driver failed programming external connectivity on endpoint ${config.name} (${endpoint}): ${why}`;
+    }
+    return null;
+  }
+
+  bindPorts(sandbox: Sandbox, { config }: Container): void {
+    sandbox.hostPorts = [];
+    if (!sandbox.interfaces.some(({ kind }) => kind !== 'overlay')) return;
+    for (const port of config.ports) {
+      const { protocol, target, published, ip } = port;
+      const free = portNumbers(port).find((number) => this.refusalOf(number, protocol, ip) === null);
+      const number = published === 0 ? this.ephemeralHostPort(protocol) : (free ?? published);
+      sandbox.hostPorts.push({ protocol, target, published: number, ...(ip !== '' && { ip }) });
+    }
+  }
+
+  /** The container that holds a host port on an address of the host; `null`: on any of them. */
+  holderOf(port: number, protocol: string, address: string | null): Sandbox | undefined {
+    for (const sandbox of this.state.sandboxes.values())
+      if (sandbox.hostPorts.some((one) => isHeld(one, port, protocol, address))) return sandbox;
+    return undefined;
+  }
+
+  /** Why nobody can have this port on this address of the host, or null. */
+  private refusalOf(port: number, protocol: PortMapping['protocol'], ip: string): string | null {
+    const wanted = ip || ANY_ADDRESS;
+    const holders: PortMapping[] = [];
+    for (const { hostPorts } of this.state.sandboxes.values())
+      holders.push(...hostPorts.filter((one) => one.published === port && one.protocol === protocol));
+    if (holders.some((one) => addressOf(one) === wanted))
+      return `Bind for ${wanted}:${port} failed: port is already allocated`;
+    const isHeard =
+      holders.some((one) => addressOf(one) === ANY_ADDRESS || wanted === ANY_ADDRESS) ||
+      this.isPublished(port, protocol) ||
+      this.host.listensOn(port, protocol);
+    const family = `${protocol}4`;
+    return isHeard
+      ? `Error starting userland proxy: listen ${family} ${wanted}:${port}: bind: address already in use`
+      : null;
+  }
+
+  /** The daemon itself listens on ports of the routing mesh. */
+  private isPublished(port: number, protocol: string): boolean {
+    const ingress = this.host.ingressId();
+    return ingress !== null && byPublishedPort(this.state, ingress, port, protocol) !== null;
+  }
+
+  private leadsOut(networks: Container['config']['networks']): boolean {
+    return networks.some(({ id, name }) => !['host', 'none'].includes(this.bridges.localNetwork(id, name)?.name ?? ''));
+  }
+
+  private ephemeralHostPort(protocol: string): number {
+    for (let port = FIRST_EPHEMERAL_PORT; ; port++) if (!this.holderOf(port, protocol, null)) return port;
+  }
+}
+
+export function addressOf({ ip }: PortMapping): string {
+  return ip || ANY_ADDRESS;
+}
+
+export function isHeld(mapping: PortMapping, port: number, protocol: string, address: string | null): boolean {
+  const at = addressOf(mapping);
+  const isHeard = address === null || at === ANY_ADDRESS || at === address || (at === '127.0.0.1' && address === at);
+  return mapping.published === port && mapping.protocol === protocol && isHeard;
+}
+
+/** The ports of a range, or the one port. */
+function portNumbers({ published, last }: { published: number; last?: number }): number[] {
+  return Array.from({ length: (last ?? published) - published + 1 }, (_, i) => published + i);
+}

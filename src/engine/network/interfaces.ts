@@ -1,0 +1,26 @@
+import { hash64 } from '../runtime/registry.ts';
+import { macOf } from './ipv4.ts';
+import type { Interface, Sandbox } from './node-state.ts';
+
+export function addInterface(
+  sandbox: Sandbox,
+  kind: Interface['kind'],
+  network: string,
+  networkName: string,
+  address: string,
+  subnet: string,
+): Interface {
+  const used = new Set(sandbox.interfaces.map(({ device }) => device));
+  let number = 0;
+  while (used.has(`eth${number}`)) number++;
+  const device = `eth${number}`;
+  const endpoint = endpointId(network, sandbox.name);
+  const made: Interface = { device, kind, network, networkName, address, subnet, mac: macOf(address), endpoint };
+  sandbox.interfaces.push(made);
+  return made;
+}
+
+/** The same for the same container and network, as the daemon's own views have it. */
+export function endpointId(network: string, name: string): string {
+  return hash64(`endpoint ${network} ${name}`);
+}

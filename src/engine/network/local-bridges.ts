@@ -1,0 +1,124 @@
+import type { Container } from '../runtime/container.ts';
+import type { EndpointRecord } from './gossip/messages.ts';
+import { addInterface } from './interfaces.ts';
+import { bare, isWithin, lowestFree } from './ipv4.ts';
+import type { NodeNetworkState, Sandbox } from './node-state.ts';
+import { type ServiceRecords, serviceRecords } from './service-records.ts';
+
+/** A network of the host alone, as its daemon keeps it. */
+export interface LocalNetworkInfo {
+  readonly id: string;
+  readonly name: string;
+  readonly driver: string;
+  readonly subnet: string;
+  readonly gateway: string;
+  readonly internal: boolean;
+  /** Its subnet was asked for. */
+  readonly configured?: boolean;
+  /** Part of the subnet that addresses are given from; empty: all of it. */
+  readonly range?: string;
+}
+
+export const GATEWAY_BRIDGE = 'docker_gwbridge';
+
+export class LocalBridges {
+  private readonly state: NodeNetworkState;
+  private readonly host: { localNetworks(): readonly LocalNetworkInfo[] };
+
+  constructor(state: NodeNetworkState, host: { localNetworks(): readonly LocalNetworkInfo[] }) {
+    this.state = state;
+    this.host = host;
+  }
+
+  localNetwork(id: string, name: string): LocalNetworkInfo | undefined {
+    return this.host.localNetworks().find((one) => one.id === id || one.name === (name || id));
+  }
+
+  /** A bridge of this host by its id or name. */
+  bridgeOf(network: string): LocalNetworkInfo | undefined {
+    return this.localNetwork(network, network);
+  }
+
+  /** Addresses that a user asked for on bridges of this host: why one cannot be had. */
+  addressTrouble(wanted: Container['config']['networks']): string | null {
+    for (const { id, name, address, aliases } of wanted) {
+      const local = this.localNetwork(id, name);
+      if (local?.driver !== 'bridge') continue;
+      if (aliases.length > 0 && local.name === 'bridge')
+        return 'network-scoped alias is supported only for containers in user defined networks';
+      if (address === '') continue;
+      if (local.name === 'bridge') return 'user specified IP address is supported on user defined networks only';
+      if (!local.configured)
+        return 'user specified IP address is supported only when connecting to networks with user configured subnets';
+      if (!isWithin(address, local.subnet))
+        return `Invalid address ${address}: It does not belong to any of this network's subnets`;
+      if (this.takenOn(local.name).has(bare(address))) return 'Address already in use';
+    }
+    return null;
+  }
+
+  /** The lowest free address of a bridge of this host. */
+  lease(bridge: string): string | null {
+    const info = this.localNetwork(bridge, bridge);
+    const subnet = info?.subnet || (bridge === GATEWAY_BRIDGE ? '172.18.0.0/16' : '');
+    return lowestFree(subnet, this.takenOn(bridge), info?.range ?? '');
+  }
+
+  private takenOn(bridge: string): Set<string> {
+    const taken = new Set<string>([this.localNetwork(bridge, bridge)?.gateway ?? '172.18.0.1']);
+    if (bridge === GATEWAY_BRIDGE && this.state.ingressGateway) taken.add(this.state.ingressGateway);
+    for (const { interfaces } of this.state.sandboxes.values())
+      for (const one of interfaces) if (one.networkName === bridge) taken.add(one.address);
+    return taken;
+  }
+
+  /** Whoever is on overlays that are not internal, and on no bridge, goes out by docker_gwbridge. */
+  settleGateway(sandbox: Sandbox): void {
+    const overlays = sandbox.interfaces.filter(({ kind }) => kind === 'overlay');
+    const isInternal = overlays.every(({ network }) => this.state.present.get(network)?.internal);
+    const isNeeded = overlays.length > 0 && !isInternal && !sandbox.interfaces.some(({ kind }) => kind === 'bridge');
+    const has = sandbox.interfaces.some(({ kind }) => kind === 'gateway');
+    if (has === isNeeded) return;
+    if (has) {
+      sandbox.interfaces = sandbox.interfaces.filter(({ kind }) => kind !== 'gateway');
+      return;
+    }
+    const given = this.lease(GATEWAY_BRIDGE);
+    const subnet = this.localNetwork(GATEWAY_BRIDGE, GATEWAY_BRIDGE)?.subnet ?? '';
+    if (given) addInterface(sandbox, 'gateway', GATEWAY_BRIDGE, GATEWAY_BRIDGE, given, subnet);
+  }
+
+  /** Who is on docker_gwbridge: the ingress sandbox, then containers. */
+  gateways(): { container: string; address: string }[] {
+    const gateways = [...this.state.sandboxes.values()].flatMap(({ container, interfaces }) =>
+      interfaces.filter(({ kind }) => kind === 'gateway').map(({ address }) => ({ container, address })),
+    );
+    const { ingressGateway } = this.state;
+    return ingressGateway === '' ? gateways : [{ container: 'ingress-sbox', address: ingressGateway }, ...gateways];
+  }
+
+  /** The names of a bridge of this host: those of the containers on it. */
+  bridgeRecords(network: string): ServiceRecords {
+    return serviceRecords(this.onBridge(network));
+  }
+
+  private *onBridge(network: string): Generator<EndpointRecord> {
+    for (const sandbox of this.state.sandboxes.values()) {
+      const one = sandbox.interfaces.find((candidate) => candidate.network === network);
+      if (!one) continue;
+      yield {
+        name: sandbox.name,
+        serviceName: '',
+        serviceId: '',
+        virtualIp: '',
+        endpointIp: one.address,
+        ingressPorts: [],
+        aliases: sandbox.aliases[network] ?? [],
+        taskAliases: [...new Set([sandbox.container.slice(0, 12), sandbox.hostname])],
+        serviceDisabled: false,
+        container: sandbox.container,
+        task: null,
+      };
+    }
+  }
+}
