@@ -3,14 +3,14 @@
  * happened.
  */
 import { fileURLToPath } from 'node:url';
-import { bundledSimulation } from '../planted-bugs/plant-bug.ts';
+import { importBundledSimulation } from '../mutants/bundle.ts';
 import { type FaultProfile, optionsOfSeed, replayCommand } from '../simulation/options.ts';
 
 /**
  * The unmodified engine as one bundle, as `npm run simulate` uses it. Unbundled, Vitest turns every use of an import
  * into a call.
  */
-export const { simulate } = await bundledSimulation(fileURLToPath(new URL('../../..', import.meta.url)));
+export const { simulate } = await importBundledSimulation(fileURLToPath(new URL('../../..', import.meta.url)));
 
 export interface Totals {
   troubles: string[];

@@ -5,7 +5,7 @@
  * the run is then shrunk to a short script, printed, and saved as a session that the page opens. Exits with 1 if any
  * seed failed.
  *
- * `npm run simulate -- --planted [--only TEXT]` plants each known bug in turn and prints the seed, event and time at
+ * `npm run simulate -- --planted [--only TEXT]` runs each hand-written mutant and prints the seed, event and time at
  * which it was caught.
  *
  * `npm run simulate -- --mutate PATH [--only TEXT] [--seeds N]` applies each possible mutation to a file or folder in
@@ -14,10 +14,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
-import { findPlanted } from '../planted-bugs/find-planted.ts';
-import { findSlips } from '../planted-bugs/find-slips.ts';
-import { bundleWith } from '../planted-bugs/plant-bug.ts';
-import { PATIENCE, type WatchedThread, watching } from '../planted-bugs/watched.ts';
+import { bundleSimulation } from '../mutants/bundle.ts';
+import { checkMutants } from '../mutants/check-mutants.ts';
+import { findSurvivors } from '../mutants/find-survivors.ts';
+import { DEFAULT_LIMITS, type WatchedThread, withWatchdog } from '../mutants/watchdog.ts';
 import {
   type FaultProfile,
   optionsOfSeed,
@@ -160,9 +160,9 @@ async function explain(options: SimulationOptions, result: SimulationResult, { o
 async function run(flags: Flags): Promise<boolean> {
   const { mutate: path, only, numbers } = flags;
   const root = resolve(dirname(process.argv[1]!), '../../..');
-  if (path !== undefined) return findSlips({ path, only, seeds: numbers.seeds ?? 2 }, root);
-  if (flags.planted) return findPlanted(only, root);
-  return watching(await bundleWith(null, root), PATIENCE, (thread) => runSeeds(flags, thread));
+  if (path !== undefined) return findSurvivors({ path, only, seeds: numbers.seeds ?? 2 }, root);
+  if (flags.planted) return checkMutants(only, root);
+  return withWatchdog(await bundleSimulation(root), DEFAULT_LIMITS, (thread) => runSeeds(flags, thread));
 }
 
 const flags = readFlags(process.argv.slice(2));
