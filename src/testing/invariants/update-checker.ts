@@ -167,6 +167,8 @@ export class UpdateChecker implements HistoryListener {
     if (state.endsWith('completed') && own?.exhausted) throw wrong(`and ${own.failed.size} of its tasks have failed`);
     if (state.endsWith('completed')) this.checkWatched(entry, own, config, wrong);
     else this.checkAction(old, state, message, own, config, wrong);
+    // The rollback's tasks do not count against the limits of a later update.
+    if (state === 'rollback_completed') this.campaigns.delete(service.id);
   }
 
   /** Checks that the new tasks ran for the monitor period, if the same leader started the update. */
@@ -329,9 +331,6 @@ export class UpdateChecker implements HistoryListener {
     if (this.rolledNowhere.has(serviceId)) return;
     const service = this.history.tables.service.get(serviceId);
     if (service?.spec.mode.kind !== 'replicated' || configOf(service).order !== 'start-first') return;
-    // A slot that becomes dirty after a rollback has completed uses the update config.
-    const isOver = service.updateStatus?.state === 'rollback_completed';
-    if (isOver && (service.spec.update ?? DEFAULTS).order !== 'start-first') return;
     this.runningBefore.set(serviceId, this.runningSlots(serviceId));
   }
 
@@ -385,8 +384,10 @@ function isOff({ status, spec }: Node): boolean {
   return status.state === 'down' || spec.availability === 'drain';
 }
 
+/** The rollback config applies only until the rollback completes. Slots that are dirty after that get an ordinary update. */
 function configOf({ spec, updateStatus }: Service): UpdateConfig {
-  return (updateStatus?.state.startsWith('rollback') ? spec.rollback : spec.update) ?? DEFAULTS;
+  const isRollback = updateStatus?.state === 'rollback_started' || updateStatus?.state === 'rollback_paused';
+  return (isRollback ? spec.rollback : spec.update) ?? DEFAULTS;
 }
 
 function nameOf({ spec }: Service): string {

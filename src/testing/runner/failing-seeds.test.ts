@@ -1,34 +1,67 @@
-/** Runs that have shown mistakes of the engine or of a rule, as a rule cut down to what it took; `npm run simulate` writes such files. */
+/**
+ * Regression scripts: the steps of runs that once exposed a bug in the engine or in a checker, most of them shrunk to the steps that
+ * matter. `npm run simulate` writes such a file for each failure. A bare seed is no regression test, because it stops reaching its bug
+ * as soon as a generator draws differently.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { unrest } from '../invariants/convergence-checker.ts';
+import type { Command } from '../simulation/commands.ts';
 import { Run, type SimulationOptions } from '../simulation/simulation.ts';
 import type { Step } from '../simulation/step.ts';
-import { runSeeds, simulate } from './run-seeds.ts';
+import { simulate } from './run-seeds.ts';
 
-/** A generous wall-clock limit, because test machines are shared. */
-const TIMEOUT = 400_000;
-
-const folder = new URL('../testdata/failing-seeds/', import.meta.url);
-const kept = readdirSync(folder).map((name) => {
-  const { options, steps } = JSON.parse(readFileSync(new URL(name, folder), 'utf8')) as Kept;
-  return [name, options, steps] as const;
-});
-
-interface Kept {
+interface Script {
   options: SimulationOptions;
   steps: Step[];
 }
 
-describe('what has failed once does not fail again', () => {
-  it.each(kept)('%s', { timeout: TIMEOUT }, (_, options, steps) => {
+const folder = new URL('../testdata/failing-seeds/', import.meta.url);
+
+function readScript(name: string): Script {
+  return JSON.parse(readFileSync(new URL(name, folder), 'utf8')) as Script;
+}
+
+function commandAt(seconds: number, command: Command): Step {
+  return { at: seconds * 1e6, act: { kind: 'command', host: 'node1', command } };
+}
+
+describe('a regression script violates no invariant', { tags: ['long'] }, () => {
+  it.each(readdirSync(folder))('%s', (name) => {
+    const { options, steps } = readScript(name);
     expect(simulate({ ...options, setPieces: true }, steps).violation).toBeNull();
+  });
+});
+
+describe('the checkers', () => {
+  it('apply the update config to an update that follows a completed rollback', () => {
+    const run = new Run({ seed: 1, minutes: 0, managers: 1, workers: 1 });
+    const spec = {
+      Name: 'broken',
+      TaskTemplate: { ContainerSpec: { Image: 'nosuch/image:1' }, RestartPolicy: { Delay: 1e9, MaxAttempts: 2 } },
+      Mode: { Replicated: { Replicas: 3 } },
+      UpdateConfig: { Parallelism: 3, Monitor: 1e9 },
+      RollbackConfig: { Parallelism: 1, Delay: 3e9, FailureAction: 'continue', Order: 'start-first' },
+    } as const;
+    const reasons: unknown[] = [];
+    run.play([
+      commandAt(10, { op: 'service create', wish: { spec, secrets: [], configs: [] } }),
+      commandAt(40, { op: 'service update', service: 'broken', change: { kind: 'image', image: 'nginx:1.27' } }),
+      commandAt(70, { op: 'service rollback', service: 'broken' }),
+    ]);
+    run.onEvent(({ kind, data }) => {
+      if (kind === 'task.created') reasons.push(data?.reasonCode);
+    });
+    run.advance(120e6);
+    // The tasks of the rollback fail, so the old ones keep running and an update then replaces all three at once.
+    const codes = ['rollback', 'rollback', 'rollback', 'update', 'update', 'update'];
+    expect(reasons.slice(0, 6)).toEqual(codes.map((code) => ({ code })));
   });
 
   it.each([
-    ['that would end', ['sh', '-c', 'sleep 9; exit 1']],
-    ['that would go on', []],
-  ])('a task %s is rejected again and again and outruns the reaper, as on a real swarm', (_, Command) => {
+    ['exit', ['sh', '-c', 'sleep 9; exit 1']],
+    ['keep running', []],
+  ])('accept that rejections of a task that would %s outrun the reaper, as on a real swarm', (_, Command) => {
     const run = new Run({ seed: 1, minutes: 0, managers: 1, workers: 0 });
     const TaskTemplate = {
       ContainerSpec: { Image: 'nginx:1.26', Command },
@@ -36,25 +69,22 @@ describe('what has failed once does not fail again', () => {
       Resources: { Reservations: { NanoCPUs: 64e9 } },
       Networks: [{ Target: 'net' }],
     };
-    const wish = { spec: { Name: 'large', Mode: { Global: {} }, TaskTemplate }, secrets: [], configs: [] };
+    const spec = { Name: 'large', Mode: { Global: {} }, TaskTemplate };
     run.play([
-      {
-        at: 10e6,
-        act: { kind: 'command', host: 'node1', command: { op: 'network create', name: 'net', options: {} } },
-      },
-      { at: 11e6, act: { kind: 'command', host: 'node1', command: { op: 'service create', wish } } },
+      commandAt(10, { op: 'network create', name: 'net', options: {} }),
+      commandAt(11, { op: 'service create', wish: { spec, secrets: [], configs: [] } }),
     ]);
     run.advance(13_100_000);
     expect(run.history.written).toBeGreaterThan(500);
-    // Whichever step of the loop is looked at.
-    for (let look = 0; look < 20; look++) {
+    // Samples every phase of the restart loop.
+    for (let sample = 0; sample < 20; sample++) {
       run.advance(run.cluster.now + 700);
       expect(unrest(run.cluster, run.history)?.message).toBeUndefined();
     }
   });
 
-  it('a wrong balancer is noticed while gossip is flooded', { timeout: TIMEOUT }, () => {
-    const [, options, steps] = kept.find(([name]) => name === 'more-rows-than-gossip-passes-on.json')!;
+  it('notice a wrong load balancer while gossip is flooded', { tags: ['long'] }, () => {
+    const { options, steps } = readScript('more-rows-than-gossip-passes-on.json');
     const run = new Run(options);
     run.play(steps);
     run.heal();
@@ -63,23 +93,5 @@ describe('what has failed once does not fail again', () => {
         for (const { destinations } of balancers.values()) if (destinations[0]) destinations[0].weight = 0;
     });
     expect(() => run.settle()).toThrow(/web is not balanced to/);
-  });
-
-  // Kept as seeds, not as scripts: a storm has thousands of steps.
-  it.each([
-    ['a log cut off behind entries that were written', 'races', 12473],
-    ['an answer that waits for the disk while its asker is removed', 'races', 12638],
-    ['a leader cut off before the first look', 'elections', 13263],
-    ['failures that count without a history', 'settings', 13405],
-    ['a disaster beside a manager that was removed unawares', 'roles', 13646],
-    ['named resources that a node has lost take none of its others', 'settings', 20093],
-    ['a wait for a task that got its node later', 'settings', 20192],
-    ['a task kept in place of one that is reaped at once', 'settings', 20324],
-    ['a piece of a log that a power cut has spared', 'roles', 21049],
-    ['a restart that a rollback keeps in place of a task that started first', 'failures', 21179],
-    ['managers that a full disk could not take', 'crowded', 50087],
-    ['many rounds until the one who can win asks first', 'elections', 94773],
-  ] as const)('%s', { timeout: TIMEOUT }, (_, profile, seed) => {
-    expect(runSeeds(seed, 1, profile).troubles).toEqual([]);
   });
 });

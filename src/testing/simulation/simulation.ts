@@ -191,7 +191,7 @@ const DRAWS: Partial<Readonly<Record<FaultProfile, typeof SERVICE_DRAWS>>> = {
   settings: SETTINGS_DRAWS,
 };
 
-class Run implements RunContext {
+export class Run implements RunContext {
   readonly cluster: Cluster;
   readonly hand: Hand;
   readonly steps: Step[] = [];
