@@ -3,7 +3,7 @@ import { type ParseResult, parsed, unparsable } from '../lib/go-template/parse-r
 import { resolvePath } from '../shell/os/paths.ts';
 import type { Process } from '../shell/process.ts';
 
-/** A file's text, or why it cannot be read, as Go's `os` says it. */
+/** Reads a file. Errors use the wording of Go's `os` package. */
 export function readTextFile(process: Process, file: string): ParseResult<string> {
   const { files } = process.host;
   const path = resolvePath(process.cwd, file);
@@ -12,7 +12,7 @@ export function readTextFile(process: Process, file: string): ParseResult<string
   return text === null ? unparsable(`open ${file}: no such file or directory`) : parsed(text);
 }
 
-/** Standard input to its end. */
+/** Reads all of standard input. */
 export async function readToEnd(process: Process): Promise<string> {
   let text = '';
   for (;;) {

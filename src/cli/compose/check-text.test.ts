@@ -15,7 +15,7 @@ const context: LoadContext = {
 const shown = (name: string, text: string) =>
   checkText(name, text, context).map(({ line, severity, message }) => `${line} ${severity}: ${message}`);
 
-describe('what is said of a text, and where', () => {
+describe('reports each problem at its line', () => {
   it.each<[what: string, text: string, ...said: string[]]>([
     ['nothing of a good one', 'services:\n  web:\n    image: nginx:1.26\n'],
     ['nothing of an empty one', '\n'],
@@ -82,15 +82,15 @@ describe('what is said of a text, and where', () => {
     expect(shown('compose.yaml', text)).toEqual(said);
   });
 
-  it('only the form of other YAML, and nothing of other files', () => {
+  it('checks only the syntax of other YAML, and ignores other files', () => {
     expect(shown('values.yaml', 'a: 1\nb:\n  - c\n')).toEqual([]);
     expect(shown('values.yaml', 'a: "1\n')).toHaveLength(1);
     expect(shown('notes.txt', 'a: "1\n')).toEqual([]);
   });
 });
 
-describe('stacks that the real client was recorded with', () => {
-  it.each(badStacks.map(({ name }) => name))('%s is refused in the same words', (name) => {
+describe('stack files recorded with the real client', () => {
+  it.each(badStacks.map(({ name }) => name))('%s is rejected with the same message', (name) => {
     const wanted = reference(`${name}.expected.txt`)!.trim();
     const problems = checkText('compose.yml', reference(`${name}.invalid.yml`)!, context);
     const errors = problems.filter(({ severity }) => severity === 'error').map(({ message }) => message);
@@ -103,7 +103,7 @@ describe('stacks that the real client was recorded with', () => {
     if (line > 0) expect(problems[0]!.line).toBe(line);
   });
 
-  it.each(goodStacks.flatMap(({ files }) => files))('%s is not refused', (file) => {
+  it.each(goodStacks.flatMap(({ files }) => files))('%s is accepted', (file) => {
     const text = reference(file)!;
     const variables = (reference(file.replace(/(\.[ab])?\.yml$/, '.env')) ?? '').split('\n');
     const lookup = (name: string) =>

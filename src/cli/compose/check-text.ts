@@ -1,6 +1,6 @@
 /**
- * What `docker stack deploy` would say of a stack file as it stands in an editor, each complaint at its line: the very loader and the very
- * conversion are run, and what they refuse is looked for in the text.
+ * Checks a stack file that is open in an editor. It runs the same loader and conversion as `docker stack deploy`, then
+ * finds the line that each error refers to.
  */
 import type { EditorProblem } from '../../protocol/editor.ts';
 import { validateImage } from '../opts/image-reference.ts';
@@ -16,7 +16,7 @@ import { isMapping, type Mapping } from './value.ts';
 /** Longer texts are not checked while they are typed. */
 const MAX_CHARACTERS = 300_000;
 
-/** Is this a file that could be given to `docker stack deploy`? */
+/** Returns true if the file looks like input for `docker stack deploy`. */
 export function isStackFile(name: string, text: string): boolean {
   if (!isYaml(name)) return false;
   return /compose|stack/i.test(name) || /^(services|version) *:/m.test(text);
@@ -26,7 +26,7 @@ export function isYaml(name: string): boolean {
   return /\.ya?ml$/i.test(name);
 }
 
-/** Everything that would be said, errors first. */
+/** Returns all diagnostics, errors first. */
 export function checkText(name: string, text: string, context: LoadContext): EditorProblem[] {
   if (!isYaml(name) || text.trim() === '' || text.length > MAX_CHARACTERS) return [];
   const places = new SourcePositions(text);
@@ -102,7 +102,7 @@ function undefinedObject(service: ServiceConfig, file: StackFile): string | null
 }
 
 function conversionError(name: string, service: ServiceConfig, file: StackFile): string | null {
-  // What a credential spec refers to is looked for in the cluster, which is not asked here.
+  // A credential spec's reference is resolved in the cluster, which this check does not query.
   const plain = { ...service, credential_spec: { ...service.credential_spec, config: '' } };
   const spec = convertService('stack', name, plain, file, { secrets: [], configs: [] });
   return spec.ok ? null : spec.message;

@@ -30,7 +30,7 @@ secrets:
 const at = (line: string) => stack.replace('    |', `    ${line}`);
 
 describe('keys', () => {
-  it('at the top: the sections that are not there yet', () => {
+  it('offers the missing sections at the top level', () => {
     expect(labels('|')).toEqual(['configs', 'networks', 'secrets', 'services', 'version', 'volumes']);
     expect(labels('services:\n  web:\n    image: a\nnet|')).toEqual([
       'configs',
@@ -41,7 +41,7 @@ describe('keys', () => {
     ]);
   });
 
-  it('of a service, without those that it has', () => {
+  it('offers the keys that a service does not have yet', () => {
     const keys = labels(stack);
     expect(keys).toContain('deploy');
     expect(keys).toContain('healthcheck');
@@ -49,7 +49,7 @@ describe('keys', () => {
     expect(keys).not.toContain('services');
   });
 
-  it('none where names stand', () => {
+  it('offers none where a name is expected', () => {
     expect(labels('services:\n  |')).toEqual([]);
   });
 
@@ -74,13 +74,13 @@ describe('keys', () => {
     expect(labels(at(line))).toEqual(expect.arrayContaining(wanted));
   });
 
-  it('only those of the version', () => {
+  it("offers only the keys of the file's version", () => {
     const text = (version: string) => `version: "${version}"\nservices:\n  a:\n    image: b\n    deploy:\n      |`;
     expect(labels(text('3.0'))).not.toContain('rollback_config');
     expect(labels(text('3.8'))).toContain('rollback_config');
   });
 
-  it('say what they take, and bring their colon and their line', () => {
+  it('describe their type and insert a colon and a new line', () => {
     expect(option(stack, 'deploy')).toEqual({ label: 'deploy', detail: 'mapping', insert: 'deploy:\n      ' });
     expect(option(stack, 'ports')).toEqual({ label: 'ports', detail: 'list', insert: 'ports:\n      - ' });
     expect(option(stack, 'user')).toEqual({ label: 'user', detail: 'string', insert: 'user: ' });
@@ -105,7 +105,7 @@ describe('values', () => {
     expect(wanted.length === 0 ? found : found.slice(0, wanted.length)).toEqual(wanted);
   });
 
-  it('replace what is typed of them', () => {
+  it('replace the typed prefix', () => {
     const text = 'services:\n  a:\n    deploy:\n      mode: glo';
     expect(completeText(text, text.length)?.from).toBe(text.length - 3);
   });

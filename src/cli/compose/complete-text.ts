@@ -1,12 +1,12 @@
 /**
- * What could stand at the cursor in a stack file: keys that the rules of the file's version allow at that place, values that a key takes,
- * names that the file itself defines. A text that is being typed is seldom whole YAML, so the place is read from the indentation.
+ * Completion for stack files: keys that the schema allows at the cursor, known values of a key, and names that the file
+ * defines. A half-typed file is seldom valid YAML, so the key path is derived from the indentation.
  */
 import type { EditorCompletion, EditorOption } from '../../protocol/editor.ts';
 import { newestVersion, rulesFor } from './schema.ts';
 import type { Rule, TypeName } from './validate.ts';
 
-/** What could stand at `at`; null where nothing is known. */
+/** Returns the completions at offset `at`, or null if there are none. */
 export function completeText(text: string, at: number): EditorCompletion | null {
   const lineStart = text.lastIndexOf('\n', at - 1) + 1;
   const before = text.slice(lineStart, at);
@@ -33,7 +33,7 @@ function found(from: number, options: EditorOption[]): EditorCompletion | null {
 
 // --- the place ----------------------------------------------------------------------------------------------------------------
 
-/** A place in a list. */
+/** The path segment for a list item. */
 const ITEM = '-';
 
 interface Line {
@@ -53,7 +53,7 @@ function readLine(line: string): Line | null {
   return { column: spaces!.length + marks!.length, dashes, key };
 }
 
-/** Keys from the top down to what has a key in this column; `-` for items of lists. */
+/** Returns the key path from the root to the parent of a key in this column. List items appear as `-`. */
 function pathAt(text: string, lineStart: number, column: number, inItem: boolean): string[] {
   const path: string[] = [];
   let limit = column;
@@ -131,7 +131,7 @@ function below(rule: Rule, part: string): Rule[] {
   return [...property, ...(rule.patterns ?? []).filter(({ pattern }) => pattern.test(part)).map((one) => one.rule)];
 }
 
-/** Keys that stand beside the cursor already. */
+/** Returns the keys that the mapping at the cursor already has. */
 function siblings(text: string, lineStart: number, column: number): Set<string> {
   const keys = new Set<string>();
   const collect = (lines: readonly string[]): void => {
@@ -152,7 +152,7 @@ function typesOf(rule: Rule): Set<TypeName> {
   return new Set(alternatives(rule).flatMap(({ types }) => types ?? []));
 }
 
-/** What kind of value a key takes, in the words of the loader's complaints. */
+/** Names the type of value that a key takes, as the loader's errors do. */
 function kindOf(rule: Rule): string {
   const types = [...typesOf(rule)].filter((type) => type !== 'null');
   if (rule.format === 'duration') return 'duration';
@@ -170,7 +170,7 @@ function insertionOf(label: string, rule: Rule, indent: string): string {
 
 // --- values -----------------------------------------------------------------------------------------------------------------------
 
-/** What the file defines at its top. */
+/** The names defined in the file's top-level sections. */
 type Outline = Readonly<Record<'services' | 'networks' | 'volumes' | 'secrets' | 'configs', string[]>>;
 
 function readOutline(text: string): Outline {

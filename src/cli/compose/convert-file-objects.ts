@@ -1,4 +1,7 @@
-/** Secrets and configs that a stack makes from files. Source: `cli: cli/compose/convert/compose.go` (`Secrets`, `Configs`). */
+/**
+ * Converts a stack's secrets and configs to API specs.
+ * Source: `cli: cli/compose/convert/compose.go` (`Secrets`, `Configs`).
+ */
 
 import { encodeBase64, utf8Bytes } from '../../lib/base64.ts';
 import type { ConfigSpec, SecretSpec } from '../../protocol/engine-api.ts';
@@ -38,7 +41,7 @@ export function convertConfigs(stack: string, configs: Objects, context: LoadCon
   return parsed(specs);
 }
 
-/** Not those that are made elsewhere. By name: the original has no order. */
+/** Returns the objects that are not external, sorted by name (Docker's order is random). */
 function own(objects: Objects): [string, FileObjectConfig][] {
   const made = [...objects].filter(([, { external }]) => !external.external);
   return made.sort(([a], [b]) => (a < b ? -1 : 1));

@@ -1,4 +1,4 @@
-/** What a service mounts, as the engine wants it. Source: `cli: cli/compose/convert/volume.go`. */
+/** Converts a service's volumes to API mounts. Source: `cli: cli/compose/convert/volume.go`. */
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { Mount, MountType } from '../../protocol/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
@@ -141,7 +141,7 @@ function driverConfig({ driver, driver_opts: options }: VolumeConfig) {
   };
 }
 
-/** Groups of volumes belong to no stack. */
+/** Volume groups are not prefixed with the stack's name. */
 function clusterMount(stack: string, mount: MountConfig, plain: Mount, volumes: Volumes): ParseResult<Mount> {
   const withOptions = { ...plain, ClusterOptions: {} };
   if (mount.source.startsWith('group:')) return parsed(withOptions);

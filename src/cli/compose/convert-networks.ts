@@ -1,9 +1,12 @@
-/** Networks of a stack: those to make, and those that must be there. Source: `cli: cli/compose/convert/compose.go` (`Networks`). */
+/**
+ * Converts a stack's networks into those to create and the external ones that must exist.
+ * Source: `cli: cli/compose/convert/compose.go` (`Networks`).
+ */
 import type { NetworkCreateRequest } from '../../protocol/engine-api.ts';
 import { recordOf, scoped, stackLabels } from './namespace.ts';
 import type { NetworkConfig, StackFile } from './stack-file.ts';
 
-/** What is sent; the client leaves more unsaid than others do. */
+/** The request body. `stack deploy` omits more fields than `network create` does. */
 export type StackNetworkRequest = Omit<NetworkCreateRequest, 'IPAM' | 'Options' | 'ConfigFrom'> & {
   IPAM: NetworkCreateRequest['IPAM'] | null;
   Options: Record<string, string> | null;
@@ -15,10 +18,10 @@ export interface StackNetworks {
   external: string[];
 }
 
-/** The network of services that name none. */
+/** The network for services that do not name one. */
 export const defaultNetwork = 'default';
 
-/** Only networks that services use. By name: the original has no order. */
+/** Converts only the networks that services use, sorted by name (Docker's order is random). */
 export function convertNetworks(stack: string, { services, networks }: StackFile): StackNetworks {
   const used = new Set<string>();
   for (const service of services.values()) {

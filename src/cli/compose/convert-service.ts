@@ -1,4 +1,4 @@
-/** A service of a stack as the spec that is sent. Source: `cli: cli/compose/convert/service.go`. */
+/** Converts a stack's service to an API service spec. Source: `cli: cli/compose/convert/service.go`. */
 import type {
   ConfigReference,
   ContainerSpec,
@@ -30,13 +30,13 @@ import { defaultNetwork } from './convert-networks.ts';
 import { imageLabel, recordOf, scoped, stackLabels } from './namespace.ts';
 import type { DeployConfig, HealthcheckConfig, ServiceConfig, StackFile, UpdateConfig } from './stack-file.ts';
 
-/** Objects of the engine that the service refers to, with their IDs. */
+/** The secrets and configs that the service refers to, with their IDs. */
 export interface ServiceFiles {
   secrets: SecretReference[];
   configs: ConfigReference[];
 }
 
-/** The spec; the message does not name the service. */
+/** Returns the service spec. An error message does not include the service's name. */
 export function convertService(
   stack: string,
   name: string,
@@ -91,7 +91,7 @@ export function convertService(
   );
 }
 
-/** What needs no look at anything else. */
+/** Builds the part of the container spec that depends on the service alone. */
 function containerSpec(stack: string, service: ServiceConfig): ContainerSpec {
   const capabilities = newCapabilities(service.cap_add ?? [], service.cap_drop ?? []);
   return {
@@ -279,7 +279,7 @@ function convertUpdateConfig(config: UpdateConfig | null): SentUpdateConfig | un
   });
 }
 
-/** Services are known by their short name in networks of the swarm, not in those of the host. */
+/** A service gets its short name as an alias on user-defined networks, but not on predefined ones. */
 function convertServiceNetworks(
   stack: string,
   name: string,
@@ -303,7 +303,7 @@ function convertServiceNetworks(
   return parsed(attachments.sort((a, b) => (a.Target < b.Target ? -1 : a.Target > b.Target ? 1 : 0)));
 }
 
-/** Is it none of the names that every engine gives a meaning to? */
+/** Returns true unless the name is one of Docker's predefined network modes. */
 export function isUserDefined(network: string): boolean {
   return !['default', 'bridge', 'host', 'none'].includes(network) && !network.startsWith('container:');
 }

@@ -1,4 +1,4 @@
-/** Files that are no stacks: damaged, hostile, huge. Whatever is read, there is an answer, and nothing is thrown. */
+/** Damaged, malicious and huge files. The loader must return a result for any input and never throw. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { reference } from '../../testing/fixtures/cli/reference-stacks.ts';
@@ -8,7 +8,7 @@ import { printStack } from './print-stack.ts';
 import { readYaml } from './read-yaml.ts';
 import { isMapping } from './value.ts';
 
-/** What `docker stack config` prints, or the complaint. */
+/** Returns the output of `docker stack config`, or its error. */
 function answerTo(text: string): string {
   const config = readYaml(text);
   if (!config.ok) return config.message;
@@ -61,7 +61,7 @@ it.each([
   expect(answerTo(text)).toBe(answer);
 });
 
-it('names that mean something to JavaScript', () => {
+it('keys that are special in JavaScript', () => {
   const text = `services:
   __proto__:
     environment:

@@ -1,6 +1,7 @@
 /**
- * Fills in the variables of a whole stack file, and makes numbers and truth values of what they filled where the file
- * wants such. Source: `cli: cli/compose/interpolation/interpolation.go`, `cli/compose/loader/interpolate.go`.
+ * Interpolates variables throughout a stack file, and casts the results to numbers and booleans where the schema
+ * requires them.
+ * Source: `cli: cli/compose/interpolation/interpolation.go`, `cli/compose/loader/interpolate.go`.
  */
 
 import { parseFloat64, quote } from '../../lib/go-template/go-strconv.ts';
@@ -11,14 +12,14 @@ import { isMapping, type Mapping, type Value } from './value.ts';
 
 type Cast = (text: string) => ParseResult<Value>;
 
-/** What the tools that read compose files do in their own ways. */
+/** The interpolation rules that differ between `docker stack` and `docker compose`. */
 export interface Interpolation {
-  /** Paths whose texts become other kinds of values; `*` is any key, `[]` any item. */
+  /** Paths whose strings are cast to other types. `*` matches any key and `[]` any item. */
   casts: readonly (readonly [path: string, cast: Cast])[];
-  /** Which texts there do: all of them, or those alone that had variables. */
+  /** True to cast every string at those paths, false to cast only those that contained variables. */
   castsAll: boolean;
   substitute(text: string, lookup: Lookup): ParseResult<string>;
-  /** The whole complaint about a text at a path. */
+  /** Formats the error for the string at a path. */
   diagnostic(path: string, message: string): string;
 }
 
@@ -54,7 +55,7 @@ const casts: Interpolation['casts'] = [
   ['configs.*.external', toBoolean],
 ];
 
-/** How `docker stack` does it. */
+/** The rules of `docker stack`. */
 const ofStacks: Interpolation = {
   casts,
   castsAll: false,
@@ -63,7 +64,7 @@ const ofStacks: Interpolation = {
     `invalid interpolation format for ${path}: ${quote(message)}; you may need to escape any $ with another $`,
 };
 
-/** The file with its variables filled in; the message names the place of the first that cannot be. */
+/** Returns the interpolated file. An error names the path of the first value that fails. */
 export function interpolate(config: Mapping, lookup: Lookup, way: Interpolation = ofStacks): ParseResult<Mapping> {
   const result = new Map<string, Value>();
   for (const [key, value] of config) {

@@ -1,22 +1,22 @@
-/** What the loading of stack files shares: the files as read, and where they are loaded. */
+/** Types shared by the stack file loader: the parsed files and the environment they are loaded in. */
 import type { ParseResult } from '../flags/flag.ts';
 import type { Lookup } from './substitute.ts';
 import type { Mapping } from './value.ts';
 
-/** A file as it was read. */
+/** A parsed file. */
 export interface SourceFile {
   /** As the user gave it. */
   name: string;
   config: Mapping;
 }
 
-/** Where stack files are loaded. */
+/** The environment in which stack files are loaded. */
 export interface LoadContext {
   /** Paths in the files are relative to it. */
   workingDirectory: string;
   lookup: Lookup;
   readFile(path: string): ParseResult<string>;
-  /** A line of warning, without its time and level. */
+  /** Logs a warning. The caller adds the time and level. */
   warn(message: string): void;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Loads networks, volumes, secrets and configs: names of those that are made elsewhere, paths of files.
+ * Loads networks, volumes, secrets and configs, resolving external names and file paths.
  * Source: `cli: cli/compose/loader/loader.go` (`LoadNetworks` and the following).
  */
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
@@ -88,7 +88,7 @@ interface External {
   external: NetworkConfig['external'];
 }
 
-/** What is made elsewhere is called as it is here, unless a name is given; `external.name` is the old way to. */
+/** An external object is named after its key unless it has a `name` (or the deprecated `external.name`). */
 function nameExternal<T extends External>(
   kind: string,
   key: string,
@@ -105,7 +105,7 @@ function nameExternal<T extends External>(
   return parsed({ ...object, name: external.name, external: { ...external, name: '' } });
 }
 
-/** By name, as the original has no order. */
+/** Maps the objects in name order (Docker's order is random). */
 function mapObjects<T>(
   objects: ReadonlyMap<string, T> | null,
   load: (name: string, object: T) => ParseResult<T>,

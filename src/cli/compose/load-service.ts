@@ -1,4 +1,7 @@
-/** Loads one service: its environment with that of its env files, the paths it mounts. Source: `cli: cli/compose/loader/loader.go` (`LoadService`). */
+/**
+ * Loads one service, merging its env files into its environment and resolving its mount paths.
+ * Source: `cli: cli/compose/loader/loader.go` (`LoadService`).
+ */
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { cut } from '../opts/cut.ts';
 import { parseEnvFile } from '../opts/key-value.ts';
@@ -59,7 +62,7 @@ function entryOf(name: string, value: string | undefined): [string, string][] {
   return value === undefined ? [] : [[name, value]];
 }
 
-/** A variable that is empty or has no value takes the shell's, if that has one. */
+/** A variable that is empty or has no value inherits the shell's value, if there is one. */
 function addVariables(environment: Map<string, string | null>, variables: Variables, lookup: Lookup): void {
   for (const [name, value] of variables) {
     environment.set(name, value === null || value === '' ? (lookup(name) ?? value) : value);

@@ -1,5 +1,6 @@
 /**
- * Loads stack files: checks them, fills in variables, makes all forms the long ones, resolves paths and env files, merges.
+ * Loads stack files: validates them, interpolates variables, expands short syntax, resolves paths and env files, and
+ * merges the files.
  * Source: `cli: cli/compose/loader/loader.go`, `cli/compose/schema/schema.go`.
  */
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
@@ -25,7 +26,7 @@ export interface LoadOptions {
   skipInterpolation?: boolean;
 }
 
-/** All files as one; a message is the whole error, but for forbidden properties, which are named apart. */
+/** Returns the merged files. An error's message is complete, except that forbidden properties are listed separately. */
 export function loadStackFiles(
   files: readonly SourceFile[],
   context: LoadContext,
@@ -68,13 +69,13 @@ function loadStackFile(
   return loadSections(filled.value, version, context);
 }
 
-/** The original's reader leaves null where a list is empty; only filling in variables makes a list of it again. */
+/** Docker's parser turns an empty list into null. Only interpolation turns it back into a list. */
 function emptyListsAsNull(value: Value): Value {
   if (Array.isArray(value)) return value.length === 0 ? null : value.map(emptyListsAsNull);
   return isMapping(value) ? new Map([...value].map(([key, item]) => [key, emptyListsAsNull(item)])) : value;
 }
 
-/** The rules are checked on JSON, which cannot hold every YAML. */
+/** Docker validates the schema on JSON, which cannot represent every YAML document. */
 function jsonProblem(value: Value): string | null {
   if (typeof value === 'number' && !Number.isFinite(value)) return `json: unsupported value: ${goText(value)}`;
   if (isNonStringKeyMapping(value)) return 'json: unsupported type: map[interface {}]interface {}';
@@ -118,7 +119,7 @@ function section(config: Mapping, key: string): Mapping {
   return isMapping(value) ? value : new Map();
 }
 
-/** By name: the original walks Go maps in no order, so that of several mistakes any can be named. */
+/** Sorts by name. Docker iterates over Go maps, so it may report any one of several errors. */
 function inOrder(mapping: Mapping): [string, Value][] {
   return [...mapping].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
 }

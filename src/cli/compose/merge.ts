@@ -1,4 +1,4 @@
-/** How some parts of two stack files merge in their own way. Source: `cli: cli/compose/loader/merge.go`. */
+/** Special merge rules for some properties of stack files. Source: `cli: cli/compose/loader/merge.go`. */
 import type { Shape } from './shape.ts';
 
 /** Items with the same key replace each other; the result is sorted by the key. */
@@ -7,7 +7,7 @@ export function mergeByKey<T>(first: T[], second: T[] | null, keyOf: (item: T) =
   return [...items].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)).map(([, item]) => item);
 }
 
-/** A pointer to a number: also a zero replaces. */
+/** Merges a pointer to a number, where zero also overrides the earlier value. */
 export function replaceByLatest<T>(shape: Shape<T | null>): Shape<T | null> {
   return { ...shape, merge: (first, second) => second ?? first };
 }

@@ -1,5 +1,5 @@
 /**
- * The short form of a service's volumes: `name:/path:ro`, `./here:/there`, `/only/there`.
+ * Parses the short syntax of a service's volumes: `name:/path:ro`, `./here:/there`, `/only/there`.
  * Source: `cli: cli/compose/loader/volume.go, windows_path.go`.
  */
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
@@ -7,7 +7,7 @@ import type { Mapping, Value } from './value.ts';
 
 const propagations = new Set(['private', 'rprivate', 'shared', 'rshared', 'slave', 'rslave']);
 
-/** The long form of a text. */
+/** Converts the short syntax to the long syntax. */
 export function parseMountSpec(spec: string): ParseResult<Mapping> {
   if (spec === '') return unparsable('invalid empty volume spec');
   if (spec.length <= 2) return parsed(mount({ target: spec, type: 'volume' }));
@@ -21,7 +21,7 @@ export function parseMountSpec(spec: string): ParseResult<Mapping> {
   );
 }
 
-/** At colons, but not at that of a drive (`C:\data`). */
+/** Splits at colons, except the one after a drive letter (`C:\data`). */
 function splitSpec(spec: string): string[] {
   const fields: string[] = [];
   let field = '';
@@ -53,7 +53,7 @@ function isFilePath(source: string): boolean {
   return second === ':' && isDriveLetter(first);
 }
 
-/** Unknown options are passed over. */
+/** Unknown options are ignored. */
 function optionsOf(fields: readonly string[]): Record<string, Value> {
   const options: Record<string, Value> = {};
   for (const option of fields.join(',').split(',')) {

@@ -1,4 +1,7 @@
-/** A stack's name, before the names of all that belongs to it and in their labels. Source: `cli: cli/compose/convert/compose.go`. */
+/**
+ * A stack's namespace, which prefixes and labels every object of the stack.
+ * Source: `cli: cli/compose/convert/compose.go`.
+ */
 import { sortedRecord } from '../opts/key-value.ts';
 
 /** The label that says which stack something belongs to. */
@@ -12,12 +15,12 @@ export function scoped(stack: string, name: string): string {
   return `${stack}_${name}`;
 }
 
-/** The name without that of the stack. */
+/** Removes the stack's prefix from a name. */
 export function descoped(stack: string, name: string): string {
   return name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name;
 }
 
-/** The labels with the stack's own, by name. */
+/** Returns the labels plus the namespace label, sorted by name. */
 export function stackLabels(
   stack: string,
   labels: ReadonlyMap<string, string> | null,
@@ -26,7 +29,7 @@ export function stackLabels(
   return sortedRecord(Object.entries({ ...Object.fromEntries(labels ?? []), [namespaceLabel]: stack, ...more }));
 }
 
-/** A map of the file as JSON has it, by name. */
+/** Converts a map to a record with sorted keys. */
 export function recordOf(map: ReadonlyMap<string, string>): Record<string, string> {
   return sortedRecord(map);
 }

@@ -1,9 +1,9 @@
 /**
- * How deep a YAML text is nested, as far as can be told without reading it: what reads it calls itself for every level, and
- * must not run out of stack. Texts with many brackets that stand for nothing are counted too deep at the worst.
+ * Estimates the nesting depth of a YAML text without parsing it, because the parser is recursive and must not overflow
+ * the stack. Brackets that are not syntax can make the estimate too high, never too low.
  */
 
-/** An upper bound for the levels of collections within each other. */
+/** Returns an upper bound for the nesting depth of collections. */
 export function deepestNesting(text: string): number {
   return Math.max(flowLevels(text), blockLevels(text));
 }

@@ -1,7 +1,7 @@
 /** Paths in stack files. Source: Go `path/filepath` (`Join`, `Clean`). */
 import { resolvePath } from '../../shell/os/paths.ts';
 
-/** The path seen from a directory; one that is absolute stays as it is. */
+/** Resolves a path against a directory. An absolute path is returned unchanged. */
 export function absolutePath(directory: string, path: string): string {
   return path.startsWith('/') ? path : resolvePath(directory, path);
 }

@@ -1,5 +1,5 @@
 /**
- * Services listen on all addresses of their nodes: an address in a short port is passed over with a warning.
+ * Services listen on all addresses of their nodes, so an IP address in a port's short syntax is ignored with a warning.
  * Source: `cli: opts/swarmopts/port.go` (`ConvertPortToPortConfig`), Go `net` (`JoinHostPort`).
  */
 import { canonicalIp } from '../opts/ip-address.ts';

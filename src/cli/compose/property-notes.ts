@@ -1,5 +1,5 @@
 /**
- * Properties of services that stacks ignore, that are of no use any more, or that they refuse.
+ * Service properties that stacks ignore, deprecate or forbid.
  * Source: `cli: cli/compose/types/types.go` (the lists), `cli/compose/loader/loader.go` (who has them).
  */
 import { isMapping, type Mapping } from './value.ts';
@@ -45,23 +45,23 @@ const forbidden: Readonly<Record<string, string>> = {
   memswap_limit: resourceLimits,
 };
 
-/** Names, sorted. */
+/** Returns the sorted names of the unsupported properties in use. */
 export function unsupportedProperties(files: readonly Mapping[]): string[] {
   const used = usedProperties(files);
   return unsupported.filter((name) => used.has(name)).sort();
 }
 
-/** Names with what docker says of them. */
+/** Maps each such property in use to Docker's message for it. */
 export function deprecatedProperties(files: readonly Mapping[]): Map<string, string> {
   return described(deprecated, files);
 }
 
-/** Names with what docker says of them. */
+/** Maps each such property in use to Docker's message for it. */
 export function forbiddenProperties(files: readonly Mapping[]): Map<string, string> {
   return described(forbidden, files);
 }
 
-/** Paragraphs, sorted. */
+/** Formats the notes as sorted paragraphs. */
 export function propertyNotes(properties: ReadonlyMap<string, string>): string {
   return [...properties]
     .map(([name, note]) => `${name}: ${note}`)

@@ -1,6 +1,7 @@
 /**
- * Reads YAML as Go's decoder does: anchors, merge keys, what plain scalars mean, which keys come twice.
- * The `yaml` package finds the nodes; their meaning is yaml.v3's. Source: `gopkg.in/yaml.v3: decode.go`.
+ * Reads YAML as Go's decoder does, including anchors, merge keys, scalar types and duplicate keys. The `yaml` package
+ * parses the nodes, and this file gives them yaml.v3's meaning.
+ * Source: `gopkg.in/yaml.v3: decode.go`.
  */
 import {
   type Alias,
@@ -24,7 +25,7 @@ import { resolveScalar } from './resolve-scalar.ts';
 import { goSyntax, isMapping, type Mapping, type Value } from './value.ts';
 import { yamlErrorText } from './yaml-error-text.ts';
 
-/** The first document of a text; null if there is none. The message is what follows `yaml: `, and that too. */
+/** Returns the first document, or null if there is none. An error message includes the `yaml: ` prefix. */
 export function readYaml(text: string): ParseResult<Value> {
   const lines = new LineCounter();
   const control = firstControlCharacter(text);
@@ -41,7 +42,7 @@ export function readYaml(text: string): ParseResult<Value> {
   return new Decoder(document.contents as ParsedNode | null, lines).decode();
 }
 
-/** The tree of a text's first document; later ones are not read. `lines` learns where lines begin. */
+/** Parses only the first document. `lines` records where lines begin. */
 export function firstDocument(text: string, lines: LineCounter): Document.Parsed | undefined {
   const composer = new Composer({
     schema: 'failsafe',
@@ -54,7 +55,10 @@ export function firstDocument(text: string, lines: LineCounter): Document.Parsed
   return document;
 }
 
-/** Behind a scalar or a flow collection the document is over, whatever follows; a block goes on to the end of the text. */
+/**
+ * A document ends after a top-level scalar or flow collection, whatever follows. A block extends to the end of the
+ * text.
+ */
 function endOfWhole(node: ParsedNode | null): number {
   const isWhole = isScalar(node) || ((isMap(node) || isSeq(node)) && node.flow === true);
   return isWhole ? node.range[1] : Number.POSITIVE_INFINITY;
@@ -168,7 +172,7 @@ class Decoder {
     return { kind: 'odd-mapping' };
   }
 
-  /** Own keys come before merged ones, wherever `<<` stands. */
+  /** Explicit keys override merged ones, wherever `<<` appears. */
   #fill(mapping: Mapping, node: YAMLMap.Parsed, taken: Set<string>): void {
     let merged: ParsedNode | null | undefined;
     for (const pair of node.items) {
@@ -245,7 +249,7 @@ function isPlain(node: Scalar): boolean {
   return node.type === 'PLAIN' || node.type === undefined;
 }
 
-/** What is written, quotes and escapes taken away. */
+/** Returns the scalar's text without quotes and escapes. */
 function scalarSource(node: Scalar): string {
   return node.value === null || node.value === undefined ? '' : String(node.value);
 }
@@ -283,7 +287,7 @@ function binaryText(base64: string): string {
   throw new Failure('!!binary value contains invalid base64 data');
 }
 
-/** The reader of the original refuses what YAML calls not printable before it looks at anything else. */
+/** Docker's parser rejects non-printable characters before it checks anything else. */
 function firstControlCharacter(text: string): string | null {
   for (const character of text) {
     const code = character.codePointAt(0)!;

@@ -1,5 +1,5 @@
 /**
- * What a plain scalar means: `3` a number, `true` a truth value, `~` nothing, `yes` and `12:30` texts.
+ * Resolves the type of a plain scalar: `3` is a number, `true` a boolean, `~` null, and `yes` and `12:30` are strings.
  * Source: `gopkg.in/yaml.v3: resolve.go` (YAML 1.2's core schema with the octal numbers and times of 1.1).
  */
 import type { Timestamp, Value } from './value.ts';
@@ -29,7 +29,7 @@ const fixed = new Map<string, Scalar>([
 
 const float = /^[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?$/;
 
-/** The scalar that a text without quotes stands for. */
+/** Resolves an unquoted scalar to its tag and value. */
 export function resolveScalar(text: string): Scalar {
   const known = fixed.get(text);
   if (known) return known;
@@ -43,7 +43,7 @@ export function resolveScalar(text: string): Scalar {
   return fraction(plain) ?? plainText(text);
 }
 
-/** Not one that is too large. */
+/** Parses a float. Returns null if it is invalid or too large. */
 function fraction(text: string): Scalar | null {
   const value = Number(text);
   return float.test(text) && Number.isFinite(value) ? { tag: '!!float', value } : null;
@@ -56,7 +56,7 @@ function plainText(text: string): Scalar {
 const lowest = -(1n << 63n);
 const highest = (1n << 64n) - 1n;
 
-/** `strconv.ParseInt(text, 0, 64)` and its unsigned sister: `017`, `0o17`, `0x0f` and `0b1111` are 15. */
+/** `strconv.ParseInt(text, 0, 64)` and its unsigned variant: `017`, `0o17`, `0x0f` and `0b1111` are 15. */
 function parseInteger(text: string): bigint | null {
   const match = /^([-+]?)(0[xX][0-9a-fA-F]+|0[oO]?[0-7]+|0[bB][01]+|0|[1-9][0-9]*)$/.exec(text);
   if (!match) return null;
@@ -67,7 +67,7 @@ function parseInteger(text: string): bigint | null {
   return value;
 }
 
-/** A day, or a day and a time of it; with a zone only after `T`. */
+/** A date with an optional time. A zone is allowed only after `T`. */
 const time =
   /^(\d{4})-(\d\d?)-(\d\d?)(?:[Tt](\d\d?):(\d\d?):(\d\d?)(\.\d+)?(Z|[-+]\d\d:\d\d)| (\d\d?):(\d\d?):(\d\d?)(\.\d+)?)?$/;
 

@@ -1,10 +1,10 @@
-/** The forms that rules for compose files are written in, whichever their version. */
+/** Builders for the schema rules of all Compose file versions. */
 import type { Rule, TypeName } from './validate.ts';
 
-/** Rules by the key that they are for. */
+/** Rules by property name. */
 export type Properties = Record<string, Rule>;
 
-/** What needs no looking at. */
+/** A rule that accepts any value. */
 export const anything: Rule = {};
 
 /** A value of one of these types. */
@@ -27,7 +27,7 @@ export function listOf(items: Rule, rest: Partial<Rule> = {}): Rule {
   return { types: ['array'], items, ...rest };
 }
 
-/** A mapping with such values under all keys that match. */
+/** A mapping whose matching keys all have values that follow `rule`. */
 export function keyed(pattern: RegExp, rule: Rule, rest: Partial<Rule> = {}): Rule {
   return { types: ['object'], patterns: [{ pattern, rule }], ...rest };
 }

@@ -1,11 +1,12 @@
 /**
- * What may stand in a stack file of version 3.0 to 3.13.
- * Source: the rules of `cli: cli/compose/schema/data/config_schema_v3.*.json`; each version only adds to the one before.
+ * The schema of stack files, versions 3.0 to 3.13.
+ * Source: the rules of `cli: cli/compose/schema/data/config_schema_v3.*.json`; each version only adds to the one
+ * before.
  */
 import { anything, closed, keyed, listOf, open, type Properties, type } from './schema-builders.ts';
 import type { Rule } from './validate.ts';
 
-/** The newest version, which files without one have. */
+/** The newest version, which is the default for files without one. */
 export const newestVersion = '3.13';
 
 /** The rules for a version such as `3.8`; null if there is no such version. */
@@ -14,7 +15,7 @@ export function rulesFor(version: string): Rule | null {
   return minor === undefined ? null : file(Number(minor));
 }
 
-/** Properties that a version from `first` on has. */
+/** Properties that exist from version `first` on. */
 function since(minor: number, first: number, properties: Properties): Properties {
   return minor >= first ? properties : {};
 }

@@ -1,6 +1,6 @@
 /**
- * The Go types that a stack file is decoded into: how each reads a value, when it counts as empty, how two files' values
- * merge, how it is printed. Fields stand in Go's order, for that is the order of the output.
+ * The Go types that a stack file is decoded into. Each defines how a value is decoded, when it is empty, how it merges
+ * and how it is printed. Fields are in Go's order, which is the order of the output.
  * Source: `go-viper/mapstructure` (reading and its errors), `dario.cat/mergo` (merging), `gopkg.in/yaml.v3: encode.go`.
  */
 
@@ -11,23 +11,23 @@ import { bare, compareKeys, type Output } from './write-yaml.ts';
 
 /** A type. Values that are absent are `undefined`; Go's zero values and absent ones print alike. */
 export interface Shape<T> {
-  /** What a value that is not null becomes; complaints are added to `errors`. */
+  /** Decodes a value that is not null, appending any errors to `errors`. */
   read(value: Value, path: string, errors: string[]): T;
-  /** What null, and a complaint, leave behind. */
+  /** Returns the zero value, which null and invalid input decode to. */
   zero(): T;
   isZero(value: T): boolean;
-  /** The value of a field that a second file says again. */
+  /** Merges a field that both files set. */
   merge(first: T, second: T): T;
   print(value: T): Output;
 }
 
-/** The values a shape has. */
+/** The TypeScript type of a shape's values. */
 export type Infer<S> = S extends Shape<infer T> ? T : never;
 
-/** Makes another value of what the file has, before it is read: short forms become long ones. */
+/** Rewrites a value before it is decoded, usually from short to long syntax. */
 export type Transform = (value: Value) => ParseResult<Value>;
 
-/** A text. */
+/** `string`. */
 export const text: Shape<string> = {
   read: (value, path, errors) => (typeof value === 'string' ? value : mistyped('string', '', value, path, errors)),
   zero: () => '',
@@ -59,7 +59,7 @@ export const unsigned: Shape<number> = {
   },
 };
 
-/** `float32`: as many digits as tell it from its neighbours. */
+/** `float32`, with the fewest digits that identify it. */
 export const ratio: Shape<number> = numberShape((value) => shortFloat(Number(value)));
 
 function numberShape(convert: (value: bigint | number) => number): Shape<number> {
@@ -88,7 +88,7 @@ function shortFloat(value: number): number {
   return single;
 }
 
-/** Anything, as it stands (`x-` fields). */
+/** Any value, unchanged (`x-` fields). */
 export const anything: Shape<Value> = {
   read: (value) => value,
   zero: () => null,
@@ -103,7 +103,7 @@ export const duration: Shape<number> = { ...integer, print: (value) => formatDur
 /** Bytes, printed as a text of digits. */
 export const bytes: Shape<number> = { ...integer, print: (value) => String(value) };
 
-/** A pointer: that it is there says something, even of an empty value. */
+/** A pointer, which distinguishes an empty value from an absent one. */
 export function optional<T>(shape: Shape<T>): Shape<T | null> {
   return {
     read: (value, path, errors) => shape.read(value, path, errors),
@@ -114,7 +114,7 @@ export function optional<T>(shape: Shape<T>): Shape<T | null> {
   };
 }
 
-/** A slice; a second file's items follow the first's. Null where the file has none: some look at that. */
+/** A slice. Merging appends the second file's items. It is null if absent, which some callers check. */
 export function listOf<T>(item: Shape<T>): Shape<T[] | null> {
   return {
     read(value, path, errors) {
@@ -131,7 +131,7 @@ export function listOf<T>(item: Shape<T>): Shape<T[] | null> {
   };
 }
 
-/** A map; of pointers and structs the values merge, of others the second file's count. */
+/** A map. Pointer and struct values are merged, and other values are replaced by the second file's. */
 export function mapOf<T>(
   item: Shape<T>,
   mergeItems: (first: T, second: T) => T = (_, second) => second,
@@ -209,7 +209,7 @@ export function struct<F extends Fields>(
   };
 }
 
-/** A shape whose values are written in other ways too. */
+/** A shape that also accepts alternative syntax. */
 export function transformed<T>(shape: Shape<T>, transform: Transform): Shape<T> {
   return {
     ...shape,
@@ -230,7 +230,7 @@ export function merging<T>(shape: Shape<T>, merge: (first: NonNullable<T>, secon
   };
 }
 
-/** Reads a value of the file; all complaints together make the message. */
+/** Decodes a value. The error message lists all errors. */
 export function decode<T>(shape: Shape<T>, value: Value): ParseResult<T> {
   const errors: string[] = [];
   const result = readOrZero(shape, value, '', errors);

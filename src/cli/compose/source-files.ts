@@ -10,7 +10,7 @@ import type { LoadContext, SourceFile } from './load-context.ts';
 import { readYaml } from './read-yaml.ts';
 import { isMapping } from './value.ts';
 
-/** The files, and where and with which variables they are loaded. */
+/** The files and the context in which they are loaded. */
 export interface StackSource {
   files: SourceFile[];
   context: LoadContext;

@@ -1,6 +1,6 @@
 /**
- * Where in a YAML text something stands that a message speaks of: by the line it names, the path it begins with, or the words it quotes.
- * Docker's loader keeps no lines, so they are looked for afterwards.
+ * Finds the line of a YAML text that an error refers to, from the line number, path or quoted words in its message.
+ * Docker's loader does not track lines, so they are recovered afterwards.
  */
 import { isMap, isScalar, isSeq, LineCounter, type Node, type ParsedNode } from 'yaml';
 import { firstDocument } from './read-yaml.ts';
@@ -22,13 +22,13 @@ export class SourcePositions {
     this.#root = firstDocument(text, this.#lines)?.contents ?? null;
   }
 
-  /** A line that there is: messages may name the one after the last. */
+  /** Clamps a line number to the text, because messages may name the line after the last. */
   inText(line: number): number {
     const count = this.#text.split('\n').length;
     return Math.min(Math.max(1, line), count);
   }
 
-  /** The line of a key, or of the nearest one above it that there is. */
+  /** Returns the line of a key, or of its nearest existing ancestor. */
   ofPath(path: readonly string[]): number {
     let position: NodePosition = { node: this.#root, offset: 0 };
     for (const part of path) {
@@ -49,7 +49,7 @@ export class SourcePositions {
     });
   }
 
-  /** The line of what the loader complains of. */
+  /** Returns the line that a loader error refers to. */
   ofMessage(message: string): number {
     const extra = /^(\S+) Additional property (.+) is not allowed$/.exec(message);
     if (extra) return this.#ofDotted(extra[1]!, extra[2]);
@@ -61,7 +61,7 @@ export class SourcePositions {
     return this.ofWords(message, []);
   }
 
-  /** The first line below a path on which a word stands that the message quotes; else that of the path. */
+  /** Returns the first line under `path` that contains a word quoted in the message, or else the line of `path`. */
   ofWords(message: string, path: readonly string[]): number {
     const from = this.ofPath(path);
     const lines = this.#text.split('\n');

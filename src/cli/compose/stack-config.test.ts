@@ -1,6 +1,6 @@
 /**
- * Short stack files, good and bad, against what `docker stack config` of the real client 28.2.2 said of each: mistakes in YAML,
- * values of every property, objects, variables, env files, several files in one. Those it answers by chance are left out.
+ * Compares short stack files, valid and invalid, with the output of `docker stack config` 28.2.2. They cover YAML
+ * errors, every property, objects, variables, env files and merging. Files with nondeterministic output are left out.
  */
 import { describe, expect, it } from 'vitest';
 import type { FileSystem } from '../../shell/process.ts';
@@ -51,7 +51,7 @@ function filesIn(folder: string, texts: Readonly<Record<string, string>>): FileS
   };
 }
 
-// A JSON module's type is that of its literals, which has no optional fields in common.
+// The type of a JSON module is inferred from its literals, which do not share optional fields.
 const groups = { yaml, values, files } as unknown as Record<string, Case[]>;
 
 describe.each(Object.entries(groups))('%s', (_name, cases) => {

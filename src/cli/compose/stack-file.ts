@@ -1,7 +1,8 @@
 /**
- * What a stack file says, as the loader holds it: services, networks, volumes, secrets, configs.
- * Fields stand in the order in which `docker stack config` prints them. Source: `cli: cli/compose/types/types.go`.
- * Simplified: `oom_score_adj` is missing, as the original forgets it (it has no name for it when it decodes).
+ * The model of a loaded stack file: services, networks, volumes, secrets and configs. Fields are in the order that
+ * `docker stack config` prints them.
+ * Source: `cli: cli/compose/types/types.go`.
+ * Simplified: `oom_score_adj` is missing, because Docker drops it too (its decoder has no name for the field).
  */
 import { mergeByKey, mergeLogging, mergeNetworkAttachment, replaceByLatest } from './merge.ts';
 import {
@@ -41,7 +42,7 @@ import {
   withContext,
 } from './transforms.ts';
 
-/** Also a zero of the second file counts. */
+/** A zero in the second file also overrides the first. */
 export const count = replaceByLatest(optional(unsigned));
 export const time = transformed(duration, durationNanos);
 export const size = transformed(bytes, memoryAmount);
@@ -241,7 +242,7 @@ export const serviceShape = struct(
 
 const externalStruct = transformed(struct({ name: text, external: bool }), externalName);
 
-/** Printed as a truth value, unless it still has a name of its own. */
+/** `external` is printed as a boolean unless it still carries a name. */
 const external: Shape<Infer<typeof externalStruct>> = {
   ...externalStruct,
   print: (value) =>
@@ -316,7 +317,7 @@ export type HealthcheckConfig = Infer<typeof healthcheck>;
 export type UpdateConfig = Infer<typeof updateConfig>;
 export type RestartPolicyConfig = NonNullable<DeployConfig['restart_policy']>;
 
-/** All files together. */
+/** The result of merging all files. */
 export interface StackFile {
   version: string;
   /** By name. */

@@ -1,4 +1,4 @@
-/** Stack files against what the real client makes of them. */
+/** Compares stack files with the real client's output for them. */
 import { describe, expect, it } from 'vitest';
 import {
   badStacks,
@@ -19,7 +19,7 @@ const noDaemon = {
   },
 };
 
-/** What `docker stack config` prints, with its exit status. */
+/** Returns the output and exit status of `docker stack config`. */
 async function config(stack: ReferenceStack): Promise<{ exit: number; stdout: string; stderr: string }> {
   const { process, output } = processIn(stack, noDaemon);
   const source = await readStackFiles(process, stack.files);

@@ -1,6 +1,7 @@
 /**
- * Variables in the texts of a stack file: `$NAME`, `${NAME}`, `${NAME:-default}`, `${NAME-default}`, `${NAME:?complaint}`,
- * `${NAME?complaint}`, and `$$` for a dollar sign. Source: `cli: cli/compose/template/template.go`.
+ * Substitutes variables in the strings of a stack file: `$NAME`, `${NAME}`, `${NAME:-default}`, `${NAME-default}`,
+ * `${NAME:?error}`, `${NAME?error}`, and `$$` for a dollar sign.
+ * Source: `cli: cli/compose/template/template.go`.
  */
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 
@@ -11,7 +12,7 @@ const variable = /\$(?:(\$)|([_a-z][_a-z0-9]*(?::?[-?][^}]*)?)|\{([_a-z][_a-z0-9
 
 const unbraced = /\$(?:(\$)|([_a-z][_a-z0-9]*(?::?[-?][^}]*)?)|)/gi;
 
-/** The text with its variables filled in; the message is the text that is wrong, or the complaint of a missing variable. */
+/** Substitutes the variables. The error message is the malformed text, or the error of a required variable. */
 export function substitute(text: string, lookup: Lookup): ParseResult<string> {
   let problem: string | null = null;
   // After the last closing brace no `${` is closed: looking for its end from each of them would take quadratic time.
@@ -24,12 +25,12 @@ export function substitute(text: string, lookup: Lookup): ParseResult<string> {
       return '';
     }
     const value = substituted(substitution, lookup);
-    // As in the original, a later good variable forgets the complaint about an earlier one.
+    // As in Docker, a later valid variable clears the error of an earlier one.
     problem = value.ok ? null : value.message;
     return value.ok ? value.value : '';
   };
   const head = text.slice(0, end).replace(variable, fill);
-  // A position, not a braced name, is what the shorter expression gives third.
+  // The shorter expression has no group for a braced name, so its third argument is the offset.
   const tail = text
     .slice(end)
     .replace(unbraced, (match, dollar?: string, named?: string) => fill(match, dollar, named));

@@ -1,5 +1,5 @@
 /**
- * Short forms in a stack file, made into the long ones: `"8080:80"`, `KEY=value` lists, commands as one text.
+ * Expands the short syntax of stack files: `"8080:80"`, `KEY=value` lists, and commands as one string.
  * Source: `cli: cli/compose/loader/loader.go` (`transform*`).
  */
 
@@ -35,19 +35,19 @@ export const memoryAmount: Transform = (value) => {
   return amount.ok ? parsed(BigInt(amount.value)) : amount;
 };
 
-/** A list, or its only text. */
+/** Accepts a list or a single string. */
 export const oneText: Transform = (value) => parsed(typeof value === 'string' ? [value] : value);
 
-/** Texts or numbers. */
+/** Accepts a list of strings or numbers. */
 export const texts: Transform = (value) => parsed(Array.isArray(value) ? value.map(goText) : value);
 
-/** Words, or a text that a shell would split into them. */
+/** Accepts a list of words, or a string to split as a shell would. */
 export const commandWords: Transform = (value) => (typeof value === 'string' ? splitWords(value) : parsed(value));
 
-/** A command, or a text for the container's shell. */
+/** Accepts a command as a list, or a string to run in the container's shell. */
 export const healthcheckTest: Transform = (value) => parsed(typeof value === 'string' ? ['CMD-SHELL', value] : value);
 
-/** Values of any kind as texts; nothing is an empty text. */
+/** Converts values to strings. Null becomes the empty string. */
 export const textValues: Transform = (value) => {
   if (!isMapping(value)) return invalidType(value, 'map[string]string');
   return parsed(mapping([...value].map(([key, item]) => [key, item === null ? '' : goText(item)] as const)));
@@ -85,7 +85,7 @@ function hostTexts(value: Value): string[] {
   });
 }
 
-/** `%s`, which complains of other values than texts in its result. */
+/** Go's `%s`, which puts an error marker into the result for values that are not strings. */
 function asString(value: Value): string {
   return typeof value === 'string' ? value : `%!s(${goTypeName(value)}=${goText(value)})`;
 }
@@ -95,15 +95,15 @@ function withoutBrackets(entry: string): string {
   return `${head}:${(rest ?? '').replace(/^\[(.+)\]$/, '$1')}`;
 }
 
-/** A build's context alone. */
+/** Expands a `build` given as just its context. */
 export const withContext: Transform = (value) =>
   parsed(typeof value === 'string' ? mapping([['context', value]]) : value);
 
-/** A secret's or config's name alone. */
+/** Expands a secret or config given as just its name. */
 export const sourceOnly: Transform = (value) =>
   parsed(typeof value === 'string' ? mapping([['source', value]]) : value);
 
-/** Names of networks, or what the service is in each of them. */
+/** Accepts a list of network names, or a mapping of attachment options. */
 export const networkMap: Transform = (value) =>
   parsed(Array.isArray(value) ? mapping(value.map((name) => [goText(name), null])) : value);
 
@@ -128,7 +128,7 @@ export const ulimitPair: Transform = (value) => {
 /** `volume:/path:ro`, or the long form. */
 export const longMount: Transform = (value) => (typeof value === 'string' ? parseMountSpec(value) : parsed(value));
 
-/** Ports as `8080:80`, ranges of them, numbers, or long forms: all long. */
+/** Expands `8080:80`, ranges and numbers to the long syntax. */
 export const longPorts: Transform = (value) => {
   if (!Array.isArray(value)) return invalidType(value, 'port');
   const ports: Value[] = [];

@@ -1,7 +1,9 @@
 /**
- * Checks a value against rules and finds the one complaint that the real client prints: that about the most specific place.
- * Source: `xeipuuv/gojsonschema: validation.go` (order and score of complaints), `cli: cli/compose/schema/schema.go` (choice).
- * Simplified: complaints stand in the order of the rules and of the file; the original walks Go maps, whose order is random.
+ * Validates a value against a schema and picks the one error that the real client prints: the one with the most
+ * specific path.
+ * Source: `xeipuuv/gojsonschema: validation.go` (order and score of complaints), `cli: cli/compose/schema/schema.go`
+ * (choice).
+ * Simplified: errors are in the order of the schema and the file. Docker iterates over Go maps, whose order is random.
  */
 import { parseDuration } from '../../lib/go-template/go-duration.ts';
 import { parsePortSpec } from '../opts/port.ts';
@@ -10,7 +12,7 @@ import { goText, isMapping, isTimestamp, type Mapping, type Value } from './valu
 /** Kinds of values, as the rules name them. */
 export type TypeName = 'string' | 'number' | 'integer' | 'boolean' | 'null' | 'object' | 'array';
 
-/** What a value may be. */
+/** A schema rule for one value. */
 export interface Rule {
   /** Absent: anything. */
   types?: readonly TypeName[];
@@ -18,7 +20,7 @@ export interface Rule {
   properties?: Readonly<Record<string, Rule>>;
   /** For all keys that match. */
   patterns?: readonly { pattern: RegExp; rule: Rule }[];
-  /** Other keys than those are mistakes. */
+  /** True if additional properties are errors. */
   closed?: boolean;
   required?: readonly string[];
   items?: Rule;
@@ -28,7 +30,6 @@ export interface Rule {
   format?: 'duration' | 'ports';
 }
 
-/** One complaint. */
 interface Diagnostic {
   kind: 'type' | 'oneOf' | 'other';
   field: string;
@@ -37,11 +38,11 @@ interface Diagnostic {
 
 interface Result {
   diagnostics: Diagnostic[];
-  /** How much of the value fitted: of several alternatives the best is what the user meant. */
+  /** How well the value matched. The best-scoring alternative is taken as the intended one. */
   score: number;
 }
 
-/** The complaint, such as `services.web Additional property foo is not allowed`; null if there is none. */
+/** Returns an error such as `services.web Additional property foo is not allowed`, or null. */
 export function validate(rule: Rule, value: Value): string | null {
   const { diagnostics } = check(rule, value, '(root)');
   if (diagnostics.length === 0) return null;
@@ -53,7 +54,7 @@ export function validate(rule: Rule, value: Value): string | null {
   }
   const { kind, field, text } = diagnostics[chosen]!;
   const description = kind === 'oneOf' ? (diagnostics[chosen + 1]?.text ?? text) : text;
-  // Only the chosen complaint itself is put into better words; that of an alternative keeps the library's.
+  // Docker rewords only the chosen error. The error of an alternative keeps the library's wording.
   return `${field} ${kind === 'oneOf' ? description : friendly(diagnostics[chosen]!)}`;
 }
 
@@ -139,7 +140,7 @@ function checkArray(rule: Rule, value: Value[], field: string, result: Result): 
   result.score++;
 }
 
-/** An item that comes again is named with the place of its last twin before it. */
+/** A duplicate is reported with the index of the last equal item before it. */
 function checkUnique(value: Value[], field: string, result: Result): void {
   const places = new Map<string, number>();
   for (const [at, item] of value.entries()) {
@@ -150,7 +151,7 @@ function checkUnique(value: Value[], field: string, result: Result): void {
   }
 }
 
-/** Equal for equal values: numbers by value, mappings whatever their order. */
+/** Returns a key that is equal for equal values. The order of a mapping's keys does not matter. */
 function jsonKey(value: Value): string {
   if (Array.isArray(value)) return `[${value.map(jsonKey).join(',')}]`;
   if (isMapping(value)) {

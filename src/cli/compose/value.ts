@@ -1,15 +1,15 @@
 /**
- * Values of a stack file as Go holds them between reading and loading: whole numbers apart from fractions, times apart
- * from texts, mappings with the keys in the order of the file.
+ * The values of a parsed stack file, as Go holds them: integers are distinct from floats, timestamps from strings, and
+ * mappings keep the file's key order.
  * Source: `gopkg.in/yaml.v3: resolve.go` (kinds), Go `fmt` (`%v`).
  */
 
 import { quote } from '../../lib/go-template/go-strconv.ts';
 
-/** Whole numbers are `bigint`, fractions `number`. */
+/** Integers are `bigint` and floats are `number`. */
 export type Value = string | boolean | null | bigint | number | Timestamp | NonStringKeyMapping | Value[] | Mapping;
 
-/** A mapping of texts; a `Map`, so that no key can mean anything to JavaScript. */
+/** A mapping with string keys. It is a `Map` so that keys such as `__proto__` are safe. */
 export type Mapping = Map<string, Value>;
 
 /** `2001-12-14`: yaml.v3 makes a time of it. */
@@ -19,7 +19,7 @@ export interface Timestamp {
   text: string;
 }
 
-/** A mapping with keys that are not texts (`80: x`): Go's client can do nothing with it. */
+/** A mapping with non-string keys (`80: x`), which Docker's client rejects. */
 export interface NonStringKeyMapping {
   kind: 'odd-mapping';
 }
@@ -50,7 +50,7 @@ export function goText(value: Value): string {
   return isNonStringKeyMapping(value) ? 'map[]' : String(value);
 }
 
-/** `%#v`: as it would stand in a program. */
+/** `%#v`: the value in Go syntax. */
 export function goSyntax(value: Value): string {
   if (typeof value === 'string') return quote(value);
   if (Array.isArray(value)) return `[]interface {}{${value.map(goSyntax).join(', ')}}`;

@@ -1,14 +1,14 @@
 /**
- * YAML as Go's encoder writes it, to the character: which texts need which quotes, how blocks are indented.
+ * Writes YAML exactly as Go's encoder does, including its quoting and indentation.
  * Source: `gopkg.in/yaml.v3: encode.go, emitterc.go, sorter.go`, with an indentation of two.
  */
 import { utf8Bytes } from '../../lib/base64.ts';
 import { resolveScalar } from './resolve-scalar.ts';
 
-/** A document: texts, scalars that are no texts as they are to be printed, lists, mappings in their order. */
+/** A printable document: strings, preformatted scalars, lists and ordered mappings. */
 export type Output = string | Bare | Output[] | Map<string, Output>;
 
-/** A number, a truth value or `null`, printed as it is. */
+/** A number, a boolean or `null`, printed as it is. */
 export interface Bare {
   bare: string;
 }
@@ -38,7 +38,7 @@ function isEmpty(value: Output[] | Map<string, Output>): boolean {
   return Array.isArray(value) ? value.length === 0 : value.size === 0;
 }
 
-/** Adds the lines of a collection that has entries; `lead` stands before the first of them instead of the margin. */
+/** Appends the lines of a non-empty collection. `lead` replaces the indentation of the first line. */
 function block(lines: string[], value: Output[] | Map<string, Output>, indent: number, lead: string): void {
   const margin = ' '.repeat(indent);
   let before = lead;
@@ -59,7 +59,7 @@ function block(lines: string[], value: Output[] | Map<string, Output>, indent: n
   }
 }
 
-/** Long keys, and those of several lines, stand on lines of their own, after a question mark. */
+/** Long or multi-line keys go on their own line, after a question mark. */
 function isSimpleKey(key: string): boolean {
   return !key.includes('\n') && (key.length < 30 || utf8Bytes(key).length <= 128);
 }
@@ -83,7 +83,7 @@ function inline(value: Output, indent: number): string {
 const baseSixty = /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/;
 const oldBoolean = /^(?:y|Y|yes|Yes|YES|on|On|ON|n|N|no|No|NO|off|Off|OFF)$/;
 
-/** A text in the first style it can have: plain or literal, single quotes, double quotes. */
+/** Formats a string in the first style that can represent it: plain or literal, single-quoted, double-quoted. */
 function scalarText(text: string, indent: number): string {
   const traits = traitsOf(text);
   if (text.includes('\n')) return traits.canBeLiteral ? literal(text, indent) : doubleQuoted(text);
@@ -113,10 +113,10 @@ function traitsOf(text: string): Traits {
   };
 }
 
-/** But for tabs, which only need quotes. */
+/** Non-printable characters, except tabs, which only need quotes. */
 const notPrintable = /[^\t\n\x20-\x7e\xa0-\ud7ff\ue000-\ufefe\uff00-\ufffd]/u;
 
-/** Signs that would mean something in a plain scalar. */
+/** Returns true if the text has characters that are special in a plain scalar. */
 function hasIndicators(text: string): boolean {
   return /^(?:---|\.\.\.|[#,[\]{}&*!|>'"%@`]|[?:-](?:[ \t]|$))/.test(text) || /:(?:[ \t]|$)|[ \t]#/.test(text);
 }
@@ -127,7 +127,7 @@ function isPrintable(character: string): boolean {
   return (code >= 0xa0 && code < 0xd800) || (code >= 0xe000 && code < 0xfffe && code !== 0xfeff);
 }
 
-/** `|`, with what it says of the first line's blanks and of the last newlines; then the lines. */
+/** Formats a `|` block scalar with its indentation and chomping indicators. */
 function literal(text: string, indent: number): string {
   const hint = /^[ \n\u2028\u2029]/.test(text) ? '2' : '';
   const chomping = !text.endsWith('\n') ? '-' : text === '\n' || text.endsWith('\n\n') ? '+' : '';

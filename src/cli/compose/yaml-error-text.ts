@@ -1,8 +1,8 @@
 /**
- * Puts what the `yaml` package finds wrong into the words of Go's parser, with the line that it names: for errors of the
- * scanner the line itself, for errors of the parser the one before; none for the first.
+ * Translates errors of the `yaml` package into the messages of Go's parser. Go reports the line itself for scanner
+ * errors, the line before for parser errors, and no number for the first line.
  * Source: `gopkg.in/yaml.v3: scannerc.go, parserc.go`, `decode.go` (`fail`); checked against the real client.
- * Simplified: several mistakes in one place can be named otherwise than there, for the two parsers read in another order.
+ * Simplified: with several errors in one spot the message may differ, because the two parsers read in different orders.
  */
 import type { YAMLError } from 'yaml';
 
@@ -23,7 +23,7 @@ export function yamlErrorText(text: string, errors: readonly YAMLError[]): strin
       if (error.message.startsWith('A block sequence')) return locator.parser(to, 'did not find expected key');
       return scanner(locator.line(lastEnd(errors)), 'mapping values are not allowed in this context');
     case 'MULTILINE_IMPLICIT_KEY':
-      // Only where a mapping has begun, a key is known to be missing its colon.
+      // A missing colon can be detected only once a mapping has begun.
       if (locator.isFirstInBlock(from)) {
         return scanner(locator.line(lastEnd(errors)), 'mapping values are not allowed in this context');
       }
@@ -64,7 +64,7 @@ function unexpected(locator: ErrorLocator, error: YAMLError): string {
   const bracket = locator.openBracket(from);
   if (bracket) return locator.flow(bracket, from);
   if (!locator.isInSequence(from)) return locator.parser(from, 'did not find expected key');
-  // A word that stands where a key could begin has to be one.
+  // A word in key position must be a key.
   return locator.isWord(from)
     ? scanner(locator.line(from), "could not find expected ':'")
     : locator.parser(from, "did not find expected '-' indicator");
@@ -84,7 +84,7 @@ function scanner(line: number, problem: string): string {
   return line > 1 ? `line ${line}: ${problem}` : problem;
 }
 
-/** Looks around in the text of the file. */
+/** Inspects the source text around an error. */
 class ErrorLocator {
   readonly #text: string;
   readonly #lines: string[];
@@ -103,7 +103,7 @@ class ErrorLocator {
     return this.line(this.#text.length);
   }
 
-  /** What the original says of the first line up to a position that is indented by a tab, if there is one. */
+  /** Returns Go's error for the first tab-indented line before `to`, or null. */
   tabIndent(to: number): string | null {
     const last = this.line(to);
     const at = this.#lines.slice(0, last).findIndex((line) => /^ *\t\s*[^\s#]/.test(line));
@@ -115,7 +115,7 @@ class ErrorLocator {
     return scanner(at + 1, 'found character that cannot start any token');
   }
 
-  /** A parser's error names the line before that where the collection begins, or else before that of the problem. */
+  /** A parser error names the line before the start of the collection, or else the line before the problem. */
   parser(at: number, problem: string): string {
     const context = this.#startOfBlock(at) - 1;
     const line = context > 0 ? context : this.line(at) - 1;
@@ -165,7 +165,7 @@ class ErrorLocator {
     return start;
   }
 
-  /** Does no line before it stand in the same block? */
+  /** Returns true if this is the first line of its block. */
   isFirstInBlock(at: number): boolean {
     const line = this.line(at) - 1;
     const indent = this.#indent(line);
@@ -174,12 +174,12 @@ class ErrorLocator {
     return sibling === undefined || /^ */.exec(sibling)![0].length < indent;
   }
 
-  /** Is there no colon on the line from here on? */
+  /** Returns true if the rest of the line has no colon. */
   isWord(at: number): boolean {
     return !/:(\s|$)/.test(this.#text.slice(at, this.#endOfLine(at)));
   }
 
-  /** Is the collection that a line breaks a block sequence? */
+  /** Returns true if the error is inside a block sequence. */
   isInSequence(at: number): boolean {
     const line = this.line(at);
     const indent = this.#indent(line - 1);
@@ -188,8 +188,8 @@ class ErrorLocator {
   }
 
   /**
-   * The first line of the block that breaks at a position: that of its own line if something stands before it there, else
-   * that with the same, or the next smaller, indent.
+   * Returns the first line of the block that contains the error: its own line if text precedes it there, otherwise the
+   * line with the same or the next smaller indentation.
    */
   #startOfBlock(position: number): number {
     const line = this.line(position);

@@ -1,4 +1,7 @@
-/** Archives that commands write to files and read from them: `save -o`, `export > x.tar`, `load -i`. Source: `cli: cli/command/utils.go`. */
+/**
+ * Reads and writes archive files for `save -o`, `export > x.tar` and `load -i`.
+ * Source: `cli: cli/command/utils.go`.
+ */
 import { type Archive, isArchive } from '../../lib/archive.ts';
 import { archiveOfText, tarText } from '../../lib/tar-text.ts';
 import { whyNotWritable } from '../../shell/os/memory-files.ts';
@@ -7,7 +10,7 @@ import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { readTextFile, readToEnd } from '../read-input.ts';
 import type { CommandContext } from './command.ts';
 
-/** What is wrong with a place to write to, before anything is asked for; null: nothing. */
+/** Checks the output path before any request is sent. Returns the error, or null. */
 export function validateOutputPath({ process }: CommandContext, output: string): string | null {
   if (output === '')
     return process.stdout.terminal ? 'cowardly refusing to save to a terminal. Use the -o flag or redirect' : null;
@@ -26,7 +29,7 @@ export function writeArchive(context: CommandContext, output: string, body: unkn
   if (whyNotWritable(context.process.host.files, path) === null) context.process.host.files.write(path, text);
 }
 
-/** From a file, or from standard input for `-` and ''. Null: what is there is no archive. */
+/** Reads from a file, or from standard input for `-` and ''. Returns null if the content is not an archive. */
 export async function readArchive({ process }: CommandContext, source: string): Promise<ParseResult<Archive | null>> {
   const text = source === '' || source === '-' ? parsed(await readToEnd(process)) : readTextFile(process, source);
   return text.ok ? parsed(archiveOfText(text.value)) : unparsable(text.message);

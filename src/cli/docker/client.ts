@@ -1,6 +1,6 @@
 /**
- * The thin client between the commands and the daemon's socket: sends requests, turns refusals into `ApiError`.
- * Errors travel as exceptions here, as with any HTTP client; the root of the command tree puts them into words.
+ * The Engine API client that the commands use. It throws `ApiError` for error responses, and the root of the command
+ * tree prints them.
  * Source: `moby: client/request.go, client/errors.go`.
  */
 import type { ApiChunk, ApiClient, ApiMethod, ApiResponse, CancelSignal } from '../../protocol/api.ts';
@@ -18,17 +18,17 @@ export class ApiError extends Error {
   }
 }
 
-/** Ctrl-C while waiting for the daemon. */
+/** The user pressed Ctrl-C while a request was pending. */
 export class Interrupted extends Error {
   override name = 'Interrupted';
 }
 
-/** A request that a command had to make on its way failed: says what it was for, then why. */
+/** An intermediate request failed. The message names the step, then the cause. */
 export class FailedStep extends Error {
   override name = 'FailedStep';
 }
 
-/** A name on the command line is empty: nothing is sent. */
+/** A name on the command line is empty, so no request is sent. */
 export class EmptyReference extends Error {
   override name = 'EmptyReference';
 }
@@ -40,13 +40,13 @@ export interface RequestParts {
   body?: unknown;
 }
 
-/** A streamed answer that has begun well. */
+/** A streaming response with a successful status. */
 export interface OpenStream {
   headers: Record<string, string>;
   /** Resolves at the end of the stream; rejects if the connection breaks. */
   done: Promise<void>;
   cancel(): void;
-  /** Writes to it; null: nothing more will be written. */
+  /** Writes to the stream. Null closes the write side. */
   send(text: string | null): void;
 }
 
@@ -72,13 +72,13 @@ export class DockerClient {
     return (await this.request('DELETE', path, { query })).body as Body;
   }
 
-  /** The whole answer. Throws `ApiError`, `ConnectionError` or, after Ctrl-C, `Interrupted`. */
+  /** Returns the complete response. Throws `ApiError`, `ConnectionError` or, after Ctrl-C, `Interrupted`. */
   async request(method: ApiMethod, path: string, parts: RequestParts = {}): Promise<ApiResponse> {
     checkReference(path);
     return throwApiError(await this.#orInterrupt(this.#api.request({ method, path, ...compact(parts) })));
   }
 
-  /** Opens a stream. Ctrl-C is the caller's to handle once it is open: `cancel`. */
+  /** Opens a stream. Once it is open, the caller handles Ctrl-C by calling `cancel`. */
   async stream(
     method: ApiMethod,
     path: string,
@@ -87,7 +87,7 @@ export class DockerClient {
   ): Promise<OpenStream> {
     checkReference(path);
     const stream = this.#api.stream({ method, path, ...compact(parts) }, onChunk);
-    // Who reads `done` learns of its failure; if the head already failed, nobody reads it.
+    // Avoids an unhandled rejection: nobody awaits `done` if the response head already failed.
     stream.done.catch(() => undefined);
     const response = throwApiError(await this.#orInterrupt(stream.response, () => stream.cancel()));
     return { headers: response.headers, done: stream.done, cancel: stream.cancel, send: stream.send };
@@ -108,7 +108,7 @@ export class DockerClient {
   }
 }
 
-/** Conditions as the API takes them, `{"role":{"manager":true}}`; nothing when there are none. */
+/** Encodes filters for the API, as in `{"role":{"manager":true}}`. Returns undefined if there are none. */
 export function filtersQuery(filters: Filters): string | undefined {
   const keys = Object.keys(filters).sort();
   if (keys.length === 0) return undefined;
@@ -116,7 +116,7 @@ export function filtersQuery(filters: Filters): string | undefined {
   return JSON.stringify(Object.fromEntries(sets));
 }
 
-/** The line for a failed request, as docker prints it; null for anything else (our own mistake). */
+/** Formats a failed request as docker does. Returns null for any other error, which is a bug of ours. */
 export function describeError(error: unknown): string | null {
   if (error instanceof ApiError) return `Error response from daemon: ${error.message}`;
   if (error instanceof EmptyReference || error instanceof FailedStep) return error.message;
@@ -127,7 +127,7 @@ export function describeError(error: unknown): string | null {
   return null;
 }
 
-/** Waits for an answer; a refusal is told as `WHAT: Error response ...`. */
+/** Awaits a response and rethrows an API error as `WHAT: Error response ...`. */
 export async function forStep<T>(what: string, answer: Promise<T>): Promise<T> {
   try {
     return await answer;
@@ -166,7 +166,7 @@ function compact(parts: RequestParts): {
   return {
     ...(Object.keys(query).length > 0 && { query }),
     ...(parts.headers && { headers: parts.headers }),
-    // As over a socket: plain JSON, which nobody else holds.
+    // Copies the body as a socket would, so that the daemon shares no objects with the caller.
     ...(parts.body !== undefined && { body: JSON.parse(JSON.stringify(parts.body)) }),
   };
 }

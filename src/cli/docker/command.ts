@@ -1,6 +1,6 @@
 /**
- * The shape of `docker`'s command tree: commands, groups of commands, rules for arguments, what a running command is given.
- * A command is a constant; `root.ts` finds it, reads its flags, checks its arguments and runs it.
+ * Types for `docker`'s command tree: commands, groups, argument rules and the context of a running command. A command
+ * is a constant. `root.ts` finds it, parses its flags, checks its arguments and runs it.
  * Source: `spf13/cobra: command.go`, `docker/cli: cli/required.go`.
  */
 
@@ -9,12 +9,14 @@ import type { Flag } from '../flags/flag.ts';
 import type { ParsedFlags } from '../flags/flag-set.ts';
 import type { DockerClient } from './client.ts';
 
-/** What a running command has. It returns its exit status; `ApiError` and `ConnectionError` may pass through it. */
+/**
+ * The context of a running command. The command returns its exit status and may throw `ApiError` or `ConnectionError`.
+ */
 export interface CommandContext {
   process: Process;
   api: DockerClient;
   flags: ParsedFlags;
-  /** Those between the group's name and the command's: `docker compose -f FILE up`. */
+  /** The flags between the group and the command: `docker compose -f FILE up`. */
   groupFlags: ParsedFlags;
   /** Arguments left after the flags. */
   args: string[];
@@ -30,7 +32,7 @@ export interface CommandContext {
   help(): number;
 }
 
-/** What completion has: the daemon, and the words after the command's name. */
+/** The context for completion: the daemon, and the words after the command's name. */
 export interface CompletionContext {
   api: DockerClient;
   /** Arguments and flags typed before the word under the cursor. */
@@ -44,9 +46,9 @@ export interface CompletionContext {
   /** How many arguments stand before the word; flags and their values do not count. */
   position: number;
   host: HostContext;
-  /** The program as it would run: its folder, its variables. */
+  /** The process that the command would run in, for its directory and environment. */
   process: Process;
-  /** Names of files that begin so. */
+  /** Returns the file names that start with `prefix`. */
   files(prefix: string): string[];
   /** Names of contexts. */
   contexts(): string[];
@@ -55,22 +57,22 @@ export interface CompletionContext {
 /** Candidates for the word being typed; those that do not begin with it are dropped by the caller. */
 export type CompleteWord = (context: CompletionContext) => Promise<string[]>;
 
-/** A command that does something. */
+/** A leaf of the command tree. */
 export interface Command {
   kind: 'command';
   name: string;
   aliases?: readonly string[];
   /** Whole `Aliases:` line where it is not just this command's names (`docker ps`). */
   aliasLine?: string;
-  /** What follows the name in the usage line: `[OPTIONS] IMAGE [COMMAND] [ARG...]`. */
+  /** The rest of the usage line after the name: `[OPTIONS] IMAGE [COMMAND] [ARG...]`. */
   usage: string;
   /** One line, without a full stop. */
   description: string;
   /** Shown in lists of commands instead of a description of several lines. */
   summary?: string;
-  /** Printed before the help page and before it runs: what is wrong with the command as such. */
+  /** A warning about the command itself, printed before its help and before it runs. */
   notice?: string;
-  /** Left out of lists where the host is no manager, or in no swarm. */
+  /** Hides the command from lists unless the host is a manager, or is in a swarm. */
   needsSwarm?: 'manager' | 'active';
   args: ArgsRule;
   flags: readonly Flag<unknown>[];
@@ -88,26 +90,29 @@ export interface Command {
 export interface CommandGroup {
   kind: 'group';
   name: string;
-  /** What follows the name in the usage line of complaints; none but `docker stack` has it. */
+  /** The rest of the usage line in errors. Only `docker stack` has one. */
   usage?: string;
   description: string;
   /** Shown on its own page instead of the description. */
   detail?: string;
   notice?: string;
   needsSwarm?: 'manager' | 'active';
-  /** What stands before the command's name; its commands get them as `groupFlags`. */
+  /** Flags that precede the subcommand, which receives them as `groupFlags`. */
   flags?: readonly Flag<unknown>[];
-  /** A plugin of docker's client: it has a star in lists, and words of its own for what it cannot read. */
+  /** True for a CLI plugin, which has an asterisk in lists and its own usage errors. */
   isPlugin?: boolean;
   commands: readonly (Command | CommandGroup)[];
-  /** Under which heading of `docker --help` it stands. */
+  /** The group's heading in `docker --help`. */
   section?: 'management' | 'swarm';
 }
 
-/** How the last line begins; the third is docker's own slip. */
+/** The first word of the hint line. `SRun` reproduces a typo in docker. */
 export type ArgsHint = 'See' | 'Run' | 'SRun';
 
-/** Says what is wrong with the number of arguments: what follows `'docker x'`, and how the last line begins; null if nothing. */
+/**
+ * Checks the number of arguments. Returns the text after `'docker x'` and the hint's first word, or null if they are
+ * valid.
+ */
 export type ArgsRule = (args: readonly string[]) => { diagnostic: string; hint: ArgsHint } | null;
 
 /** `accepts no arguments`. */

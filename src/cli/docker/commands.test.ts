@@ -1,4 +1,4 @@
-/** Commands against recordings of the real client 28.2.2: what it prints, its exit status, what it asks of the daemon. */
+/** Compares commands with recordings of the real client 28.2.2: output, exit status and requests. */
 import { describe, expect, it } from 'vitest';
 import { comparable, play, type Recording } from '../../testing/fixtures/cli/recorded-commands.ts';
 import type { CommandGroup } from './command.ts';
@@ -14,7 +14,7 @@ import volume from './volume/testdata/volume.json';
 
 const docker: CommandGroup = { kind: 'group', name: 'docker', description: '', commands: dockerCommands };
 
-// A JSON module's type is that of its literals, which has no optional fields in common.
+// The type of a JSON module is inferred from its literals, which do not share optional fields.
 const recordings = [swarm, node, network, system, volume, secret, config, stack] as unknown as Recording[];
 
 describe.each(recordings.map((recording) => [recording.about, recording] as const))('%s', (_about, recording) => {

@@ -1,4 +1,4 @@
-/** What Tab offers as arguments of commands that do not say it themselves: images to run, files to read, contexts. */
+/** Completes the arguments of commands that have no completer of their own: images, files and contexts. */
 import type { CompleteWord } from './command.ts';
 import {
   completeAllContainers,
@@ -33,7 +33,7 @@ const byPath: ReadonlyMap<string, CompleteWord> = new Map<string, CompleteWord>(
 
 export const completeArgument: CompleteWord = (context) => byPath.get(context.path)?.(context) ?? Promise.resolve([]);
 
-/** A place in a container, or a file. */
+/** Completes a container path or a local file. */
 async function completeCopied(context: Parameters<CompleteWord>[0]): Promise<string[]> {
   const containers = await completeAllContainers(context);
   return [...containers.map((name) => `${name}:`), ...context.files(context.current)];

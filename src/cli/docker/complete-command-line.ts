@@ -1,6 +1,6 @@
 /**
- * What Tab offers on a docker command line: commands, then flags after a dash, values of flags, names of objects of the daemon that the
- * line means (`-H`, `DOCKER_HOST`, a context), files. Candidates that do not begin with what is typed are dropped by the shell.
+ * Tab completion for docker: commands, flags, flag values, files, and object names from the daemon that the line
+ * selects (`-H`, `DOCKER_HOST`, a context). The shell drops candidates that do not match the typed prefix.
  */
 
 import { fileNames } from '../../shell/os/complete-file-name.ts';
@@ -48,7 +48,10 @@ export async function completeCommandLine(
   return completeIn(commands, before.slice(start), context);
 }
 
-/** A process that the command would be, with the daemon that its flags choose: this host's own where they choose none that there is. */
+/**
+ * Builds the process that the command would run in, with the daemon that its flags select, or the local one if that
+ * does not exist.
+ */
 function processOn(host: HostContext, { cwd, env }: CompletionScope, flags: readonly string[]): Process {
   const signal = { aborted: false, addEventListener: () => {}, removeEventListener: () => {} };
   const process: Process = {
@@ -66,7 +69,7 @@ function processOn(host: HostContext, { cwd, env }: CompletionScope, flags: read
   return chosen && 'process' in chosen ? chosen.process : process;
 }
 
-/** Flags before the command, and their values; null: it is a command that stands there. */
+/** Completes global flags and their values. Returns null if the word is a command. */
 function completeRootFlag(before: readonly string[], current: string, process: Process): string[] | null {
   const assigned = /^--([^=]+)=/.exec(current);
   const flag = assigned ? rootFlags.find(({ name }) => name === assigned[1]) : waitingFlag(rootFlags, before.at(-1));
@@ -147,7 +150,7 @@ function countArguments({ flags }: Command, words: readonly string[]): number {
   return count;
 }
 
-/** The flag that the last word leaves without its value. */
+/** Returns the flag that is still waiting for its value after this word. */
 function waitingFlag(flags: readonly Flag<unknown>[], word: string | undefined): Flag<unknown> | undefined {
   if (word === undefined || !/^-[^-=]*$|^--[^=]+$/.test(word)) return undefined;
   const flag = word.startsWith('--')

@@ -1,6 +1,6 @@
 /**
- * Values of flags that Tab offers: what a flag may be, names of live objects, conditions and their keys, files. By the flag's name, because
- * flags of one name mean the same wherever they stand; what `--filter` takes is the command's own.
+ * Completes flag values: enumerations, object names, filters and files. Completers are keyed by flag name, because a
+ * name means the same in every command. Only `--filter` depends on the command.
  */
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { Node, Service } from '../../protocol/engine-api.ts';
@@ -119,7 +119,7 @@ async function addresses({ host }: CompletionContext): Promise<string[]> {
   return [host.address, ...host.network.facts().interfaces.map(({ name }) => name)].filter((name) => name !== 'lo');
 }
 
-/** What the service that is being changed has now. */
+/** Completes from the current spec of the service being updated. */
 function ofService(read: (spec: Service['Spec']) => string[]): CompleteWord {
   return ({ api, words: typed }) =>
     quietly(async () => {

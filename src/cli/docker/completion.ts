@@ -1,6 +1,4 @@
-/**
- * Names of objects for Tab completion, asked of the daemon. A daemon that refuses or does not answer offers nothing.
- */
+/** Fetches object names from the daemon for Tab completion. An error or an unreachable daemon gives no candidates. */
 import type {
   Config,
   ContainerSummary,
@@ -48,19 +46,18 @@ export const completeAllContainers: CompleteWord = (context) => containerNames(c
 export const completeVolumes: CompleteWord = ({ api }) =>
   quietly(async () => ((await api.get<VolumeList>('/volumes')).Volumes ?? []).map((volume) => volume.Name));
 
-/** IDs of tasks that begin with what is typed: nobody wants a list of them. */
+/** Completes task IDs only from a typed prefix, because the full list is of no use. */
 export const completeTasks: CompleteWord = ({ api, current }) =>
   quietly(async () => (/^[0-9a-z]{2,}$/.test(current) ? (await api.get<Task[]>('/tasks')).map(({ ID }) => ID) : []));
 
 /** Names of files. */
 export const completeFiles: CompleteWord = async ({ files, current }) => files(current);
 
-/** Another kind for each argument; the last one for all that follow. */
+/** Uses one completer per argument, and the last one for all remaining arguments. */
 export function completeInOrder(...kinds: CompleteWord[]): CompleteWord {
   return async (context) => (kinds[context.position] ?? kinds.at(-1)!)(context);
 }
 
-/** None. */
 export const completeNothing: CompleteWord = async () => [];
 
 /** Several kinds at once. */
@@ -76,7 +73,7 @@ function containerNames({ api, current }: CompletionContext, query: Record<strin
   });
 }
 
-/** Nothing is offered where the daemon has no answer. */
+/** Returns no candidates if the request fails. */
 export async function quietly(ask: () => Promise<string[]>): Promise<string[]> {
   try {
     return await ask();

@@ -18,7 +18,7 @@ it.each([
   'docker-machine kill node1',
   'docker compose -f shop.yaml down -v',
   'docker-compose stop web',
-])('%s takes something away', (line) => {
+])('%s is destructive', (line) => {
   expect(isDestructive(line)).toBe(true);
 });
 
@@ -31,6 +31,6 @@ it.each([
   'echo docker service rm web',
   'docker run --rm nginx',
   '',
-])('%s does not', (line) => {
+])('%s is not destructive', (line) => {
   expect(isDestructive(line)).toBe(false);
 });

@@ -1,4 +1,4 @@
-/** Commands that take something away: their effect is worth a look before Enter is pressed. */
+/** Destructive commands, whose effect is worth previewing before Enter is pressed. */
 
 const destructive: readonly RegExp[] = [
   /^docker (?:service|stack|node|network|secret|config|volume|container|image|context) (?:rm|remove|down)\b/,
@@ -15,7 +15,7 @@ const destructive: readonly RegExp[] = [
   /^docker-machine (?:kill|stop|restart|rm) \S/,
 ];
 
-/** Does a command line, or one of the commands in it, take something away? */
+/** Returns true if any command on the line is destructive. */
 export function isDestructive(line: string): boolean {
   return line
     .split(/&&|\|\||[;|\n]|\bxargs\b/)

@@ -1,4 +1,6 @@
-/** The `docker` program as a whole: flags before the command, help, unknown commands, a daemon that is gone, Tab. */
+/**
+ * Tests the `docker` program as a whole: global flags, help, unknown commands, an unreachable daemon and completion.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { type ApiClient, type ApiResponse, type CancelSignal, ConnectionError } from '../../protocol/api.ts';
@@ -13,7 +15,7 @@ const nodes = [
   { ID: 'n2', Description: { Hostname: 'node2' } },
 ];
 
-/** A daemon that knows two nodes and a network; or none at all. */
+/** Creates a host whose daemon has two nodes and a network, or is down or silent. */
 function hostWith(daemon: 'up' | 'down' | 'silent'): HostContext {
   const answer = (path: string): ApiResponse => {
     const known: Record<string, unknown> = { '/nodes': nodes, '/networks': [{ Name: 'ingress' }] };
@@ -50,7 +52,7 @@ function hostWith(daemon: 'up' | 'down' | 'silent'): HostContext {
   };
 }
 
-/** A signal to press Ctrl-C with. */
+/** A signal that simulates Ctrl-C. */
 class Interrupt implements CancelSignal {
   aborted = false;
   #listener: (() => void) | undefined;
@@ -89,7 +91,7 @@ async function run(line: string, daemon: 'up' | 'down' | 'silent' = 'up', signal
   return { stdout, stderr, exit };
 }
 
-describe('a command line that leads nowhere', () => {
+describe('an invalid command line', () => {
   it.each([
     ['bogus', 1, "docker: unknown command: docker bogus\n\nRun 'docker --help' for more information\n"],
     [
@@ -149,7 +151,7 @@ describe('help', () => {
     expect((await run('node')).stderr).toBe((await run('node --help')).stdout);
   });
 
-  it('is asked for in many ways', async () => {
+  it('can be requested in several ways', async () => {
     const page = (await run('node ls --help')).stdout;
     expect(page).toMatch(/^Usage: {2}docker node ls \[OPTIONS\]\n/);
     for (const line of ['help node ls', '--help node ls', 'node --help ls', 'node ls x --help', 'node list --help']) {
@@ -158,7 +160,7 @@ describe('help', () => {
     expect((await run('node ls -h')).stdout).toBe(`Flag shorthand -h has been deprecated, use --help\n${page}`);
   });
 
-  it('of every command here', async () => {
+  it('exists for every command', async () => {
     const pages: string[] = [];
     for (const name of ['swarm', 'node', 'network', 'system']) {
       const group = findCommand(dockerCommands, name);
@@ -194,7 +196,7 @@ describe('the daemon', () => {
     expect(await run('version -f {{.Client.Version}}', 'down')).toEqual({ stdout: '28.2.2\n', stderr: gone, exit: 1 });
   });
 
-  it('is not asked for the version of the command line', async () => {
+  it('is not contacted for the client version', async () => {
     expect(await run('-v', 'down')).toEqual({ stdout: 'Docker version 28.2.2, build e6534b4\n', stderr: '', exit: 0 });
     expect(await run('--version x', 'up')).toMatchObject({ exit: 1 });
   });
@@ -218,7 +220,7 @@ describe('an empty name', () => {
   });
 });
 
-describe('what is not modelled', () => {
+describe('commands that are not simulated', () => {
   it.each([
     ['plugin enable it', 'docker plugin enable is not modelled here\n'],
     ['trust sign nginx:1', 'docker trust sign is not modelled here\n'],
@@ -231,7 +233,7 @@ describe('what is not modelled', () => {
     expect(await run(line)).toMatchObject({ exit: 1, stdout: '', stderr });
   });
 
-  it('has a help page all the same', async () => {
+  it('still have a help page', async () => {
     const { exit, stdout } = await run('cp --help');
     expect({ exit, usage: stdout.split('\n')[0] }).toEqual({
       exit: 0,

@@ -1,5 +1,5 @@
 /**
- * The `docker` program: its tree of commands, the flags before them, its help, and what Tab offers.
+ * The `docker` program: its command tree, global flags, help and Tab completion.
  * Source: `docker/cli: cmd/docker/docker.go, cli/command/commands`.
  */
 
@@ -91,7 +91,7 @@ export const docker: Program = async (process) => {
   return line.args.length === 0 ? runWithoutCommand(process, line) : runCommandLine(process, line);
 };
 
-/** The program by its other name: `docker-compose up`. */
+/** The standalone spelling: `docker-compose up`. */
 export const dockerCompose: Program = (process) =>
   runAny(process, { command: composeGroup, path: 'docker compose' }, process.args);
 

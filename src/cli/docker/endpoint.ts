@@ -1,7 +1,8 @@
 /**
- * Which daemon a command line talks to: the host's own socket, or another machine's over TCP or ssh (`DOCKER_HOST`, `--host`).
- * Simplified: daemons listen on port 2376 of every machine and take each other's certificates; a machine that cannot be reached
- * is found out at once and not after a time-out.
+ * Connects to the daemon at an endpoint: the local socket, or another machine over TCP or ssh (`DOCKER_HOST`,
+ * `--host`).
+ * Simplified: every daemon listens on port 2376 and trusts the others' certificates. An unreachable machine fails at
+ * once instead of timing out.
  * Source: `docker/cli: opts/hosts.go` (`ParseHost`), docker-machine's provisioning.
  */
 import { type ApiClient, ConnectionError } from '../../protocol/api.ts';
@@ -10,7 +11,7 @@ import type { HostContext, Machine } from '../../shell/process.ts';
 const TLS_PORT = '2376';
 const PLAIN_PORT = '2375';
 
-/** The same host with its client turned to the daemon at `endpoint`; the host itself if that is its own. */
+/** Returns the host with its API client pointed at `endpoint`, or the host itself for its own daemon. */
 export function hostAt(host: HostContext, endpoint: string, isTls: boolean): HostContext {
   const address = endpoint.trim();
   if (address === '' || address === 'unix://' || address === 'unix:///var/run/docker.sock') return host;
@@ -18,7 +19,7 @@ export function hostAt(host: HostContext, endpoint: string, isTls: boolean): Hos
   return { ...host, api: clientOf(named, () => reachable(host, named)) };
 }
 
-/** With scheme and port, as docker's complaints have it. */
+/** Adds the scheme and port, as docker's errors show them. */
 function normalized(address: string, isTls: boolean): string {
   if (/^(unix|ssh|npipe|fd):\/\//.test(address)) return address;
   const [, name = '', port = isTls ? TLS_PORT : PLAIN_PORT] =

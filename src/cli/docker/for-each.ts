@@ -5,7 +5,7 @@
 import { describeError } from './client.ts';
 import type { CommandContext } from './command.ts';
 
-/** Runs `act` for each; a refusal of the daemon becomes a line, the others still get their turn. */
+/** Runs `act` for each reference. An API error becomes an error line and does not stop the others. */
 export async function forEachReference(
   context: CommandContext,
   references: readonly string[],

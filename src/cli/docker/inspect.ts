@@ -10,22 +10,28 @@ import { createTemplate, type Template } from '../../lib/go-template/template.ts
 import { describeError } from './client.ts';
 import type { CommandContext } from './command.ts';
 
-/** An object as the daemon gave it, with Go's type for it if templates are to know it. */
+/** An object from the daemon, with its Go type if templates need one. */
 export interface Inspected {
   raw: unknown;
   type?: GoType;
-  /** The command keeps the typed object alone (nodes, services, volumes): its JSON has every field, and nothing to fall back on. */
+  /**
+   * True if the command keeps only the typed object (nodes, services, volumes): its JSON has every field, and templates
+   * have no raw fallback.
+   */
   typedOnly?: boolean;
 }
 
-/** Finds what a reference means; an `error` is the line to print for it. Refusals of the daemon may be thrown. */
+/** Resolves a reference to an object or an error line. It may throw API errors. */
 export type FindObject = (reference: string) => Promise<Inspected | { error: string }>;
 
-/** What differs between commands. */
+/** Per-command options. */
 export interface InspectOptions {
   /** Exit status for a template that cannot be parsed. */
   badTemplateStatus?: number;
-  /** A reference may need several requests: the next one waits. Else all are asked for at once, and fifty answers take as long as one. */
+  /**
+   * True to resolve references one at a time, because each may need several requests. Otherwise they are resolved
+   * concurrently.
+   */
   oneByOne?: boolean;
 }
 

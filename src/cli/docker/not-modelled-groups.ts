@@ -1,6 +1,6 @@
 /**
- * Groups of docker with nothing behind them here: plugins, trust in images, lists of manifests, the old builder. Their help has their commands,
- * usage lines and flags, as the real client without further plugins shows them.
+ * Command groups that are not simulated: plugins, content trust, manifest lists and the legacy builder. Their help
+ * lists the same commands, usage lines and flags as the real client without extra plugins.
  */
 
 import { filterFlag } from '../flags/flag-types.ts';
@@ -75,7 +75,7 @@ export const pluginGroup: CommandGroup = {
   ],
 };
 
-/** There are none. */
+/** Lists no plugins, because there are none. */
 function pluginLs(): Command {
   const quiet = quietFlag('Print IDs alone');
   return {

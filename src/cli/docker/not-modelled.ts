@@ -1,6 +1,6 @@
 /**
- * Commands of docker that have nothing behind them in this world. They stand in the help where docker has them, with their flags; called rightly
- * they say so instead of acting.
+ * Commands that are not simulated. They appear in the help with their flags, and a valid call reports that they are not
+ * modelled.
  */
 import type { Flag } from '../flags/flag.ts';
 import { flagLines } from '../flags/flag-lines.ts';
@@ -8,7 +8,7 @@ import { type ArgsRule, anyArgs, type Command } from './command.ts';
 
 interface NotModelledOptions {
   args?: ArgsRule;
-  /** As the help shows them (`flag-lines.ts`), or flags that there are already. */
+  /** The flags in help syntax (`flag-lines.ts`), or as existing definitions. */
   flags?: string | readonly Flag<unknown>[];
   aliases?: readonly string[];
   aliasLine?: string;

@@ -1,4 +1,4 @@
-/** Asking before something is destroyed. Source: `cli: internal/prompt/prompt.go` (`Confirm`). */
+/** The confirmation prompt for destructive commands. Source: `cli: internal/prompt/prompt.go` (`Confirm`). */
 import type { CommandContext } from './command.ts';
 
 /** Puts the question; anything but `y` means no. */

@@ -1,5 +1,6 @@
 /**
- * Which daemon a command line means: `--host`, `--context`, `DOCKER_HOST`, `DOCKER_CONTEXT`, the context in use, or this host's own.
+ * Selects the daemon for a command line: `--host`, `--context`, `DOCKER_HOST`, `DOCKER_CONTEXT`, the current context,
+ * or the local one.
  * Source: `cli: cli/command/cli.go` (`resolveContextName`, `resolveDockerEndpoint`).
  */
 
@@ -11,7 +12,7 @@ import { contextFlag, hostFlag, tlsCaFlag, tlsFlag, tlsVerifyFlag } from './root
 
 const FAILED = 'Failed to initialize: unable to resolve docker endpoint: ';
 
-/** The process with the daemon it talks to; or why there is none. */
+/** Returns the process connected to the selected daemon, or an error. */
 export function withDaemon(process: Process, flags: ParsedFlags): { process: Process } | { diagnostic: string } {
   const hosts = flags.get(hostFlag);
   if (hosts.length > 1) return { diagnostic: `${FAILED}Specify only one -H` };
@@ -33,7 +34,7 @@ export function withDaemon(process: Process, flags: ParsedFlags): { process: Pro
   };
 }
 
-/** By its name the default context is this host's own daemon. */
+/** The default context refers to the local daemon. */
 function storedContext(host: string, name: string): string {
   return name === DEFAULT_CONTEXT ? '' : host;
 }

@@ -1,5 +1,5 @@
 /**
- * Flags before the command: `docker -D node ls`. Which daemon they choose: `endpoint.ts`.
+ * Global flags, as in `docker -D node ls`. `resolve-daemon.ts` selects the daemon from them.
  * Simplified: `--debug`, `--config` and TLS flags are read and change nothing.
  * Source: `docker/cli: cli/flags/options.go`.
  */
@@ -65,7 +65,7 @@ export function wantsVersion(flags: ParsedFlags): boolean {
 
 const logLevels = ['panic', 'fatal', 'error', 'warn', 'warning', 'info', 'debug', 'trace'];
 
-/** Why no command can be run with these flags; null if it can. */
+/** Returns an error if the global flags are invalid, or null. */
 export function validateRootFlags(flags: ParsedFlags): string | null {
   const level = flags.get(logLevel);
   return logLevels.includes(level.toLowerCase()) ? null : `Unable to parse logging level: ${level}`;

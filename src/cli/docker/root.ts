@@ -1,6 +1,6 @@
 /**
- * Runs a command line against a tree of commands: finds the command, reads its flags, checks its arguments, runs it,
- * and puts refusals of the daemon into words. Exit statuses: 125 for bad flags, 1 for everything else that fails.
+ * Runs a command line against the command tree: finds the command, parses its flags, checks its arguments, runs it and
+ * prints API errors. The exit status is 125 for bad flags and 1 for any other failure.
  * Source: `spf13/cobra: command.go` (`Traverse`, `execute`), `docker/cli: cmd/docker/docker.go`.
  */
 
@@ -81,7 +81,7 @@ export async function helpPage(
     : commandHelp({ command, path }, columnsOf(process));
 }
 
-/** Asked of the daemon before a list of commands is shown. */
+/** Asks the daemon for its swarm role, which decides the commands that help lists. */
 export async function swarmMembership({ host }: Process): Promise<SwarmMembership> {
   try {
     const { headers } = await host.api.request({ method: 'HEAD', path: '/_ping' });
@@ -112,7 +112,7 @@ async function runCommand(
   return runInWords(process, () => command.run(createContext(process, reached, line)));
 }
 
-/** Plugins say what is wrong and no more. */
+/** Plugins print only the error, without usage. */
 function reportFlagError(
   process: Process,
   reached: ResolvedCommand<Command | CommandGroup>,
@@ -124,7 +124,7 @@ function reportFlagError(
     : reportError(process, flagErrorText(reached, message), badFlagStatus);
 }
 
-/** Runs, and turns a daemon's refusal, a closed socket and Ctrl-C into a line and an exit status. */
+/** Runs a command, and turns API errors, connection errors and Ctrl-C into a message and an exit status. */
 async function runInWords(process: Process, run: () => Promise<number>): Promise<number> {
   try {
     return await run();
@@ -136,7 +136,7 @@ async function runInWords(process: Process, run: () => Promise<number>): Promise
   }
 }
 
-/** What a group without flags was given. */
+/** The parsed flags of a group that has none. */
 const noFlags: ParsedFlags = { get: (flag) => flag.default, changed: () => false, count: 0 };
 
 function createContext(process: Process, reached: ResolvedCommand<Command>, line: CommandLine): CommandContext {

@@ -1,17 +1,17 @@
 /**
- * Help pages and usage errors: what `--help` prints, and what a wrong command line is answered with.
+ * Formats help pages and usage errors.
  * Source: `docker/cli: cli/cobra.go` (help template), `cli/required.go`, `cli/error.go`.
  */
 import type { ParsedFlags } from '../flags/flag-set.ts';
 import { flagUsages } from '../flags/flag-usages.ts';
 import type { ArgsHint, Command, CommandGroup } from './command.ts';
 
-/** A command as it was reached: with the words that lead to it. */
+/** A command with the path that led to it. */
 export interface ResolvedCommand<Kind> {
   command: Kind;
   /** `docker service create`. */
   path: string;
-  /** The group above has flags of its own: what was given of them. */
+  /** The parsed flags of the parent group, if it has any. */
   groupFlags?: ParsedFlags | undefined;
   /** It belongs to a plugin. */
   isPlugin?: boolean | undefined;
@@ -27,7 +27,7 @@ export function commandHelp({ command, path }: ResolvedCommand<Command>, columns
   return `${command.notice ?? ''}${paragraphs.join('\n\n')}\n`;
 }
 
-/** The help page of a group, on a host that has this place in a swarm. */
+/** Formats a group's help page for a host with this swarm role. */
 export function groupHelp(
   { command, path }: ResolvedCommand<CommandGroup>,
   membership: SwarmMembership,
@@ -47,7 +47,7 @@ export function groupHelp(
   return `${command.notice ?? ''}${paragraphs.join('\n\n')}\n`;
 }
 
-/** What the daemon says of its place in a swarm (`GET /_ping`); null: it does not answer, and nothing is left out. */
+/** The daemon's swarm role from `GET /_ping`. Null means it did not answer, and then no command is hidden. */
 export type SwarmMembership = 'inactive' | 'worker' | 'manager' | null;
 
 /** Source: `docker/cli: cmd/docker/docker.go` (`hideUnsupportedFeatures`). */
@@ -56,7 +56,7 @@ export function isShown({ needsSwarm }: Command | CommandGroup, membership: Swar
   return needsSwarm === 'manager' ? membership === 'manager' : membership !== 'inactive';
 }
 
-/** Names and descriptions in two columns, sorted by name unless they stand in an order of their own. */
+/** Formats names and descriptions in two columns, sorted by name unless they have a fixed order. */
 export function commandList(
   commands: readonly (Command | CommandGroup)[],
   order: 'by name' | 'as given' = 'by name',

@@ -3,7 +3,7 @@ import type { EditedText } from '../../shell/process.ts';
 import { TerminalSession } from '../../shell/terminal-session.ts';
 import { ShellFixture, settle } from '../../testing/fixtures/shell/shell-fixture.ts';
 
-/** A terminal with a page that plays `use` on each text that is opened. */
+/** Creates a terminal whose page calls `use` for each opened file. */
 function terminal(use: (text: EditedText) => number) {
   const fixture = new ShellFixture();
   const opened: EditedText[] = [];
@@ -23,7 +23,7 @@ function terminal(use: (text: EditedText) => number) {
 }
 
 describe('nano, vi, vim, edit', () => {
-  it('open a file, and what they write is there when they have ended', async () => {
+  it('open a file and save it', async () => {
     const { opened, type, files } = terminal((text) => {
       expect(text.answer({ ask: 'save', text: 'hello\n' })).toEqual({ ask: 'save', failure: null });
       return 0;
@@ -37,12 +37,12 @@ describe('nano, vi, vim, edit', () => {
     expect(opened[2]).toMatchObject({ program: 'vim', readOnly: true });
   });
 
-  it('end with what the editor was left with', async () => {
+  it("exit with the editor's status", async () => {
     const { type } = terminal(() => 1);
     expect(await type('vi a; echo "exit $?"')).toContain('exit 1');
   });
 
-  it('open several files one after the other, and none at all as a new text', async () => {
+  it('open several files in turn, or a new buffer without arguments', async () => {
     const { opened, type } = terminal(() => 0);
     await type('edit a b');
     await type('nano');
@@ -59,7 +59,7 @@ describe('nano, vi, vim, edit', () => {
     expect(opened).toEqual([]);
   });
 
-  it('say why a text cannot be written', async () => {
+  it('report why a file cannot be saved', async () => {
     const said: unknown[] = [];
     const { type } = terminal((text) => {
       for (const name of [undefined, '/tmp', '/etc/hosts/x', 'no/such/x'])
@@ -75,7 +75,7 @@ describe('nano, vi, vim, edit', () => {
     ]);
   });
 
-  it('a stack is checked with the variables and the files of the shell', async () => {
+  it("check a stack file with the shell's variables and files", async () => {
     const problems: string[] = [];
     const { type, files } = terminal((text) => {
       const source = 'services:\n  a:\n    image: $' + '{NAME:?who}\n    env_file: [a.env]\n';

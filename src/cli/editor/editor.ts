@@ -1,7 +1,8 @@
 /**
- * `nano`, `vi`, `vim`, `edit`: open a text in the page's editor and end when that is closed. The editor itself lives in the page; what it
- * asks about the text (is it right, what could stand here) is answered here, and here it is written.
- * Simplified: several files are opened one after the other; there are no settings, macros or swap files; vi's keys are those of the page's editor.
+ * `nano`, `vi`, `vim` and `edit` open a file in the page's editor and exit when it closes. The editor itself lives in
+ * the page. This file answers its requests to check, complete and save the text.
+ * Simplified: several files are opened in turn. There are no settings, macros or swap files, and vi uses the keys of
+ * the page's editor.
  */
 
 import type { EditorAnswer, EditorProgram, EditorQuestion } from '../../protocol/editor.ts';
@@ -14,10 +15,10 @@ import { completeText } from '../compose/complete-text.ts';
 import type { LoadContext } from '../compose/load-context.ts';
 import { parsed, unparsable } from '../flags/flag.ts';
 
-/** Longer texts than this are no files that somebody writes by hand. */
+/** The size limit for edited files. Nobody writes longer ones by hand. */
 const MAX_CHARACTERS = 2_000_000;
 
-/** Options without a meaning here are taken and ignored, as far as they are often typed. */
+/** Common options are accepted even if they have no effect here. */
 const options: Readonly<Record<EditorProgram, { short: string; long?: Record<string, string> }>> = {
   nano: {
     short: 'lvixEcmKwT:SLBNPAR',
@@ -28,7 +29,7 @@ const options: Readonly<Record<EditorProgram, { short: string; long?: Record<str
   edit: { short: '', long: {} },
 };
 
-/** The program of one name. */
+/** Creates the editor program with this name. */
 export function editor(program: EditorProgram): Program {
   return async (process) => {
     const lines: number[] = [];

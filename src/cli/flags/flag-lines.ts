@@ -1,6 +1,6 @@
 /**
- * Flags written as the help shows them, for commands that take them and do nothing with them: `-f, --force   Do not ask (default true)`.
- * Their values are checked as those of the real ones are.
+ * Declares flags in the syntax of a help page, mostly for commands that accept and ignore them: `-f, --force   Do not
+ * ask (default true)`. Their values are validated like those of any other flag.
  */
 import { parseDuration } from '../../lib/go-template/go-duration.ts';
 import { parseMemoryBytes, parseMemorySwap } from '../opts/memory-bytes.ts';

@@ -83,7 +83,7 @@ describe('flags after the first argument belong to it', () => {
   });
 });
 
-describe('what cannot be read is named', () => {
+describe('invalid flags are reported', () => {
   it.each([
     ['--bogus', 'unknown flag: --bogus'],
     ['--bogus=1', 'unknown flag: --bogus'],

@@ -1,14 +1,14 @@
 /**
- * Reads a command line against the flags of a command, to the letter of GNU style as pflag does it:
- * `--flag=value`, `--flag value`, `-f value`, `-fvalue`, `-f=value`, `-abc`, `--`, flags and arguments mixed.
- * The first error ends it, in pflag's words.
+ * Parses a command line against a command's flags, in GNU style exactly as pflag does: `--flag=value`, `--flag value`,
+ * `-f value`, `-fvalue`, `-f=value`, `-abc`, `--`, and interspersed arguments. It stops at the first error, with
+ * pflag's message.
  * Source: `spf13/pflag: flag.go` (`parseArgs`, `parseLongArg`, `parseSingleShortArg`).
  */
 
 import { quote } from '../../lib/go-template/go-strconv.ts';
 import type { Flag } from './flag.ts';
 
-/** What one command line said. */
+/** The flags of one parsed command line. */
 export interface ParsedFlags {
   /** The flag's value: given, or its default. */
   get<T>(flag: Flag<T>): T;
@@ -27,11 +27,10 @@ export interface CommandLine {
   help: boolean;
   flags: ParsedFlags;
   args: string[];
-  /** A line to print first, about a flag that is going out of use. */
+  /** A deprecation notice to print first. */
   notice?: string;
 }
 
-/** How to read. */
 export interface ParseOptions {
   /** False: everything from the first argument on is arguments, as after the image of `service create`. */
   interspersed?: boolean;

@@ -1,7 +1,8 @@
 /**
- * The everyday flags: switches, texts, numbers, lists, maps, `--filter`.
- * Words and defaults are shown as pflag and docker's option types show them (`string`, `uint`, `list`, `filter`, `map`).
- * Source: `spf13/pflag: bool.go, string.go, uint.go, int.go, string_array.go, string_slice.go`, `docker/cli: opts/opts.go`.
+ * The common flag types: booleans, strings, numbers, lists, maps and `--filter`. Help shows their type names and
+ * defaults as pflag and docker do (`string`, `uint`, `list`, `filter`, `map`).
+ * Source: `spf13/pflag: bool.go, string.go, uint.go, int.go, string_array.go, string_slice.go`, `docker/cli:
+ * opts/opts.go`.
  */
 
 import { formatDuration, parseDuration } from '../../lib/go-template/go-duration.ts';
@@ -23,29 +24,29 @@ export function boolFlag(options: FlagOptions<boolean>): Flag<boolean> {
   };
 }
 
-/** A text. */
+/** A string. */
 export function stringFlag(options: FlagOptions<string>): Flag<string> {
   const standard = options.default ?? '';
   const defaultText = standard === '' ? '' : quote(standard);
   return valueFlag({ defaultText, ...options, default: standard, valueWord: 'string', parse: parsed });
 }
 
-/** A whole number, 64 bits, signed. */
+/** A signed 64-bit integer. */
 export function intFlag(options: FlagOptions<number>): Flag<number> {
   return numberFlag('int', parseInteger, options);
 }
 
-/** A whole number, not negative, 64 bits. */
+/** An unsigned 64-bit integer. */
 export function uintFlag(options: FlagOptions<number>): Flag<number> {
   return numberFlag('uint', parseUint, options);
 }
 
-/** A whole number, not negative, 32 bits. */
+/** An unsigned 32-bit integer. */
 export function uint32Flag(options: FlagOptions<number>): Flag<number> {
   return numberFlag('uint32', (text) => parseUint(text, 32), options);
 }
 
-/** A number not negative that is distinct from 0 when absent (`--replicas`). */
+/** An unsigned integer that is null instead of 0 when absent (`--replicas`). */
 export function optionalUintFlag(options: FlagOptions<number | null>): Flag<number | null> {
   return valueFlag<number | null>({
     ...options,
@@ -55,7 +56,7 @@ export function optionalUintFlag(options: FlagOptions<number | null>): Flag<numb
   });
 }
 
-/** Texts, one for each occurrence, commas and all. */
+/** A list with one string per occurrence. Commas are not separators. */
 export function stringListFlag(
   options: FlagOptions<readonly string[]> & { valueWord?: string },
 ): Flag<readonly string[]> {

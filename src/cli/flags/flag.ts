@@ -1,17 +1,16 @@
 /**
- * A flag of a command: its spellings, how its text becomes a value, what the help says of it.
- * Flags are constants beside their command; what was given on one command line is in `ParsedFlags`.
+ * The definition of a flag: its names, its parser and its help text. Flags are constants beside their command, and
+ * `ParsedFlags` holds the values from one command line.
  * Source: `spf13/pflag: flag.go` (`Flag`, `Value`).
  */
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 
-/** A flag's value made from text; what is wrong with it follows `invalid argument "x" for "--flag" flag: `. */
+/** The result of parsing a flag's value. An error is printed after `invalid argument "x" for "--flag" flag: `. */
 export { type ParseResult, parsed, unparsable };
 
 /** Turns one text into a value. */
 export type Parse<T> = (text: string) => ParseResult<T>;
 
-/** One flag. */
 export interface Flag<T> {
   /** Without dashes. */
   readonly name: string;
@@ -24,7 +23,7 @@ export interface Flag<T> {
   readonly default: T;
   /** As the help shows it in `(default ...)`, quotes included; empty = not shown. */
   readonly defaultText: string;
-  /** What the flag means without a value (`true` for switches); absent = a value must follow. */
+  /** The implied value when none is given (`true` for booleans). If absent, a value is required. */
   readonly noValueText?: string;
   /** Not shown in the help. */
   readonly hidden?: boolean;
@@ -34,7 +33,7 @@ export interface Flag<T> {
   accept(text: string, previous: T | undefined): ParseResult<T>;
 }
 
-/** What every kind of flag can be given when it is declared. */
+/** The options common to all flag types. */
 export interface FlagOptions<T> {
   name: string;
   shorthand?: string;
@@ -46,7 +45,7 @@ export interface FlagOptions<T> {
   values?: readonly string[];
 }
 
-/** A flag whose last occurrence counts, with the value type's own word and parser: the way to add value types. */
+/** Defines a flag with a custom type name and parser, whose last occurrence wins. Use it to add value types. */
 export function valueFlag<T>(options: FlagOptions<T> & { valueWord: string; default: T; parse: Parse<T> }): Flag<T> {
   const { parse, ...rest } = options;
   return { defaultText: '', ...rest, accept: (text) => parse(text) };
@@ -65,7 +64,7 @@ export function listFlag<T>(
     accept(text, previous) {
       const item = parse(text);
       if (!item.ok) return item;
-      // The list of the flags before is this command line's own.
+      // `previous` belongs to this command line, so it is safe to mutate.
       const list = (previous as T[] | undefined) ?? [];
       list.push(item.value);
       return parsed(list);

@@ -1,4 +1,4 @@
-/** What the superuser of a host does to it, by name: each is a fault for the swarm. */
+/** Administration commands of a host, by name. Each can inject a fault into the swarm. */
 
 import type { Program } from '../../shell/process.ts';
 import { killall, pidof, pkill } from '../../shell/tools/daemon-signals.ts';

@@ -1,8 +1,7 @@
 /**
- * `iptables` for rules that drop packets: those to a port of this host, and those from or to another machine. They are what the buttons of the
- * page set, too: whatever is closed or cut here is listed. Layout: iptables 1.8.
- *
- * Simplified: a rule that drops nothing is taken and forgotten; `REJECT` drops.
+ * `iptables`, for rules that drop packets to a port of this host, or from or to another machine. The page's fault
+ * buttons share this state, so their effects are listed too. The output follows iptables 1.8.
+ * Simplified: a rule that drops nothing is accepted and ignored, and `REJECT` acts like `DROP`.
  */
 import type { Fault } from '../../protocol/faults.ts';
 import type { Machine, Process, Program } from '../../shell/process.ts';
@@ -49,7 +48,7 @@ function inject(process: Process, machine: Machine, faults: readonly Fault[]): n
   return 0;
 }
 
-/** Reads what follows the command; text: what is wrong with it. */
+/** Parses a rule. A string result is the error. */
 function readRule([chain = '', ...words]: readonly string[]): Rule | string {
   const rule: Rule = { chain, protocol: null, ports: [], source: null, destination: null, target: '' };
   if (chain === '' || chain.startsWith('-')) return 'option "-A" requires an argument';

@@ -1,11 +1,11 @@
-/** `poweroff`, `halt`, `shutdown`, `reboot`: the daemon ends in good order before the machine does. */
+/** `poweroff`, `halt`, `shutdown` and `reboot`, which stop the daemon gracefully before the machine goes down. */
 
 import type { Machine, Process, Program } from '../../shell/process.ts';
 import { localMachine } from '../../shell/tools/local-machine.ts';
 import { fail } from '../../shell/tools/tool-input.ts';
 import { stopDaemon } from '../machine/power.ts';
 
-/** From the end of everything to the first process. */
+/** The time from power-off to power-on in a reboot. */
 const BOOT_MS = 5000;
 
 export const poweroff: Program = (process) => end(process, 'poweroff', process.args.includes('-f'), false);
@@ -28,7 +28,7 @@ async function end(process: Process, tool: string, isForced: boolean, isReboot: 
   return 0;
 }
 
-/** Nothing of this shell is left by then but the wish. */
+/** Powers the machine on again. This outlives the shell, which went down with the machine. */
 async function startAgain({ host }: Process, machine: Machine): Promise<void> {
   await host.clock.sleep(BOOT_MS);
   if (!machine.state().power) machine.act('power-on');

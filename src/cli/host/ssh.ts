@@ -1,6 +1,7 @@
 /**
- * `ssh [USER@]HOST [COMMAND...]`: a command in a shell of its own on that machine, or a terminal there. `docker-machine ssh` goes the same way.
- * Simplified: the way there is there or it is not; a connection that stands outlives a cable that is cut. Nobody asks for a password.
+ * `ssh [USER@]HOST [COMMAND...]` runs a command in a new shell on another machine, or opens a terminal there.
+ * Simplified: a host is either reachable or not, an open connection survives a disconnected cable, and there is no
+ * password prompt.
  */
 
 import type { Machine, Process, Program } from '../../shell/process.ts';

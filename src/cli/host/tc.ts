@@ -1,7 +1,7 @@
 /**
- * `tc qdisc ... netem`: delay, loss, doubled and overtaken packets on all that this host sends.
- *
- * Simplified: links have one quality for both directions, so each gets half of it: a question and its answer meet what they would.
+ * `tc qdisc ... netem`: adds delay, loss, duplication and reordering to everything this host sends.
+ * Simplified: a link has one quality for both directions, so each direction gets half, and a round trip sees the full
+ * effect.
  */
 
 import { defaultLink } from '../../protocol/snapshot.ts';
@@ -38,7 +38,7 @@ export const tc: Program = async (process) => {
   return typeof quality === 'string' ? fail(process, 'tc', quality) : set(process, machine, quality);
 };
 
-/** `delay 100ms 20ms loss 5%`; text: what is wrong with it. */
+/** Parses `delay 100ms 20ms loss 5%`. A string result is the error. */
 function readQuality(words: readonly string[]): Quality | string {
   const quality = { ...USUAL };
   for (let i = 0; i < words.length; ) {

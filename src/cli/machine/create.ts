@@ -1,20 +1,21 @@
 /**
- * `docker-machine create`: a new machine in the world, with an empty disk and a daemon that is in no swarm.
- * Simplified: it takes a quarter of a minute, where a real one takes some; of the drivers' flags only those for CPUs and memory count,
- * of the engine's its labels and generic resources.
- * Source: `docker/machine: commands/create.go`, `drivers/virtualbox/virtualbox.go`, `libmachine/provision/boot2docker.go`.
+ * `docker-machine create` adds a machine with an empty disk and a daemon that is in no swarm.
+ * Simplified: it takes about 15 seconds instead of minutes. The only driver flags with an effect are CPUs and memory,
+ * and the only engine flags are labels and generic resources.
+ * Source: `docker/machine: commands/create.go`, `drivers/virtualbox/virtualbox.go`,
+ * `libmachine/provision/boot2docker.go`.
  */
 import { type ParseResult, parsed } from '../../lib/go-template/parse-result.ts';
 import type { MachineRequest } from '../../shell/process.ts';
 import { readDaemonJson } from '../../shell/tools/daemon-json.ts';
 import { findMachine, type MachineCall } from './machine-call.ts';
 
-/** Hypervisors on one's own computer: here they all make the same. */
+/** Local hypervisor drivers, which all behave the same here. */
 const drivers = new Set(['virtualbox', 'hyperv', 'kvm', 'parallels', 'vmwarefusion', 'vmware', 'xhyve', 'hyperkit']);
 
 const MEBIBYTE = 2 ** 20;
 
-/** What is said, and how many seconds it takes until the next line. */
+/** Each progress line, and the seconds until the next one. */
 const beforePower: readonly [line: string, seconds: number][] = [
   ['Running pre-create checks...', 0.4],
   ['Creating machine...', 0.3],
@@ -40,7 +41,7 @@ const afterPower: readonly [line: string, seconds: number][] = [
   ['Checking connection to Docker...', 0.5],
 ];
 
-/** By how much it is asked again whether the daemon answers, and for how long. */
+/** The interval and the limit for polling the new daemon. */
 const POLL_MS = 250;
 const MAX_POLLS = 240;
 
@@ -84,7 +85,7 @@ async function make(call: MachineCall, order: MachineRequest): Promise<number> {
   return 0;
 }
 
-/** False: interrupted meanwhile. */
+/** Returns false if interrupted. */
 async function printStep(
   { note, process }: MachineCall,
   name: string,
@@ -128,7 +129,7 @@ function engineIn(args: readonly string[]): ParseResult<MachineRequest['engine']
   return read.ok ? parsed({ settings: read.value, file }) : read;
 }
 
-/** Flags of drivers say how a machine is to be; they are not docker-machine's own. */
+/** Removes the driver's flags, which docker-machine's own parser does not know. */
 export function withoutDriverFlags(args: readonly string[]): string[] {
   const ofDriver = /^--(?:virtualbox|hyperv|kvm|parallels|vmwarefusion|vmware|xhyve|hyperkit|engine|swarm|tls)-[^=]*$/;
   const isSwitch = /-(?:no-share|host-dns-resolver|no-dns-proxy|no-vtx-check|experimental|master)$/;

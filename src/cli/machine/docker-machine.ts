@@ -1,7 +1,7 @@
 /**
- * `docker-machine`: the machines of the world from any host's shell: their list, their addresses, the variables that turn `docker` to
- * one of them, a way in, and their switches.
- * Simplified: the machines' driver is called virtualbox.
+ * `docker-machine` manages the simulated machines from any host's shell: it lists them, prints their addresses and
+ * `docker` environment, opens ssh sessions and controls their power.
+ * Simplified: the driver is always called virtualbox.
  * Source: `docker/machine: commands/`, version 0.16.
  */
 
@@ -18,12 +18,12 @@ import { ssh } from './ssh.ts';
 
 interface Subcommand {
   description: string;
-  /** What follows the name in the usage line. */
+  /** The rest of the usage line after the name. */
   usage: string;
   /** In getopt's notation, as `parseOptions` has it. */
   short: string;
   long?: Readonly<Record<string, string>>;
-  /** What follows the machine's name has options of its own. */
+  /** True if option parsing stops at the machine's name. */
   stopAtOperand?: boolean;
   run(call: MachineCall): Promise<number>;
 }
@@ -133,7 +133,6 @@ const subcommands: ReadonlyMap<string, Subcommand> = new Map<string, Subcommand>
   ['version', { description: "Print docker-machine's version", usage: NAMES, short: '', run: version }],
 ]);
 
-/** The program. */
 export const dockerMachine: Program = async (process) => {
   const [name, ...args] = process.args;
   if (name === '--version' || name === '-v') {
@@ -212,7 +211,7 @@ async function one(
   return machine ? run(machine) : call.fail(describeMissing(name));
 }
 
-/** Commands, then names of machines; behind `ssh NAME` what that machine's docker takes. */
+/** Completes commands, then machine names. After `ssh NAME` it completes that machine's docker command. */
 export const completeDockerMachine: Completer = async (words, host, shell) => {
   const [, subcommand, name, ...rest] = words;
   const machines = host.machines ?? [];

@@ -1,4 +1,7 @@
-/** `docker-machine env`: the commands that turn `docker` in this shell to a machine, or back. Source: `docker/machine: commands/env.go`. */
+/**
+ * `docker-machine env` prints the commands that point this shell's `docker` at a machine, or undo that.
+ * Source: `docker/machine: commands/env.go`.
+ */
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { Machine } from '../../shell/process.ts';
 import { describeMissing, findMachine, type MachineCall, urlOf } from './machine-call.ts';

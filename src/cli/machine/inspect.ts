@@ -1,4 +1,4 @@
-/** `docker-machine inspect`: what docker-machine keeps of a machine, as JSON or through a template. */
+/** `docker-machine inspect` prints a machine's configuration as JSON or through a template. */
 import { fromJson } from '../../lib/go-template/go-value.ts';
 import { createTemplate } from '../../lib/go-template/template.ts';
 import type { Machine } from '../../shell/process.ts';

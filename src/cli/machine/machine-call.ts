@@ -1,4 +1,4 @@
-/** What the commands of `docker-machine` share: a call of one of them, the machines, and how they are called. */
+/** Shared by the `docker-machine` commands: the call context and machine lookup. */
 
 import type { Machine, Process } from '../../shell/process.ts';
 import type { ParsedOptions } from '../../shell/text/getopt.ts';
@@ -11,7 +11,7 @@ export interface MachineCall {
   out(line: string): void;
   /** Writes a line about what is being done. */
   note(line: string): void;
-  /** Writes a complaint; the exit status. */
+  /** Writes an error and returns the exit status. */
   fail(line: string): number;
 }
 

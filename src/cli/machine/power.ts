@@ -1,11 +1,11 @@
 /**
- * `docker-machine start`, `stop`, `kill`, `restart`: a machine's power. `stop` lets the daemon end first, as a shutdown does; `kill` is
- * the power cut. Source: `docker/machine: libmachine/host/host.go`.
+ * `docker-machine start`, `stop`, `kill` and `restart`. `stop` shuts the daemon down first, and `kill` cuts the power.
+ * Source: `docker/machine: libmachine/host/host.go`.
  */
 import type { Machine, Process } from '../../shell/process.ts';
 import { describeMissing, findMachine, type MachineCall } from './machine-call.ts';
 
-/** How often a shutdown is looked at, and for how long at most, before the power is taken. */
+/** The poll interval and the time limit for a shutdown before the power is cut. */
 const LOOK_MS = 250;
 const SHUTDOWN_MS = 90_000;
 
@@ -59,7 +59,7 @@ function isAlreadyOff(machine: Machine, call: MachineCall): number {
   return 0;
 }
 
-/** Stops the daemon and waits until it has ended; says why that cannot be. */
+/** Stops the daemon and waits until it has exited. Returns the error, or null. */
 export async function stopDaemon(process: Process, machine: Machine): Promise<string | null> {
   if (machine.state().daemon !== 'running') return null;
   const why = machine.act('daemon-stop');

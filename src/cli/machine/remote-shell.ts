@@ -5,7 +5,10 @@ import { machineAt } from '../../shell/tools/local-machine.ts';
 /** The exit status of ssh when the connection fails. */
 export const SSH_ERROR = 255;
 
-/** Runs the command there, or opens a terminal; the exit status over there, or null if there is no way. */
+/**
+ * Runs the command on the machine, or opens a terminal there. Returns the remote exit status, or null if the machine is
+ * unreachable.
+ */
 export async function runRemoteShell(
   process: Process,
   machine: Machine,

@@ -13,7 +13,7 @@ export async function ssh(call: MachineCall): Promise<number> {
   if (command[0] === '--') command.shift();
   const status = await runRemoteShell(process, machine, command);
   if (status === 0) return 0;
-  // docker-machine says how the command over there ended, and ends with 1 itself.
+  // docker-machine prints the remote exit status and itself exits with 1.
   const why = status === null ? `ssh: connect to host ${machine.address} port 22: No route to host\n` : '';
   call.fail(`${why}exit status ${status ?? 255}`);
   return 1;

@@ -1,4 +1,7 @@
-/** `ip addr`, `ip link`, `ip route` of a host, and `ip link set eth0 down`, which is as good as pulling its cable. Layout: iproute2. */
+/**
+ * `ip addr`, `ip link` and `ip route`. `ip link set eth0 down` disconnects the host's cable. The output follows
+ * iproute2.
+ */
 import type { InterfaceInfo } from '../../protocol/network-call.ts';
 import type { Process, Program } from '../../shell/process.ts';
 import { localMachine } from '../../shell/tools/local-machine.ts';

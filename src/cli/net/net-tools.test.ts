@@ -1,4 +1,4 @@
-/** Clients of the network in a host's shell: what they ask, print, and end with. */
+/** Tests the network clients of a host's shell: their requests, output and exit status. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { failure, page } from '../../testing/fixtures/cli/test-network.ts';
 import { ShellFixture } from '../../testing/fixtures/shell/shell-fixture.ts';
@@ -74,7 +74,7 @@ describe('curl', () => {
     });
   });
 
-  it('tries again after one second, then two', async () => {
+  it('retries after one second, then after two', async () => {
     const refused = failure('connection refused');
     shell.network.answers = { 'localhost:80': [refused, refused, page(200, 'up')] };
     const before = shell.clock.now();
@@ -85,7 +85,7 @@ describe('curl', () => {
     expect(shell.clock.now() - before).toBeGreaterThanOrEqual(3000);
   });
 
-  it('ends with 130 on Ctrl-C, and gives its connection up', async () => {
+  it('exits with 130 on Ctrl-C and closes its connection', async () => {
     shell.network.answers = { 'localhost:80': ['never'] };
     const running = shell.start('curl -s localhost');
     await shell.clock.pass(1000);
@@ -93,7 +93,7 @@ describe('curl', () => {
     expect([await running.ended, shell.network.closed]).toEqual([130, 1]);
   });
 
-  it('shows what goes to and fro', async () => {
+  it('shows the request and the response', async () => {
     shell.network.answers = { 'localhost:8080': [page(200, 'hi')] };
     const { err } = await shell.run('curl -sv localhost:8080');
     expect(err.split('\n').slice(3, 10)).toEqual([
@@ -108,7 +108,7 @@ describe('curl', () => {
   });
 });
 
-describe('the others', () => {
+describe('other clients', () => {
   beforeEach(() => {
     shell.network.names = { web: ['10.0.0.5'] };
     shell.network.answers = {
@@ -168,7 +168,7 @@ describe('the others', () => {
     expect(await shell.run(command)).toEqual({ status, out, err });
   });
 
-  it('ping counts what it has when it is interrupted', async () => {
+  it('ping prints its statistics when interrupted', async () => {
     const running = shell.start('ping web');
     await shell.clock.pass(2500);
     running.interrupt();
@@ -176,7 +176,7 @@ describe('the others', () => {
     expect(running.stdout.text).toContain('3 packets transmitted, 3 received, 0% packet loss');
   });
 
-  it('ss and netstat show what listens', async () => {
+  it('ss and netstat show listening sockets', async () => {
     shell.network.hostFacts = {
       ...shell.network.hostFacts,
       listening: [{ protocol: 'tcp', address: '*', port: 8080, process: 'dockerd' }],

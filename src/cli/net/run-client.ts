@@ -1,6 +1,6 @@
 /**
- * Runs a client of the network (`src/lib/clients`) as a program of a host's shell: its connections go through the host's network, its
- * pauses are virtual time, Ctrl-C ends it.
+ * Runs a network client (`src/lib/clients`) as a shell program. It connects through the host's network, sleeps in
+ * virtual time and ends on Ctrl-C.
  */
 import type { Client, ClientIo } from '../../lib/clients/client.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
@@ -13,7 +13,7 @@ export function programOf(client: Client): Program {
   return async (process) => new ClientRun(client, process, await inputFor(client, process)).ended;
 }
 
-/** Only what reads its input may take it: a `curl` in a loop over lines must leave them alone. */
+/** Reads stdin only if the client uses it, so that `curl` in a `while read` loop does not consume the lines. */
 async function inputFor({ name }: Client, { args, stdin }: Process): Promise<string> {
   const reads = name === 'curl' ? args.some((word) => word.endsWith('@-')) : ['nc', 'psql', 'redis-cli'].includes(name);
   if (!reads || stdin.isTerminal) return '';
@@ -55,7 +55,7 @@ class ClientRun {
     });
   };
 
-  /** Lets the client act, unless it is over. Its mistakes are ours: they end the program with a throw. */
+  /** Calls the client unless it has finished. An exception is a bug of ours and is rethrown from the program. */
   #act(act: (io: ClientIo) => void): void {
     if (this.#over) return;
     try {

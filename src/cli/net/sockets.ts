@@ -62,7 +62,7 @@ function bothKinds({ args }: Process): boolean {
   return letters.includes('t') === letters.includes('u');
 }
 
-/** Columns as wide as they need; addresses stand to the right. */
+/** Aligns the columns, with addresses right-aligned. */
 function aligned(rows: readonly (readonly string[])[], rightFrom: number): string {
   const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
   return rows

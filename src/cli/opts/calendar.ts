@@ -1,5 +1,6 @@
 /**
- * Seconds since the epoch as dates, in UTC, which hosts keep. Calendar arithmetic of its own: the command line has no `Date`.
+ * Formats Unix seconds as UTC dates, the time zone of all hosts. It does its own calendar arithmetic because the CLI
+ * must not use `Date`.
  * Source: Howard Hinnant, `chrono-compatible low-level date algorithms` (`civil_from_days`); Go: `time.Time.String`.
  */
 

@@ -11,12 +11,12 @@ function normalize(name: string): string {
   return name === ALL || name === RESET || name.startsWith('CAP_') ? name : `CAP_${name}`;
 }
 
-/** In upper case with their prefix, in order, each once: as the client sends those of a container. */
+/** Returns the names upper-cased, prefixed, sorted and deduplicated, as the client sends them for a container. */
 export function canonicalCapabilities(names: readonly string[]): string[] {
   return [...normalized(names)].sort();
 }
 
-/** What a service says about capabilities; adding wins over dropping. */
+/** A service's capability changes. Adding takes precedence over dropping. */
 export interface Capabilities {
   add: string[];
   drop: string[];

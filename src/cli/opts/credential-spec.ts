@@ -5,7 +5,7 @@ import type { CredentialSpec } from '../../protocol/engine-api.ts';
 
 const none: CredentialSpec = { Config: '', File: '', Registry: '' };
 
-/** No spec: what `--credential-spec ""` says. */
+/** Returns true for the empty spec of `--credential-spec ""`. */
 export function isNoCredentialSpec(spec: CredentialSpec): boolean {
   return spec.Config === '' && spec.File === '' && spec.Registry === '';
 }

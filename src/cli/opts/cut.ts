@@ -1,4 +1,4 @@
-/** Texts of two parts. Source: Go `strings.Cut`, which every option parser of docker is built on. */
+/** Splits a string in two. Source: Go `strings.Cut`, which every option parser of docker is built on. */
 
 /** The text before and after the first `separator`; `rest` is null if there is none. */
 export function cut(text: string, separator: string): { head: string; rest: string | null } {

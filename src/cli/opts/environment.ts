@@ -36,7 +36,7 @@ export function readVariables(
   return parsed(all);
 }
 
-/** A later variable removes earlier ones of its name, but not an equal one: as the original does it. */
+/** As in Docker, a later variable removes earlier ones with the same name, unless they are identical. */
 function lastOfEach(variables: string[]): string[] {
   const kept: string[] = [];
   for (const variable of variables) {

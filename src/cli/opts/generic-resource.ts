@@ -1,5 +1,5 @@
 /**
- * Resources that only their users understand: `gpu=2`.
+ * Generic (user-defined) resources such as `gpu=2`.
  * Source: `cli: cli/command/service/generic_resource_opts.go`, `swarmkit: api/genericresource/parse.go`.
  */
 
@@ -8,7 +8,7 @@ import type { GenericResource } from '../../protocol/engine-api.ts';
 import { cut } from './cut.ts';
 import { parseDecimalInt } from './go-number.ts';
 
-/** The check that the flag makes at once; the rest is found when the service is put together. */
+/** The check made while parsing the flag. The rest is validated when the spec is built. */
 export function checkGenericResource(text: string): ParseResult<string> {
   if (text.includes('=')) return parsed(text);
   return unparsable(`invalid generic-resource format \`${text}\` expected \`name=value\``);

@@ -1,5 +1,5 @@
 /**
- * Numbers whose base is fixed, as Go's `strconv` reads them, with its errors; numbers that carry their base are in `flags/`.
+ * Parses numbers in a fixed base as Go's `strconv` does, with its errors. `flags/` parses numbers with a base prefix.
  * Simplified: 64-bit integers become JavaScript numbers, exact up to 2^53: nobody asks for more replicas than that.
  * Source: Go `strconv`: `ParseUint`, `ParseInt`, `ParseFloat`; checked against the real client.
  */

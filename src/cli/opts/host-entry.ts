@@ -1,5 +1,5 @@
 /**
- * Names and addresses a container is told: `--host name:address`, `--dns`, `--dns-search`.
+ * Parses a container's name resolution flags: `--host name:address`, `--dns` and `--dns-search`.
  * Source: `cli: opts/hosts.go`, `opts.go`; errors checked against the real client.
  */
 

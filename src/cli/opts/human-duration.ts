@@ -1,5 +1,5 @@
 /**
- * Ages for people: `Less than a second`, `5 seconds`, `About a minute`, `3 weeks`.
+ * Human-readable ages: `Less than a second`, `5 seconds`, `About a minute`, `3 weeks`.
  * Source: `go-units: duration.go`. Whole units are cut off, only hours are rounded.
  */
 

@@ -17,7 +17,7 @@ const DOMAIN =
 const TAG = /^\w[\w.-]{0,127}$/;
 const DIGEST = /^[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,}$/;
 
-/** Reads a name as people write it; null if it is none (the daemon then says what is wrong). */
+/** Parses a familiar image name. Returns null if it is invalid, and the daemon then reports the error. */
 export function parseImageReference(text: string): ImageReference | null {
   if (/^[a-f0-9]{64}$/.test(text)) return null;
   const [named, digest = null] = splitOnce(text, '@');
@@ -28,7 +28,7 @@ export function parseImageReference(text: string): ImageReference | null {
   return { domain, path, tag, digest };
 }
 
-/** What is wrong with a name, as `reference.ParseAnyReference` says it; null if nothing is. IDs are names too. */
+/** Returns the error of `reference.ParseAnyReference`, or null. Image IDs are valid too. */
 export function validateImage(text: string): string | null {
   if (/^[a-f0-9]{64}$/.test(text) || /^sha256:[a-f0-9]{64}$/.test(text)) return null;
   const [path] = splitOnce(splitDomain(text).remainder, ':');

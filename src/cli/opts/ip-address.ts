@@ -2,7 +2,7 @@
  * IP addresses as Go's `net.ParseIP` takes them, in the form it prints (RFC 5952 for version 6).
  */
 
-/** The address in its usual form, or null if the text is none. */
+/** Returns the address in canonical form, or null if it is invalid. */
 export function canonicalIp(text: string): string | null {
   if (!text.includes(':')) return isIpv4(text) ? text : null;
   const groups = ipv6Groups(text);

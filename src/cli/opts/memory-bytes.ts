@@ -20,7 +20,7 @@ export function parseMemoryBytes(text: string): ParseResult<number> {
   return parsed(Math.trunc(number.value * multiplier.value));
 }
 
-/** As `--memory-swap` takes it: -1 means as much as there is. */
+/** Parses `--memory-swap`, where -1 means unlimited. */
 export function parseMemorySwap(text: string): ParseResult<number> {
   return text === '-1' ? parsed(-1) : parseMemoryBytes(text);
 }

@@ -25,7 +25,7 @@ export function parseMount(text: string): ParseResult<Mount> {
   return problem === null ? parsed(mount) : unparsable(problem);
 }
 
-/** Sets what one field says; returns what is wrong with it, or null. */
+/** Applies one field. Returns the error, or null. */
 function setField(mount: Mount, field: string): string | null {
   const { head, rest: value } = cut(field, '=');
   const key = head.toLowerCase();
@@ -191,7 +191,7 @@ function validateBindRecursion(mount: Mount): string | null {
   return mount.BindOptions.Propagation === 'rprivate' ? null : needs('readonly', 'bind-propagation=rprivate');
 }
 
-/** A source that starts with a dot is a directory below, or beside, the shell's own. */
+/** Resolves a source that starts with a dot against the working directory. */
 export function withAbsoluteSource(mount: Mount, cwd: string): Mount {
   return mount.Source?.startsWith('.') ? { ...mount, Source: absolutePath(mount.Source, cwd) } : mount;
 }

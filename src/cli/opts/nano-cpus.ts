@@ -30,7 +30,7 @@ function readInteger(text: string | undefined): bigint | null {
   return text !== undefined && /^(0x[0-9a-f]+|0o[0-7]+|0b[01]+|\d+)$/i.test(text) ? BigInt(text.toLowerCase()) : null;
 }
 
-/** Exponents beyond these make numbers of no use here, and would only cost time. */
+/** Larger exponents give useless values and would only cost time. */
 const LARGEST_EXPONENT = 1000;
 
 function readDecimal(text: string): Fraction | null {

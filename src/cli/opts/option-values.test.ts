@@ -1,6 +1,7 @@
 /**
- * Every parser of an option's value against the real client 28.2.2: `testdata/refused-values.json` holds, for each flag of
- * `service create`, values and what it answered (null = taken). Then what the good ones become.
+ * Compares every option parser with the real client 28.2.2. For each flag of `service create`,
+ * `testdata/refused-values.json` holds values and the client's error (null if accepted). Further tests check what valid
+ * values parse to.
  */
 import { describe, expect, it } from 'vitest';
 import { formatDuration, parseDuration, parsePositiveDuration } from '../../lib/go-template/go-duration.ts';
@@ -69,7 +70,7 @@ describe.each(Object.entries(recorded))('%s', (flag, rows) => {
   });
 });
 
-describe('what good values become', () => {
+describe('valid values', () => {
   it.each<[Parse<unknown>, string, unknown]>([
     [parseDuration, '1h2m3.5s', 3_723_500_000_000],
     [parseDuration, '-1.5ms', -1_500_000],

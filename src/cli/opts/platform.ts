@@ -1,6 +1,7 @@
 /**
- * Platforms of images: `linux/arm64`, `arm64`, `linux/arm/v7`. Source: `containerd/platforms: platforms.go, database.go`.
- * Simplified: no versions of operating systems; what is left out is that of a linux/amd64 client.
+ * Parses image platforms: `linux/arm64`, `arm64`, `linux/arm/v7`.
+ * Source: `containerd/platforms: platforms.go, database.go`.
+ * Simplified: there are no OS versions, and omitted parts default to linux/amd64.
  */
 
 import { quote } from '../../lib/go-template/go-strconv.ts';
@@ -52,7 +53,7 @@ export function parsePlatform(text: string): ParseResult<string> {
     : unparsable(`${quote(text)}: unknown operating system or architecture: invalid argument`);
 }
 
-/** Architecture and, where it says more than the usual one, variant. */
+/** Returns the architecture, with the variant unless it is the default. */
 function architectureOf(name: string, variant: string, parts: number): string[] {
   const [architecture, ofAlias = ''] = ownValue(ALIASES, name) ?? [name];
   const given = variant || ofAlias;

@@ -30,7 +30,7 @@ export function parsePortBindings(texts: readonly string[]): ParseResult<PortBin
   return parsed(Object.fromEntries(Object.entries(bindings).sort(([a], [b]) => (a < b ? -1 : 1))));
 }
 
-/** `8000-8010:80`: any free port of the range, for one port of the container; null if it is nothing of the kind. */
+/** Parses `8000-8010:80`, which means any free host port in the range. Returns null for any other form. */
 function anyOf(text: string): string | null {
   const [, range = ''] = /^(\d+-\d+):\d+(?:\/\w+)?$/.exec(text) ?? [];
   const [first, last] = range.split('-');
@@ -50,13 +50,13 @@ function add(bindings: PortBindings, ip: string, { TargetPort, Protocol, Publish
 function splitAddress(text: string): { ip: string; rest: string } {
   const match = /^(\[[^\]]*\]|[^:]*):(.*:.*)$/.exec(text);
   const ip = (match?.[1] ?? '').replace(/^\[|\]$/g, '');
-  // What is no address is left to the parser of ports to refuse.
+  // An invalid address is left for the port parser to reject.
   return match && (ip === '' || canonicalIp(ip) !== null)
     ? { ip, rest: match[2]!.replace(/^:/, '') }
     : { ip: '', rest: text };
 }
 
-/** The long form put short. `convertToStandardNotation` */
+/** Converts the long syntax to the short one, like `convertToStandardNotation`. */
 function shortForm(text: string): ParseResult<string> {
   if (!text.includes('=')) return parsed(text);
   const fields = parseCsv(text);

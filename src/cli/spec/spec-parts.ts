@@ -14,7 +14,7 @@ import { unlessEmpty, withoutEmpty } from './omit-empty.ts';
 
 const second = 1_000_000_000;
 
-/** How updates and rollbacks go when nothing is said. */
+/** The default update and rollback config. */
 export const defaultUpdateConfig: UpdateConfig = {
   Parallelism: 1,
   FailureAction: 'pause',
@@ -23,7 +23,7 @@ export const defaultUpdateConfig: UpdateConfig = {
   Order: 'stop-first',
 };
 
-/** How tasks are restarted when nothing is said. */
+/** The default restart policy. */
 export const defaultRestartPolicy: RestartPolicy = { Condition: 'any', Delay: 5 * second, MaxAttempts: 0 };
 
 /** An update config as it is sent: parallelism, ratio and order always, the rest unless empty. */
@@ -47,7 +47,10 @@ export function privilegesWith(spec: CredentialSpec | null, before?: Privileges)
   return { SELinuxContext: null, NoNewPrivileges: false, ...before, CredentialSpec: spec };
 }
 
-/** A container's spec as it is sent: Docker's order, nothing empty but what may be (`Init: false`, a grace period of 0). */
+/**
+ * Returns the spec as it is sent: in Docker's field order, without empty fields except meaningful ones (`Init: false`,
+ * a grace period of 0).
+ */
 export function sentContainerSpec(spec: ContainerSpec): ContainerSpec {
   const ordered: ContainerSpec = {
     Image: spec.Image,

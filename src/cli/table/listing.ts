@@ -1,6 +1,6 @@
 /**
- * Listings: rows through a template, as a table with headers, as JSON, or as a template says (`--format`, `-q`).
- * A listing says which fields a row has, with their headers; templates see a row as docker's own type of that name.
+ * Renders rows as a table, as JSON or through a template (`--format`, `-q`). A listing defines a row's fields and
+ * headers, and templates see each row as docker's Go type.
  * Source: `docker/cli: cli/command/formatter/formatter.go, reflect.go`.
  */
 
@@ -19,7 +19,7 @@ import { type ParseResult, parsed, unparsable } from '../../lib/go-template/pars
 import { createTemplate } from '../../lib/go-template/template.ts';
 import { alignTabs } from './tab-writer.ts';
 
-/** One thing a template can ask of a row. */
+/** A row field that templates can use. */
 export interface ListingField<Row> {
   /** Name above its column; absent where docker has none. */
   header?: string;
@@ -34,22 +34,22 @@ export interface Listing<Row> {
   fields: Readonly<Record<string, ListingField<Row>>>;
   /** `{{.Label "name"}}`: fields that take one argument. */
   lookups?: Readonly<Record<string, (row: Row, argument: string) => string>>;
-  /** What `table` alone stands for; fields separated by real tabs. */
+  /** The template for plain `table`, with fields separated by real tabs. */
   table: string;
-  /** What `-q` stands for. */
+  /** The template for `-q`. */
   quiet?: string;
-  /** What `--format raw` stands for, several lines; `-q` leaves the first. */
+  /** The multi-line template for `--format raw`. `-q` keeps only the first line. */
   raw?: string;
 }
 
-/** The user's wishes. */
+/** Options from the command line. */
 export interface ListingOptions {
   /** `--format`; empty = table. */
   format?: string;
   quiet?: boolean;
 }
 
-/** The whole output; the message begins with `template parsing error: `. */
+/** Renders the whole listing. An error message begins with `template parsing error: `. */
 export function renderListing<Row>(
   listing: Listing<Row>,
   rows: readonly Row[],
@@ -66,7 +66,7 @@ export function renderListing<Row>(
     text += `${line.text}\n`;
   }
   if (!format.isTable) return parsed(text);
-  // What goes wrong in the header goes unsaid, as docker has it.
+  // Errors in the header are ignored, as in docker.
   const header = template.template.execute(headerValue(listing), { header: true });
   return parsed(alignTabs(`${header.text}\n${text}`));
 }

@@ -7,7 +7,7 @@
 export function compareNaturally(a: string, b: string): number {
   let at = 0;
   while (at < a.length && a[at] === b[at]) at++;
-  // The number in which they differ may have begun before.
+  // The differing number may start before this position.
   let from = at;
   while (isDigit(a, from - 1)) from--;
   if (isDigit(a, from) && isDigit(b, from)) {

@@ -21,7 +21,7 @@ describe('columns', () => {
     expect(alignTabs(text)).toBe(aligned);
   });
 
-  it('can be set otherwise', () => {
+  it('accept other widths', () => {
     expect(alignTabs(' Version:\t1', { minimum: 20, padding: 1 })).toBe(' Version:           1');
   });
 });

@@ -12,14 +12,14 @@ export interface TabOptions {
   padding: number;
 }
 
-/** How docker's listings are set. */
+/** The column widths of docker's listings. */
 export const listingTabs: TabOptions = { minimum: 10, padding: 3 };
 
 /** Replaces the tabs of `text` by blanks. */
 export function alignTabs(text: string, options: TabOptions = listingTabs): string {
   const lines = text.split('\n').map((line) => line.split('\t'));
   const widths = lines.map(() => [] as number[]);
-  // Thousands of cells need not be looked at one by one for wide characters.
+  // A fast path for ASCII avoids scanning thousands of cells for wide characters.
   const widthOf = /^[\n\t -~]*$/.test(text) ? (cell: string) => cell.length : displayWidth;
   measure(lines, widths, 0, lines.length, { ...options, widthOf });
   return lines.map((cells, line) => padded(cells, widths[line]!, widthOf)).join('\n');

@@ -1,8 +1,11 @@
-/** Do the parts of a project fit together? Source: `compose-go: loader/validate.go, graph/services.go, graph/cycle.go`. */
+/**
+ * Checks that the parts of a project are consistent with each other.
+ * Source: `compose-go: loader/validate.go, graph/services.go, graph/cycle.go`.
+ */
 import { type Project, type ServiceConfig, scaleOf } from './project.ts';
 import { dependencyCycle } from './selection.ts';
 
-/** The first complaint; null if there is none. */
+/** Returns the first error, or null. */
 export function checkConsistency(project: Project): string | null {
   for (const [name, service] of project.services) {
     const diagnostic = validateService(project, name, service);
@@ -33,7 +36,7 @@ function validateService(project: Project, name: string, service: ServiceConfig)
   return null;
 }
 
-/** What a service names that is not there. */
+/** Returns an error if the service refers to something that the project does not define. */
 function undefinedReference(project: Project, service: ServiceConfig): string | null {
   for (const network of service.networks?.keys() ?? [])
     if (!project.networks.has(network)) return `refers to undefined network ${network}`;

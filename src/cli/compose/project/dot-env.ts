@@ -1,6 +1,7 @@
 /**
- * `.env` files: a variable a line, with quotes, comments and variables of lines above. Source: `compose-go: dotenv/parser.go`.
- * Simplified: of escapes between double quotes `\n`, `\r`, `\t`, `\"`, `\\` and `\$` are known.
+ * Parses `.env` files: one variable per line, with quotes, comments and references to earlier variables.
+ * Source: `compose-go: dotenv/parser.go`.
+ * Simplified: the only escapes in double quotes are `\n`, `\r`, `\t`, `\"`, `\\` and `\$`.
  */
 import { quote } from '../../../lib/go-template/go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
@@ -9,7 +10,7 @@ import { substituteVariables } from './variables.ts';
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '"': '"', '\\': '\\', $: '$$' };
 
-/** The variables of a text. A name alone takes the value that `lookup` has; those of the shell win in values, too. */
+/** Parses the variables. A bare name takes its value from `lookup`, which also takes precedence in references. */
 export function parseDotEnv(
   text: string,
   lookup: Lookup,

@@ -1,6 +1,7 @@
 /**
- * Which files make a project, and where it is: those named, those of `COMPOSE_FILE`, or `compose.yaml` and its like here or in the nearest folder
- * above, with its override file. Source: `compose-go: cli/options.go`.
+ * Finds a project's files and directory: the files given by flag, those in `COMPOSE_FILE`, or a default name such as
+ * `compose.yaml` (with its override file) in the working directory or the nearest parent.
+ * Source: `compose-go: cli/options.go`.
  */
 
 import { parentOf, resolvePath } from '../../../shell/os/paths.ts';
@@ -17,14 +18,14 @@ const OVERRIDES = [
   'docker-compose.override.yaml',
 ];
 
-/** What the flags before the command say. */
+/** The project flags given before the subcommand. */
 export interface ProjectOptions {
   files: readonly string[];
   /** Empty: not given. */
   name: string;
   profiles: readonly string[];
   envFiles: readonly string[];
-  /** Empty: that of the first file. */
+  /** Empty means the directory of the first file. */
   directory: string;
 }
 
@@ -76,7 +77,7 @@ function findDefaults({ host }: Process, start: string, warn: Warn): string[] {
   }
 }
 
-/** The shell's variables win over those of the files; of several files the last does. */
+/** Shell variables override those from files, and later files override earlier ones. */
 function readEnvFiles(process: Process, { envFiles }: ProjectOptions, folder: string, warn: Warn): ParseResult<Lookup> {
   const { files } = process.host;
   const own: Lookup = (name) => (name === 'PWD' ? process.cwd : process.env.get(name));

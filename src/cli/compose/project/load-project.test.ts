@@ -1,4 +1,4 @@
-/** What Docker Compose makes of a folder: which files, which names, which variables, what it refuses. */
+/** Tests how Docker Compose loads a directory: file lookup, names, variables and errors. */
 import { describe, expect, it } from 'vitest';
 import type { FileSystem } from '../../../shell/process.ts';
 import { testProcess } from '../../../testing/fixtures/cli/reference-stacks.ts';
@@ -9,7 +9,7 @@ import { withoutUnused, withSelected } from './selection.ts';
 
 const folder = '/home/dev/My Shop';
 
-/** Loads a project of these files in a folder, and prints it as `docker compose config` does; or the complaint. */
+/** Loads these files as a project and returns the output of `docker compose config`, or the error. */
 async function config(
   files: Readonly<Record<string, string>>,
   options: Partial<ProjectOptions> & { env?: Record<string, string>; cwd?: string; services?: string[] } = {},
@@ -41,7 +41,7 @@ async function config(
 const web = 'services:\n  web:\n    image: nginx\n';
 
 describe('a project', () => {
-  it('is called as its folder is, and has a network of its own', async () => {
+  it('is named after its directory and has a default network', async () => {
     expect(await config({ 'compose.yaml': web })).toBe(`name: myshop
 services:
   web:
@@ -58,11 +58,11 @@ networks:
     ['-p', { name: 'a' }, 'a'],
     ['its variable', { env: { COMPOSE_PROJECT_NAME: 'b' } }, 'b'],
     ['the file', {}, 'c'],
-  ])('is called otherwise by %s', async (_by, options, name) => {
+  ])('is renamed by %s', async (_by, options, name) => {
     expect(await config({ 'compose.yaml': `name: c\n${web}` }, options)).toMatch(new RegExp(`^name: ${name}\n`));
   });
 
-  it('is found from a folder below, with its override file', async () => {
+  it('is found from a subdirectory, with its override file', async () => {
     const files = {
       'docker-compose.yml': `${web}    ports: ["80:80"]\n    environment: {A: 1, B: 2}\n`,
       'compose.override.yaml':
@@ -95,7 +95,7 @@ networks:
 `);
   });
 
-  it('has the variables of .env, but those of the shell first', async () => {
+  it("reads .env, but prefers the shell's variables", async () => {
     const files = {
       'compose.yaml':
         'services:\n  web:\n    image: "nginx:${TAG:-${OTHER}}"\n    command: "$ONE ${TWO:+two} ${NONE} $$HOME"\n',
@@ -107,7 +107,7 @@ networks:
     expect(text).toContain('      - shell\n      - two\n      - $$HOME\n');
   });
 
-  it('has only services without a profile, until one is switched on or named', async () => {
+  it('omits services with a profile until it is enabled or they are named', async () => {
     const files = { 'compose.yaml': `${web}  tools:\n    image: alpine\n    profiles: [debug]\n` };
     expect(await config(files)).not.toContain('tools');
     expect(await config(files, { profiles: ['debug'] })).toContain('tools');
@@ -115,7 +115,7 @@ networks:
     expect(await config(files, { services: ['tools'] })).not.toContain('nginx');
   });
 
-  it('is printed in long forms', async () => {
+  it('is printed in the long syntax', async () => {
     const files = {
       'compose.yaml': `${web}    volumes: ["./site:/pages:ro", "data:/data"]\n    extra_hosts: {db: 10.0.0.9}\n    mem_limit: 64m\nvolumes: {data: }\n`,
     };
@@ -139,7 +139,7 @@ networks:
 `);
   });
 
-  it('can take a service from another file', async () => {
+  it('can extend a service from another file', async () => {
     const files = {
       'compose.yaml': 'services:\n  web:\n    extends: {file: base.yml, service: web}\n    environment: [B=2]\n',
       'base.yml': `${web}    environment: [A=1]\n`,
@@ -148,7 +148,7 @@ networks:
   });
 });
 
-describe('a project is refused', () => {
+describe('a project is rejected', () => {
   it.each([
     ['without a file', {}, 'no configuration file provided: not found'],
     [
@@ -185,12 +185,12 @@ describe('a project is refused', () => {
     expect(await config(files)).toBe(diagnostic);
   });
 
-  it('for a service that there is not', async () => {
+  it('for an unknown service', async () => {
     expect(await config({ 'compose.yaml': web }, { services: ['shop'] })).toBe('no such service: shop');
   });
 });
 
-it('An old version is passed over with a warning', async () => {
+it('An obsolete version is ignored with a warning', async () => {
   expect(await config({ 'compose.yaml': `version: "3.8"\n${web}` })).toMatch(
     /^warning: \/home\/dev\/My Shop\/compose\.yaml: the attribute `version` is obsolete/,
   );

@@ -1,5 +1,5 @@
 /**
- * Loads a Docker Compose project: reads its files, fills in variables, checks and merges them, gives everything its name and its absolute path.
+ * Loads a Docker Compose project: reads, interpolates, validates and merges its files, then resolves names and paths.
  * Source: `compose-go: loader/loader.go, normalize.go, extends.go, paths.go`.
  * Simplified: `include`, and the tags `!reset` and `!override`, are not modelled.
  */
@@ -34,19 +34,19 @@ import { composeInterpolation } from './variables.ts';
 
 type Warn = (message: string) => void;
 
-/** What the files say, merged. */
+/** The merged top-level sections of the files. */
 type Sections = Pick<Project, 'services' | 'networks' | 'volumes' | 'secrets' | 'configs' | 'extras'> & {
   name: string;
 };
 
-/** Where files are read, and what is said on the way. */
+/** The context for reading files and reporting warnings. */
 interface ProjectLoader {
   process: Process;
   location: ProjectLocation;
   warn: Warn;
 }
 
-/** The project that the options mean, with the services of its profiles. */
+/** Loads the project that the options select, with the services of its active profiles. */
 export async function loadProject(
   process: Process,
   options: ProjectOptions,
@@ -130,7 +130,7 @@ function decodeSections(loading: ProjectLoader, file: string, config: Mapping): 
   });
 }
 
-/** Services on top of those that they extend. */
+/** Merges each service onto the one it `extends`. */
 function extendServices(
   loading: ProjectLoader,
   file: string,
@@ -221,7 +221,7 @@ function normalizedName(text: string): string {
 
 // ---- what is not said
 
-/** The project with what its files leave unsaid: names, networks, absolute paths, the variables of env files. */
+/** Fills in the project's defaults: names, networks, absolute paths and variables from env files. */
 function normalized(project: Project, loading: ProjectLoader): ParseResult<Project> {
   const services = new Map<string, ServiceConfig>();
   for (const name of [...project.services.keys()].sort()) {
@@ -249,7 +249,7 @@ function normalized(project: Project, loading: ProjectLoader): ParseResult<Proje
   });
 }
 
-/** A network of which nothing is said. */
+/** Returns a network with default settings. */
 function plainNetwork() {
   const networks = decode(networksShape, new Map([['default', null]]));
   if (!networks.ok) throw new Error(networks.message);
@@ -261,7 +261,7 @@ interface Named {
   external: { external: boolean; name: string };
 }
 
-/** `PROJECT_key`; what is made elsewhere is called as it is there. */
+/** Names an object `PROJECT_key`. An external object keeps its own name. */
 function withName<T extends Named>(project: Project, key: string, object: T): T {
   const { name, external } = object;
   return { ...object, name: name || external.name || (external.external ? key : `${project.name}_${key}`) };

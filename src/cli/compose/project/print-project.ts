@@ -1,9 +1,12 @@
-/** A project as `docker compose config` prints it. Source: `compose-go: types/project.go` (`MarshalYAML`), `compose: cmd/compose/config.go`. */
+/**
+ * Prints a project as `docker compose config` does.
+ * Source: `compose-go: types/project.go` (`MarshalYAML`), `compose: cmd/compose/config.go`.
+ */
 import { anything } from '../shape.ts';
 import { compareKeys, type Output, writeYaml } from '../write-yaml.ts';
 import { fileObjectsShape, networksShape, type Project, servicesShape, volumesShape } from './project.ts';
 
-/** The project as a document: all long forms. */
+/** Converts the project to a document in the long syntax. */
 function documentOf(project: Project): Map<string, Output> {
   const document = new Map<string, Output>([
     ['name', project.name],
@@ -18,17 +21,17 @@ function documentOf(project: Project): Map<string, Output> {
   return document;
 }
 
-/** As YAML, with dollar signs that can be read again. */
+/** Prints YAML, with dollar signs escaped so that the output can be loaded again. */
 export function printProject(project: Project): string {
   return writeYaml(documentOf(project)).replaceAll('$', '$$$$');
 }
 
-/** As JSON. */
+/** Prints the project as JSON. */
 export function projectJson(project: Project): string {
   return `${JSON.stringify(jsonOf(documentOf(project)), null, 2).replaceAll('$', '$$$$')}\n`;
 }
 
-/** What the printed form of a value is in JSON. */
+/** Converts a printable value to JSON. */
 export function jsonOf(output: Output): unknown {
   if (typeof output === 'string') return output;
   if (Array.isArray(output)) return output.map(jsonOf);

@@ -1,6 +1,7 @@
 /**
- * What a Docker Compose project is: services and what they share, all files together, short forms made long. Fields stand in the order in
- * which `docker compose config` prints them. Source: `compose-go: types/types.go, types/project.go, transform/`.
+ * The model of a Docker Compose project after its files are merged and short syntax is expanded. Fields are in the
+ * order that `docker compose config` prints them.
+ * Source: `compose-go: types/types.go, types/project.go, transform/`.
  */
 
 import { type ParseResult, parsed } from '../../flags/flag.ts';
@@ -52,7 +53,7 @@ const extraHosts: typeof hostList = {
   print: (value) => (value ?? []).map((entry) => entry.replace(':', '=')),
 };
 
-/** Printed also where it is false. */
+/** A boolean that is printed even when false. */
 const explicitBool: Shape<boolean> = { ...bool, isZero: () => false };
 
 const build = transformed(
@@ -80,7 +81,7 @@ const build = transformed(
 
 const dependency = struct({ condition: text, restart: bool, required: explicitBool });
 
-/** Names of services, or what each must have become: all long. */
+/** Expands `depends_on` (service names, or a condition for each) to the long syntax. */
 function longDependencies(value: Value): ParseResult<Value> {
   if (Array.isArray(value)) {
     const started = mapping({ condition: 'service_started', required: true });
@@ -96,7 +97,7 @@ function longDependencies(value: Value): ParseResult<Value> {
 
 const envFile = struct({ path: text, required: explicitBool, format: text });
 
-/** One path, several, or long forms. */
+/** Expands `env_file` (one path, a list, or the long syntax) to the long syntax. */
 function longEnvFiles(value: Value): ParseResult<Value> {
   const files = Array.isArray(value) ? value : [value];
   return parsed(
@@ -116,7 +117,7 @@ const port = struct({
   app_protocol: text,
 });
 
-/** `127.0.0.1:8080:80/udp`, ranges and numbers: all long. */
+/** Expands `127.0.0.1:8080:80/udp`, ranges and numbers to the long syntax. */
 function longPorts(value: Value): ParseResult<Value> {
   const ports: Value[] = [];
   for (const entry of Array.isArray(value) ? value : []) {
@@ -206,7 +207,7 @@ const networkUse = optional(
   }),
 );
 
-/** One of a later file takes the place of the one before. */
+/** A value that a later file replaces instead of merging. */
 const latest: Shape<Value> = { ...anything, merge: (first, second) => second ?? first };
 
 export const serviceShape = struct({
@@ -304,7 +305,7 @@ export const serviceShape = struct({
 
 const externalStruct = transformed(struct({ name: text, external: bool }), externalName);
 
-/** Printed as a truth value. */
+/** `external` is printed as a boolean. */
 const external: Shape<Infer<typeof externalStruct>> = {
   ...externalStruct,
   isZero: (value) => !value.external,
@@ -355,14 +356,14 @@ export type MountConfig = NonNullable<ServiceConfig['volumes']>[number];
 export type PortConfig = NonNullable<ServiceConfig['ports']>[number];
 export type DependencyConfig = Infer<typeof dependency>;
 
-/** A project, of which some services may be left out: they have another profile, or were not asked for. */
+/** A loaded project. Services that have an inactive profile or were not selected are disabled. */
 export interface Project {
   name: string;
   /** Absolute. */
   workingDirectory: string;
   /** Absolute paths of its files. */
   files: readonly string[];
-  /** Those that are to run, by name. */
+  /** The enabled services, by name. */
   services: ReadonlyMap<string, ServiceConfig>;
   disabled: ReadonlyMap<string, ServiceConfig>;
   networks: ReadonlyMap<string, NetworkConfig>;
@@ -374,12 +375,12 @@ export interface Project {
   variable(name: string): string | undefined;
 }
 
-/** How many containers a service is to have. */
+/** Returns the desired number of containers for a service. */
 export function scaleOf({ scale, deploy: deployment }: ServiceConfig): number {
   return scale ?? deployment?.replicas ?? 1;
 }
 
-/** The image of a service; one that is built and has no name gets that of the project and the service. */
+/** Returns a service's image. A built image without a name is named after the project and the service. */
 export function imageOf(project: Project, name: string): string {
   return project.services.get(name)?.image || `${project.name}-${name}`;
 }

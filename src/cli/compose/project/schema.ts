@@ -1,5 +1,5 @@
 /**
- * What may stand in a file of Docker Compose: the Compose Specification, which has no versions.
+ * The schema of Docker Compose files: the Compose Specification, which has no versions.
  * Source: the rules of `compose-go: schema/compose-spec.json`.
  */
 import { anything, closed, keyed, listOf, type Properties, type } from '../schema-builders.ts';

@@ -1,13 +1,14 @@
 /**
- * Which services of a project a command is about: profiles, names on the command line, and what those depend on.
- * Source: `compose-go: types/project.go` (`WithProfiles`, `WithSelectedServices`), `graph/services.go`; `compose: pkg/compose/dependencies.go`.
+ * Selects the services that a command acts on, by profile, by name and by dependency.
+ * Source: `compose-go: types/project.go` (`WithProfiles`, `WithSelectedServices`), `graph/services.go`; `compose:
+ * pkg/compose/dependencies.go`.
  */
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import type { Project, ServiceConfig } from './project.ts';
 
 type Services = ReadonlyMap<string, ServiceConfig>;
 
-/** The services with one of these profiles, and those that have none. `*` is every profile. */
+/** Enables the services that have one of these profiles or no profile. `*` matches every profile. */
 export function withProfiles(project: Project, profiles: readonly string[]): Project {
   const all = allServices(project);
   const isOn = ({ profiles: own }: ServiceConfig): boolean =>
@@ -15,7 +16,7 @@ export function withProfiles(project: Project, profiles: readonly string[]): Pro
   return withServices(project, (_, service) => isOn(service), all);
 }
 
-/** These services, with the profiles that they need, and all that they depend on; all services where none is named. */
+/** Selects these services with their profiles and dependencies. Selects all services if none is named. */
 export function withSelected(
   project: Project,
   names: readonly string[],
@@ -47,7 +48,7 @@ function allServices({ services, disabled }: Project): Services {
   return new Map([...services, ...disabled].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Those that pass; what they need of services that are out they do without. */
+/** Keeps the services that pass the filter and drops their dependencies on the others. */
 function withServices(
   project: Project,
   passes: (name: string, service: ServiceConfig) => boolean,
@@ -83,8 +84,8 @@ export function withoutUnused(project: Project): Project {
 }
 
 /**
- * Visits every service once all that it depends on have been visited (`forward`), or all that depend on it; those that have nothing to do with
- * each other at the same time. The first failure ends it, after the visits that are under way.
+ * Visits each service after its dependencies (`forward`) or after its dependents. Independent services are visited
+ * concurrently. The first failure ends the walk once the visits in progress have finished.
  */
 export async function inDependencyOrder(
   services: Services,
@@ -107,7 +108,7 @@ export async function inDependencyOrder(
   for (const result of results) if (result.status === 'rejected') throw result.reason;
 }
 
-/** `a -> b -> a`: services that wait for each other; null if none do. */
+/** Returns a dependency cycle such as `a -> b -> a`, or null. */
 export function dependencyCycle(services: Services): string | null {
   const done = new Set<string>();
   const look = (name: string, path: readonly string[]): string | null => {

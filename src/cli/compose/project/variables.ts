@@ -1,6 +1,6 @@
 /**
- * Variables in files of Docker Compose: those of stack files, and more. Defaults may have variables of their own
- * (`${A:-${B}}`), `${A:+text}` and `${A+text}` stand for a text where there is a value, and one that is missing is warned of.
+ * Variable interpolation for Docker Compose, which extends that of stack files. Defaults may be nested (`${A:-${B}}`),
+ * `${A:+text}` and `${A+text}` give an alternative value, and an unset variable causes a warning.
  * Source: `compose-go: template/template.go, interpolation/interpolation.go, loader/interpolate.go`.
  */
 import { quote } from '../../../lib/go-template/go-strconv.ts';
@@ -31,10 +31,10 @@ const casts: Interpolation['casts'] = [
   ...['volumes', 'secrets', 'configs'].map((kind) => [`${kind}.*.external`, toBoolean] as const),
 ];
 
-/** Begins the complaint about a text that is no template. */
+/** The prefix of the error for a malformed template. */
 const INVALID = 'invalid template: ';
 
-/** How Docker Compose fills variables in; it warns of those that are not there. */
+/** Returns Docker Compose's interpolation rules, which warn about unset variables. */
 export function composeInterpolation(warn: (message: string) => void): Interpolation {
   return {
     casts,
@@ -74,7 +74,7 @@ export function substituteVariables(
   return parsed(result + text.slice(at));
 }
 
-/** What stands between a brace and the one that closes it; null: none does. */
+/** Returns the text up to the matching closing brace, or null if there is none. */
 function upToClosingBrace(text: string): string | null {
   let depth = 0;
   for (let at = 0; at < text.length; at++) {
@@ -84,7 +84,7 @@ function upToClosingBrace(text: string): string | null {
   return null;
 }
 
-/** The value of `NAME`, `NAME:-default` and their like; null if it is no such thing. */
+/** Evaluates `NAME`, `NAME:-default` and similar expressions. Returns null if the expression is invalid. */
 function substituted(expression: string, lookup: Lookup, warn: (message: string) => void): ParseResult<string> | null {
   const match = /^([_a-z][_a-z0-9]*)(?:(:?)([-+?])([\s\S]*))?$/i.exec(expression);
   if (!match) return null;

@@ -1,4 +1,4 @@
-/** What the commands of `docker compose` do, by their names: fetched when one of them is first run. */
+/** The implementations of the `docker compose` commands, by name. This module loads on first use. */
 import type { CommandContext } from '../command.ts';
 import { config } from './config.ts';
 import { attach, cp, exec, run, stats } from './container-commands.ts';

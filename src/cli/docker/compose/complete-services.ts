@@ -1,10 +1,10 @@
-/** Names of services for Tab: of the project that the line means. */
+/** Completes the service names of the project that the command line selects. */
 import { loadProject } from '../../compose/project/load-project.ts';
 import { parseCommandLine } from '../../flags/flag-set.ts';
 import type { CompletionContext } from '../command.ts';
 import { allProjectFlags, projectFlags } from './project-flags.ts';
 
-/** None where its files cannot be read. */
+/** Returns no names if the project's files cannot be read. */
 export async function serviceNames({ groupWords, process }: CompletionContext): Promise<string[]> {
   const line = parseCommandLine(allProjectFlags, groupWords);
   if (!line.ok) return [];

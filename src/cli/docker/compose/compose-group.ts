@@ -1,5 +1,5 @@
 /**
- * `docker compose`: the containers of a project on one host, as its files say. What does the work is loaded when it is first needed.
+ * `docker compose`: runs a project's containers on one host. The implementations load on first use.
  * Source: `compose: cmd/compose/compose.go`.
  */
 

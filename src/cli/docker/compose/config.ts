@@ -1,4 +1,4 @@
-/** `docker compose config`: what the files come to. Source: `compose: cmd/compose/config.go`. */
+/** `docker compose config`: prints the resolved project. Source: `compose: cmd/compose/config.go`. */
 
 import { resolvePath } from '../../../shell/os/paths.ts';
 import { printProject, projectJson } from '../../compose/project/print-project.ts';
@@ -26,7 +26,7 @@ export async function config(context: CommandContext): Promise<number> {
   return 0;
 }
 
-/** Lines for flags that ask for one kind of thing alone. */
+/** Returns the lines for flags that list one kind of name. */
 function namesAskedFor({ flags }: CommandContext, project: Project): string[] | null {
   const { services, disabled, volumes } = project;
   if (flags.get(configFlags.services)) return [...services.keys()];

@@ -1,6 +1,7 @@
 /**
- * Commands about one container of a service: `run`, `exec`, `attach`, `cp`, and `stats` for all. They find the container and leave the
- * rest to the commands of `docker container`. Source: `compose: pkg/compose/run.go, exec.go, cp.go`, `cmd/compose/run.go`.
+ * Commands that act on one container of a service (`run`, `exec`, `attach`, `cp`), and `stats`. They find the container
+ * and delegate to `docker container`.
+ * Source: `compose: pkg/compose/run.go, exec.go, cp.go`, `cmd/compose/run.go`.
  */
 import { sha256 } from '../../../lib/sha256.ts';
 import type { Project, ServiceConfig } from '../../compose/project/project.ts';
@@ -32,8 +33,8 @@ function delegate({ process }: CommandContext, command: Command, words: readonly
 }
 
 /**
- * A terminal is given where there is one, unless told otherwise.
- * Simplified: input that comes from elsewhere needs no `-T`; the original looks at the output alone, and then refuses.
+ * Allocates a TTY if there is a terminal, unless a flag says otherwise.
+ * Simplified: redirected input does not need `-T`. Compose checks only the output and then fails.
  */
 function wantsTerminal({ flags, process }: CommandContext): boolean {
   const hasTerminal = process.stdout.terminal !== null && process.stdin.isTerminal;
@@ -58,7 +59,7 @@ export async function exec(context: CommandContext): Promise<number> {
   return delegate(context, execCommand, [...words, Id, ...command]);
 }
 
-/** `docker compose run`: a container of its own for a service, beside those that the service has. */
+/** `docker compose run`: starts a one-off container for a service. */
 export async function run(context: CommandContext): Promise<number> {
   const { args, fail, flags, out, process } = context;
   const [name, ...command] = args;
@@ -94,7 +95,7 @@ export async function run(context: CommandContext): Promise<number> {
   return 0;
 }
 
-/** With the networks and volumes of the project, also where there is nothing to start. */
+/** Also creates the project's networks and volumes, even if there is nothing to start. */
 async function startDependencies(context: CommandContext, project: Project, name: string): Promise<void> {
   const services = new Map([...project.services].filter(([other]) => other !== name));
   const disabled = new Map([...project.disabled, [name, project.services.get(name)!]]);
@@ -105,7 +106,7 @@ async function startDependencies(context: CommandContext, project: Project, name
   });
 }
 
-/** The service as the flags want it this once. */
+/** Applies the flags of `run` to the service. */
 function withRunFlags(context: CommandContext, service: ServiceConfig, command: readonly string[]): ServiceConfig {
   const { flags, process } = context;
   const own = new Map(service.environment ?? []);

@@ -1,7 +1,8 @@
 /**
- * From a service to the body of `POST /containers/create`. Source: `compose: pkg/compose/create.go` (`getCreateConfigs`).
- * Simplified: the engine keeps files of secrets and configs in the container's own layer, where they are put after it was made; the original binds
- * the host's files, as it does folders. A link's own name is an alias that all on the network know.
+ * Converts a service to the body of `POST /containers/create`.
+ * Source: `compose: pkg/compose/create.go` (`getCreateConfigs`).
+ * Simplified: secrets and configs are copied into the container's own layer after it is created, whereas Compose
+ * bind-mounts the host's files. A link's alias is visible to everything on the network.
  */
 import type { ContainerSummary, Mount } from '../../../protocol/engine-api.ts';
 import {
@@ -15,25 +16,25 @@ import { canonicalCapabilities } from '../../opts/capability.ts';
 import { composeLabels, composeVersion } from './labels.ts';
 import { hashOf } from './networks-and-volumes.ts';
 
-/** What differs between the containers of one service. */
+/** The settings that differ between the containers of one service. */
 export interface ContainerOptions {
   name: string;
-  /** The name that others know it by, if it is to get that later. */
+  /** The container's final name, if it is created under a temporary one. */
   alias?: string;
-  /** Null: one of `docker compose run`. */
+  /** Null for a one-off container of `docker compose run`. */
   number: number | null;
-  /** The image's ID, by which a newer one is noticed. */
+  /** The image's ID, used to detect a newer image. */
   imageId: string | undefined;
-  /** The one it takes the place of, whose volumes without a name it gets. */
+  /** The container being replaced, whose anonymous volumes this one inherits. */
   inherits?: ContainerSummary | null;
   labels?: Readonly<Record<string, string>>;
   autoRemove?: boolean;
   attachesStdin?: boolean;
-  /** False: others do not find it by the service's name. */
+  /** False if the service's name must not resolve to this container. */
   hasAliases?: boolean;
 }
 
-/** By what a service as it is now is told from what it was: without what no container has to be made anew for. */
+/** Hashes the service's configuration, leaving out the fields whose change does not require a new container. */
 export function serviceHash(service: ServiceConfig): string {
   const { deploy } = service;
   const stripped = {
@@ -171,7 +172,7 @@ function hostConfig(project: Project, service: ServiceConfig, settings: Containe
   };
 }
 
-/** That of `deploy` wins; its words are the swarm's. */
+/** `deploy.restart_policy` takes precedence, and it uses Swarm's names for the conditions. */
 function restartPolicy({ deploy, restart }: ServiceConfig): { Name: string; MaximumRetryCount: number } {
   const policy = deploy?.restart_policy;
   const [word = '', count = '0'] = policy ? [policy.condition, String(policy.max_attempts ?? 0)] : restart.split(':');
@@ -223,7 +224,7 @@ function endpoints(
 
 // ---- what is mounted
 
-/** Simple ones as texts, as `docker run -v` sends them, others in the long form. */
+/** Sends simple mounts as bind strings, like `docker run -v`, and the others in the long form. */
 function mounts(
   project: Project,
   { volumes }: ServiceConfig,

@@ -5,13 +5,12 @@ import { type DockerClient, filtersQuery } from '../client.ts';
 import { composeLabels, isOneOff } from './labels.ts';
 import { ComposeError } from './operation.ts';
 
-/** Which of them are wanted. */
 export interface ContainerFilter {
-  /** Also those that do not run. */
+  /** Includes stopped containers. */
   all?: boolean;
-  /** Those of `docker compose run`: without them unless told otherwise. */
+  /** Includes the one-off containers of `docker compose run`. */
   oneOff?: 'too';
-  /** None named: those of every service. */
+  /** Empty means all services. */
   services?: readonly string[];
 }
 
@@ -31,7 +30,7 @@ export function serviceOf({ Labels }: Pick<ContainerSummary, 'Labels'>): string 
   return Labels[composeLabels.service] ?? '';
 }
 
-/** Its number within its service; 0 of those of `run`. */
+/** Returns the container's number within its service, or 0 for a one-off container. */
 export function numberOf({ Labels }: Pick<ContainerSummary, 'Labels'>): number {
   return Number(Labels[composeLabels.number] ?? 0);
 }
@@ -40,19 +39,19 @@ export function nameOf({ Id, Names }: Pick<ContainerSummary, 'Id' | 'Names'>): s
   return (Names[0] ?? Id).replace(/^\//, '');
 }
 
-/** As logs call it: without the project. */
+/** Returns the name without the project prefix, as shown in logs. */
 export function shortNameOf(container: ContainerSummary): string {
   const name = nameOf(container);
   const project = container.Labels[composeLabels.project] ?? '';
   return name.startsWith(`${project}-`) ? name.slice(project.length + 1) : name;
 }
 
-/** Its line in the progress. */
+/** Returns the ID of the container's progress line. */
 export function lineOf(container: Pick<ContainerSummary, 'Id' | 'Names'>): string {
   return `Container ${nameOf(container)}`;
 }
 
-/** Those of services that the project does not have any more; of `run` those that have ended. */
+/** Returns the containers of services that left the project, and the one-off containers that have exited. */
 export function orphansOf(
   { services, disabled }: Project,
   containers: readonly ContainerSummary[],

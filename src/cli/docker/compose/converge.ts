@@ -1,5 +1,6 @@
 /**
- * Makes of the containers that a project has those that it is to have: what has changed is made anew, what is missing is made, what is too much goes.
+ * Reconciles a project's containers with its files: recreates changed ones, creates missing ones and removes surplus
+ * ones.
  * Source: `compose: pkg/compose/convergence.go, create.go` (`create`).
  */
 import type { ContainerInspect, ContainerSummary } from '../../../protocol/engine-api.ts';
@@ -18,17 +19,17 @@ import { allOf, stopAndRemove, stopContainer } from './stop-and-remove.ts';
 
 type Recreate = 'if changed' | 'always' | 'never';
 
-/** What the user wishes beside the files. */
+/** Options from the command line. */
 export interface CreateOptions {
   images: ImageOptions;
-  /** Services that were named; none: all. What they depend on is there, too. */
+  /** The services named on the command line, or empty for all. Their dependencies are included. */
   services: readonly string[];
   recreate: Recreate;
   recreateDependencies: Recreate;
   removeOrphans: boolean;
-  /** Volumes without a name go on to the next container. */
+  /** True if a recreated container inherits the anonymous volumes. */
   keepsVolumes: boolean;
-  /** Seconds before a container is killed; null: its own. */
+  /** Seconds before a container is killed, or null for its own stop timeout. */
   timeout: number | null;
 }
 
@@ -158,7 +159,7 @@ class Convergence {
     return this.#images.get(service.image || `${this.#operation.project.name}-${name}`);
   }
 
-  /** The new one is made under another name, the old one goes, the new one gets its name. */
+  /** Creates the new container under a temporary name, removes the old one, then renames the new one. */
   async #recreate(name: string, service: ServiceConfig, old: ContainerSummary): Promise<void> {
     const { api, progress, project } = this.#operation;
     await this.#stopDependents(name);
@@ -186,7 +187,7 @@ class Convergence {
     progress.event({ id, status: 'done', statusText: 'Recreated' });
   }
 
-  /** Those that are to start again with it (`depends_on.*.restart`). */
+  /** Stops the dependents that restart with this service (`depends_on.*.restart`). */
   async #stopDependents(name: string): Promise<void> {
     const dependents = [...this.#operation.project.services].filter(
       ([, { depends_on }]) => depends_on?.get(name)?.restart,
@@ -207,7 +208,7 @@ export async function withSharedNetwork({ api, project }: Operation, service: Se
 
 type NewContainerOptions = Parameters<typeof containerRequest>[3];
 
-/** Makes one container, with its secrets and configs in it; gives its ID. */
+/** Creates one container with its secrets and configs, and returns its ID. */
 export async function createServiceContainer(
   operation: Operation,
   name: string,

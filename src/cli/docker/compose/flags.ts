@@ -4,7 +4,7 @@ import { boolFlag, intFlag, stringFlag, stringListFlag } from '../../flags/flag-
 
 const texts = { valueWord: 'stringArray' };
 
-/** A number of seconds; given or not is what `changed` tells. */
+/** A number of seconds. `changed` tells whether it was given. */
 export const timeout = intFlag({
   name: 'timeout',
   shorthand: 't',
@@ -27,7 +27,7 @@ export const protocol = stringFlag({
 
 export const quiet = boolFlag({ name: 'quiet', shorthand: 'q', description: 'Show no progress' });
 
-/** How containers are made: `up`, `create`. */
+/** Flags that `up` and `create` share. */
 export const createFlags = {
   build: boolFlag({ name: 'build', description: 'Build images first' }),
   forceRecreate: boolFlag({ name: 'force-recreate', description: 'Make containers anew even if nothing has changed' }),
@@ -262,5 +262,5 @@ export const versionFlags = {
   short: boolFlag({ name: 'short', description: 'Print the version alone' }),
 };
 
-/** Simplified: these are taken and change nothing here. */
+/** Simplified: these flags are accepted and ignored. */
 export const yes = flagLines('-y, --yes  Do not ask')[0]!;

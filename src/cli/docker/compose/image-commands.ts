@@ -9,7 +9,7 @@ import { buildImage, pullImage, pushImage } from './images.ts';
 import { type Operation, orFail, projectOf, runOperation, withProgress } from './operation.ts';
 import { allOf } from './stop-and-remove.ts';
 
-/** The services named; what they depend on only where that is asked for. */
+/** Returns the named services, and their dependencies only on request. */
 async function servicesOf(context: CommandContext, withDependencies: boolean): Promise<Project> {
   const project = await projectOf(context, context.args);
   return withDependencies ? project : orFail(withSelected(project, context.args, 'alone'));

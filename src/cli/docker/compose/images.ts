@@ -1,6 +1,7 @@
 /**
- * Images of a project: pulled or built where the host lacks them, pushed. Source: `compose: pkg/compose/pull.go, build.go, build_classic.go, push.go`.
- * Simplified: images are built as with `DOCKER_BUILDKIT=0`, for the daemon here has that builder alone.
+ * Pulls, builds and pushes a project's images.
+ * Source: `compose: pkg/compose/pull.go, build.go, build_classic.go, push.go`.
+ * Simplified: images are built as with `DOCKER_BUILDKIT=0`, because the simulated daemon has only the legacy builder.
  */
 import { type ApiChunk, StreamError } from '../../../protocol/api.ts';
 import { resolvePath } from '../../../shell/os/paths.ts';
@@ -17,9 +18,9 @@ import { allOf } from './stop-and-remove.ts';
 /** IDs by the names that services use. */
 export type Images = Map<string, string>;
 
-/** How images are come by. */
+/** Options for pulling and building images. */
 export interface ImageOptions {
-  /** `--build`: also those that are there. */
+  /** `--build`: rebuilds images that already exist. */
   build: boolean;
   noBuild: boolean;
   /** `--pull`; empty: each service's own policy. */
@@ -64,8 +65,8 @@ async function localImages({ api, project }: Operation): Promise<Images> {
 }
 
 /**
- * Simplified: what can be built is pulled only on request. The original looks in the registry first; that of this world has every name, so that
- * nothing would ever be built.
+ * Simplified: a buildable image is pulled only on request. Compose tries the registry first, but the simulated registry
+ * has every name, so nothing would ever be built.
  */
 function mustPull(project: Project, service: ServiceConfig, images: Images, { pull }: ImageOptions): boolean {
   const { image, pull_policy } = service;
@@ -74,7 +75,7 @@ function mustPull(project: Project, service: ServiceConfig, images: Images, { pu
   return policy === 'always' || (!images.has(image) && !canBeBuilt(project, service));
 }
 
-/** By itself, or by another service with the same image. */
+/** Returns true if this service, or another with the same image, has a `build` section. */
 function canBeBuilt({ services }: Project, { build, image }: ServiceConfig): boolean {
   return build !== null || [...services.values()].some((other) => other.image === image && other.build !== null);
 }
@@ -118,7 +119,7 @@ export async function pullImage(
   return (await api.get<{ Id: string }>(`/images/${image}/json`)).Id;
 }
 
-/** To the end of a stream; what the daemon reports there is an error as any other. */
+/** Waits for the end of a stream and throws any error that the daemon reports in it. */
 async function finished(opening: ReturnType<Operation['api']['stream']>): Promise<void> {
   const stream = await opening;
   try {
@@ -129,7 +130,7 @@ async function finished(opening: ReturnType<Operation['api']['stream']>): Promis
   }
 }
 
-/** What `docker compose build` can be told beside the files. */
+/** The command-line options of `docker compose build`. */
 export interface BuildOptions {
   args?: Readonly<Record<string, string>>;
   noCache?: boolean;

@@ -1,4 +1,4 @@
-/** Labels by which Docker Compose knows what is its own. Source: `compose: pkg/api/labels.go`. */
+/** The labels that mark objects as belonging to a Compose project. Source: `compose: pkg/api/labels.go`. */
 import type { Labels } from '../../../protocol/engine-api.ts';
 
 const prefix = 'com.docker.compose.';
@@ -22,7 +22,7 @@ export const composeLabels = {
   replaces: `${prefix}replace`,
 } as const;
 
-/** The version whose ways these are. */
+/** The Compose version that this implementation follows. */
 export const composeVersion = '2.36.2';
 
 /** Is it a container of `docker compose run`? */

@@ -1,5 +1,6 @@
 /**
- * What happens to containers that a project has: `down`, `start`, `stop`, `restart`, `kill`, `pause`, `unpause`, `rm`, `wait`.
+ * Lifecycle commands for a project's containers: `down`, `start`, `stop`, `restart`, `kill`, `pause`, `unpause`, `rm`,
+ * `wait`.
  * Source: `compose: pkg/compose/down.go, start.go, stop.go, restart.go, kill.go, pause.go, remove.go, wait.go`.
  */
 import type { ContainerInspect, ContainerSummary } from '../../../protocol/engine-api.ts';
@@ -16,7 +17,7 @@ import { projectFromLabels } from './project-from-labels.ts';
 import { startContainers } from './start.ts';
 import { allOf, stopAndRemove, stopContainer } from './stop-and-remove.ts';
 
-/** The project of the files, or what is known of the one that was named. */
+/** Loads the project from its files, or reconstructs the named one from labels. */
 async function projectHere(context: CommandContext, services: readonly string[]): Promise<Project> {
   const { project, name } = await projectOrName(context, services);
   return project ?? orFail(withSelected(await projectFromLabels(context.api, name), services));
@@ -54,7 +55,7 @@ export async function down(context: CommandContext): Promise<number> {
   return 0;
 }
 
-/** Networks, and what the flags name; false if there was nothing. */
+/** Removes the networks and whatever the flags select. Returns false if there was nothing to remove. */
 async function removeSharedResources(operation: Operation, rmi: string, volumes: boolean): Promise<boolean> {
   const { api, project } = operation;
   const own = <T extends { external: { external: boolean } }>(objects: ReadonlyMap<string, T>): [string, T][] =>
@@ -77,7 +78,7 @@ async function removeSharedResources(operation: Operation, rmi: string, volumes:
   return found.some(Boolean);
 }
 
-/** Stops what depends on others first. No names: all. */
+/** Stops dependents before their dependencies. An empty list means all services. */
 export async function stopServices(
   operation: Pick<Operation, 'api' | 'progress'>,
   project: Project,
@@ -107,7 +108,7 @@ export async function start(context: CommandContext): Promise<number> {
   return 0;
 }
 
-/** With those services that are to start again with them. */
+/** Also restarts the dependents that ask for it. */
 export async function restart(context: CommandContext): Promise<number> {
   const { api, args, flags } = context;
   const project = await projectHere(context, []);

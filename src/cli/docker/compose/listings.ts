@@ -88,7 +88,7 @@ export async function ps(context: CommandContext): Promise<number> {
   return 0;
 }
 
-/** A line of `--format json`: what templates can ask for, and the ports one by one. */
+/** Formats a line of `--format json`: the template fields, plus each port. */
 function psJson(row: PsRow): string {
   const ports = row.container.Ports.toSorted((a, b) => a.PrivatePort - b.PrivatePort);
   const publishers = ports.map(({ IP = '', PrivatePort, PublicPort = 0, Type }) => ({
@@ -200,7 +200,7 @@ export async function images(context: CommandContext): Promise<number> {
   return printRows(context, ['CONTAINER', 'REPOSITORY', 'TAG', 'IMAGE ID', 'SIZE'], rows, found);
 }
 
-/** What `ps` said in a container. */
+/** The output of `ps` in a container. */
 interface Processes {
   Titles: string[];
   Processes: string[][] | null;

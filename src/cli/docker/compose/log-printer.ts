@@ -1,5 +1,5 @@
 /**
- * Lines of several containers on one terminal, each behind its container's name in its own colour.
+ * Prints the logs of several containers, prefixing each line with its container's name in its own colour.
  * Source: `compose: cmd/formatter/logs.go, colors.go`.
  */
 import type { OutputStream } from '../../../shell/process.ts';
@@ -16,7 +16,7 @@ export class LogPrinter {
   readonly #out: OutputStream;
   readonly #style: LogStyle;
   readonly #colors = new Map<string, string>();
-  /** What was written of a line that has not ended yet. */
+  /** Each container's unfinished line. */
   readonly #partialLines = new Map<string, string>();
   #width = 0;
 
@@ -25,20 +25,20 @@ export class LogPrinter {
     this.#style = { ...style, hasColor: style.hasColor && out.terminal !== null };
   }
 
-  /** Makes room for the name. */
+  /** Widens the prefix column to fit the name. */
   register(name: string): void {
     if (!this.#colors.has(name)) this.#colors.set(name, COLORS[this.#colors.size % COLORS.length]!);
     this.#width = Math.max(this.#width, name.length);
   }
 
-  /** Text as it comes, lines in any pieces. */
+  /** Writes a chunk of text, which may split lines anywhere. */
   write(name: string, text: string): void {
     const lines = ((this.#partialLines.get(name) ?? '') + text).split('\n');
     this.#partialLines.set(name, lines.pop()!);
     for (const line of lines) this.#out.write(`${this.#prefix(name)}${line}\n`);
   }
 
-  /** What was left without a newline. */
+  /** Flushes a last line that has no newline. */
   finish(name: string): void {
     if (this.#partialLines.get(name)) this.write(name, '\n');
   }

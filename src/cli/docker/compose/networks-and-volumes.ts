@@ -1,7 +1,7 @@
 /**
- * Networks and volumes of a project: made before its containers, removed after them.
+ * Creates a project's networks and volumes before its containers, and removes them afterwards.
  * Source: `compose: pkg/compose/create.go` (`ensureNetwork`, `ensureVolume`), `down.go`.
- * Simplified: a volume that is there stays as it is, whatever the files say of it now; the original offers to make it anew.
+ * Simplified: an existing volume is kept even if its configuration changed. Compose offers to recreate it.
  */
 
 import { sha256 } from '../../../lib/sha256.ts';
@@ -31,7 +31,7 @@ async function findNetwork({ api }: Operation, name: string): Promise<Network | 
   return networks.find(({ Name }) => Name === name);
 }
 
-/** Stands for the ID of a network of the swarm that this host does not know yet. */
+/** A placeholder ID for a swarm network that this host has not instantiated yet. */
 export const NOT_ON_THIS_NODE = 'swarm';
 
 async function externalNetwork(operation: Operation, { name }: NetworkConfig): Promise<string> {
@@ -95,7 +95,7 @@ async function ownNetwork(operation: Operation, key: string, network: NetworkCon
   }
 }
 
-/** A network that the files describe otherwise now: its containers are stopped, and will be made anew on the new one. */
+/** Removes a network whose configuration changed. Its containers are stopped and later recreated on the new network. */
 async function removeDiverged(operation: Operation, key: string, { Id, Name }: Network): Promise<void> {
   const services = [...operation.project.services]
     .filter(([, { networks }]) => networks?.has(key))
@@ -115,7 +115,7 @@ function ownLabels({ project }: Operation, kind: string, key: string, hash: stri
   };
 }
 
-/** What a configuration is told from others by. */
+/** Hashes a configuration so that changes can be detected. */
 export function hashOf(printed: Parameters<typeof jsonOf>[0]): string {
   return sha256(JSON.stringify(jsonOf(printed)));
 }
@@ -179,7 +179,7 @@ export async function removeNetwork(
   return true;
 }
 
-/** Removes something by its path; what others use stays. */
+/** Deletes the object at an API path unless it is in use. */
 export async function removeUnlessUsed({ api, progress }: Operation, id: string, path: string): Promise<void> {
   progress.event({ id, status: 'working', statusText: 'Removing' });
   try {

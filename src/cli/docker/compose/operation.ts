@@ -1,6 +1,8 @@
 /**
- * What the steps of a `docker compose` command share, and the way a command reports: its progress, warnings, and the first thing that went wrong.
- * Source: `compose: cmd/compose/compose.go`, `pkg/progress/writer.go` (`RunWithTitle`), `sirupsen/logrus: text_formatter.go`.
+ * The context that the steps of a `docker compose` command share, and its reporting: progress, warnings and the first
+ * error.
+ * Source: `compose: cmd/compose/compose.go`, `pkg/progress/writer.go` (`RunWithTitle`), `sirupsen/logrus:
+ * text_formatter.go`.
  */
 import { quote } from '../../../lib/go-template/go-strconv.ts';
 import type { Process } from '../../../shell/process.ts';
@@ -14,7 +16,7 @@ import type { CommandContext } from '../command.ts';
 import { createProgress, type Progress, type ProgressMode } from './progress.ts';
 import { projectFlags } from './project-flags.ts';
 
-/** A project that is being worked on. */
+/** An operation in progress on a project. */
 export interface Operation {
   process: Process;
   api: DockerClient;
@@ -23,18 +25,18 @@ export interface Operation {
   warn(message: string): void;
 }
 
-/** What cannot be done, in Compose's words: ends the command. */
+/** An error with Compose's wording. It ends the command. */
 export class ComposeError extends FailedStep {
   override name = 'ComposeError';
 }
 
-/** The value, or the end of the command. */
+/** Unwraps a result, or throws `ComposeError`. */
 export function orFail<T>(result: ParseResult<T>): T {
   if (!result.ok) throw new ComposeError(result.message);
   return result.value;
 }
 
-/** A line of the client's log: short on a terminal, with its time elsewhere. */
+/** Returns a warning logger, which adds a timestamp unless it writes to a terminal. */
 export function warnOn({ stderr, host }: Process): (message: string) => void {
   return (message) => {
     const time = formatDate(host.clock.now(), '%Y-%m-%dT%H:%M:%SZ');
@@ -46,7 +48,7 @@ export function warnOn({ stderr, host }: Process): (message: string) => void {
   };
 }
 
-/** The project that the flags before the command mean, with the services named and all they need. */
+/** Loads the project that the flags select, reduced to the named services and their dependencies. */
 export async function projectOf(context: CommandContext, services: readonly string[] = []): Promise<Project> {
   const { process, groupFlags: flags } = context;
   const options = {
@@ -61,7 +63,7 @@ export async function projectOf(context: CommandContext, services: readonly stri
   return flags.get(projectFlags.allResources) ? selected : withoutUnused(selected);
 }
 
-/** The project, if there is a file; else the name alone, where it is given. */
+/** Loads the project if there is a file. Otherwise returns just its name, if one was given. */
 export async function projectOrName(
   context: CommandContext,
   services: readonly string[] = [],
@@ -111,7 +113,7 @@ function isMode(text: string): text is ProgressMode {
   return ['auto', 'tty', 'plain', 'quiet', 'json'].includes(text);
 }
 
-/** The work on a project, shown on `progress`. */
+/** Creates the context for an operation on a project. */
 export function runOperation({ process, api }: CommandContext, project: Project, progress: Progress): Operation {
   const warn = warnOn(process);
   return { process, api, project, progress, warn: (message) => progress.aside(() => warn(message)) };

@@ -1,4 +1,4 @@
-/** Progress of a project: lines on a pipe, a drawing on a terminal. */
+/** Compose progress: plain lines on a pipe, and a redrawn display on a terminal. */
 import { expect, it } from 'vitest';
 import type { VirtualClock } from '../../../protocol/api.ts';
 import { Screen } from '../../../shell/text/screen.ts';
@@ -17,7 +17,7 @@ function play(progress: Progress): void {
   progress.close();
 }
 
-it('is a line for every change where there is no terminal', () => {
+it('prints a line for every change without a terminal', () => {
   let text = '';
   const stream = { write: (more: string) => void (text += more), closed: false, terminal: null };
   play(createProgress(stream, clock, 'auto', 'Running'));

@@ -1,6 +1,7 @@
 /**
- * The progress of a project: one thing a line (a container, a network, an image), drawn again in place on a terminal, a line for every change
- * elsewhere. Source: `compose: pkg/progress/writer.go, event.go, tty.go, plain.go`.
+ * Shows Compose's progress with one line per container, network or image. A terminal is redrawn in place. Other outputs
+ * get a line for every change.
+ * Source: `compose: pkg/progress/writer.go, event.go, tty.go, plain.go`.
  */
 import type { CancelSignal, VirtualClock } from '../../../protocol/api.ts';
 import { CancelSource } from '../../../shell/os/cancel.ts';
@@ -9,25 +10,25 @@ import { displayWidth } from '../../table/display-width.ts';
 
 export type ProgressStatus = 'working' | 'done' | 'warning' | 'error';
 
-/** What has become of one thing. */
+/** A status change of one resource. */
 export interface ProgressEvent {
   /** `Container shop-web-1`. */
   id: string;
   status: ProgressStatus;
-  /** What is being done or has been done to it: `Starting`. */
+  /** The current or finished action: `Starting`. */
   statusText?: string;
-  /** Of images: stands next to the ID. */
+  /** For images, the text shown next to the ID. */
   text?: string;
-  /** The thing that it is a part of: layers belong to an image. */
+  /** The ID of the parent resource: layers belong to an image. */
   parent?: string;
 }
 
-/** Where events go. */
+/** A sink for progress events. */
 export interface Progress {
   event(event: ProgressEvent): void;
-  /** Prints with what is drawn out of the way; it is drawn anew below. */
+  /** Erases the display, calls `write`, and redraws the display below its output. */
   aside(write: () => void): void;
-  /** What was drawn stays; what comes is drawn below it. */
+  /** Leaves the current display on screen. Later events are drawn below it. */
   close(): void;
 }
 
@@ -69,9 +70,9 @@ class TtyProgress implements Progress {
   readonly #clock: VirtualClock;
   readonly #title: string;
   readonly #lines = new Map<string, Line>();
-  /** Ends the drawing of what is there now. */
+  /** Cancels the redraw loop. */
   #end: CancelSource | null = null;
-  /** Lines on the screen that are ours. */
+  /** The number of lines that the display occupies. */
   #height = 0;
   #frame = 0;
 
@@ -128,7 +129,7 @@ class TtyProgress implements Progress {
     this.#height = rows.length;
   }
 
-  /** Parts stand below what they belong to, as long as there is room for them. */
+  /** Lists children under their parent while they fit on the screen. */
   #rows(all: readonly Line[]): string[] {
     const { columns = 80, rows = 24 } = this.#stream.terminal ?? {};
     const hasRoom = all.length <= rows - 2;
@@ -140,7 +141,7 @@ class TtyProgress implements Progress {
       .map((line) => this.#row(line, width, columns));
   }
 
-  /** Name, what has become of it, and at the right how long that took; on a narrow terminal as much of it as there is room for. */
+  /** Formats the name, the status and the right-aligned duration, truncated on a narrow terminal. */
   #row(line: Line, width: number, columns: number): string {
     const { id, text = '', statusText = '', status, parent, startedAt, endedAt } = line;
     const lead = parent === undefined ? ' ' : '   ';

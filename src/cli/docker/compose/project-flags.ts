@@ -1,4 +1,7 @@
-/** Flags between `docker compose` and the command: which project is meant. Source: `compose: cmd/compose/compose.go` (`addProjectFlags`). */
+/**
+ * The flags between `docker compose` and its subcommand, which select the project.
+ * Source: `compose: cmd/compose/compose.go` (`addProjectFlags`).
+ */
 import { flagLines } from '../../flags/flag-lines.ts';
 import { boolFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
 

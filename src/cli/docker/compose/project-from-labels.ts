@@ -1,5 +1,6 @@
 /**
- * A project as its containers, networks and volumes tell of it, for commands that are given its name and no file.
+ * Reconstructs a project from the labels of its containers, networks and volumes, for commands that get a project name
+ * but no file.
  * Source: `compose: pkg/compose/compose.go` (`projectFromName`, `actualNetworks`, `actualVolumes`).
  */
 import type { Network, VolumeList } from '../../../protocol/engine-api.ts';

@@ -1,6 +1,6 @@
 /**
- * Starts the containers of a project, each when what it depends on has become what it must be. Source: `compose: pkg/compose/start.go`,
- * `convergence.go` (`startService`, `waitDependencies`).
+ * Starts a project's containers, each once its `depends_on` conditions hold.
+ * Source: `compose: pkg/compose/start.go`, `convergence.go` (`startService`, `waitDependencies`).
  */
 import type { ContainerInspect, ContainerSummary } from '../../../protocol/engine-api.ts';
 import { type DependencyConfig, type Project, scaleOf } from '../../compose/project/project.ts';
@@ -12,7 +12,7 @@ import { allOf } from './stop-and-remove.ts';
 
 const LOOK_MS = 500;
 
-/** Running is enough where there is no health check: what `--wait` waits for. */
+/** The condition of `--wait`: healthy, or just running if there is no health check. */
 const RUNNING_OR_HEALTHY = 'running_or_healthy';
 
 export async function startContainers(operation: Operation): Promise<void> {
@@ -30,7 +30,7 @@ export async function startContainers(operation: Operation): Promise<void> {
   });
 }
 
-/** `--wait`: until all run, those with a health check are healthy, and those that others wait for the end of have ended. */
+/** `--wait`: waits until every service is running or healthy, or has exited if others depend on its completion. */
 export async function waitForAll(operation: Operation, seconds: number): Promise<void> {
   const { api, project, process } = operation;
   const containers = await containersOf(api, project.name, { all: true });
@@ -47,7 +47,7 @@ export async function waitForAll(operation: Operation, seconds: number): Promise
   if (!inTime) throw new ComposeError(`application not healthy after ${seconds}s`);
 }
 
-/** Resolves to false if the time was not enough. */
+/** Resolves to false on timeout. */
 async function waitForDependencies(
   operation: Operation,
   dependent: string,

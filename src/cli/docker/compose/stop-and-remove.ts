@@ -6,7 +6,7 @@ import type { Operation } from './operation.ts';
 
 type StopContext = Pick<Operation, 'api' | 'progress'>;
 
-/** `seconds` before it is killed; null: its own. */
+/** `seconds` is the delay before the kill, or null for the container's own stop timeout. */
 export async function stopContainer(
   { api, progress }: StopContext,
   container: ContainerSummary,
@@ -25,7 +25,7 @@ export async function stopContainer(
   progress.event({ id, status: 'done', statusText: 'Stopped' });
 }
 
-/** With `volumes` also those that nobody gave a name. */
+/** With `volumes`, also removes its anonymous volumes. */
 export async function stopAndRemove(
   operation: StopContext,
   container: ContainerSummary,
@@ -44,7 +44,7 @@ export async function stopAndRemove(
   try {
     await api.delete(`/containers/${container.Id}`, { force: '1', v: volumes ? '1' : undefined });
   } catch (error) {
-    // Somebody else removes it.
+    // The container is already gone or being removed.
     if (!(error instanceof ApiError) || (error.status !== 404 && error.status !== 409)) {
       progress.event({ id, status: 'error', statusText: 'Error while Removing' });
       throw error;
@@ -53,7 +53,7 @@ export async function stopAndRemove(
   progress.event({ id, status: 'done', statusText: 'Removed' });
 }
 
-/** All at once; the first failure counts, when all have come to an end. */
+/** Waits for all promises to settle, then throws the first failure. */
 export async function allOf<T>(operation: readonly Promise<T>[]): Promise<T[]> {
   const results = await Promise.allSettled(operation);
   return results.map((result) => {

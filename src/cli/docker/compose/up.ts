@@ -36,7 +36,7 @@ export async function up(context: CommandContext): Promise<number> {
   return isDetached || flags.get(upFlags.noStart) ? 0 : new Attached(context, project).run();
 }
 
-/** Flags that do not go together. */
+/** Returns an error for conflicting flags. */
 function validateUpFlags(flags: ParsedFlags): string | null {
   const { abortOnExit, abortOnFailure, attach, attachDependencies, detach, wait } = upFlags;
   const stopsAll = flags.get(abortOnExit) || flags.get(upFlags.exitCodeFrom) !== '';
@@ -149,7 +149,7 @@ export async function scale(context: CommandContext): Promise<number> {
 class Attached {
   readonly #context: CommandContext;
   readonly #project: Project;
-  /** Goes on after Ctrl-C: the containers are to be stopped then. */
+  /** This client ignores Ctrl-C, because it must then stop the containers. */
   readonly #api: DockerClient;
   readonly #printer: LogPrinter;
   readonly #cancels = new Set<() => void>();
@@ -216,7 +216,7 @@ class Attached {
     );
   }
 
-  /** Prints what it writes until it has ended for good; the promise resolves once the daemon listens. */
+  /** Prints the container's output until its final exit. Resolves once the stream is attached. */
   async #follow(container: ContainerSummary): Promise<{ ended: Promise<void> }> {
     const first = await this.#attach(container);
     const follow = async (): Promise<void> => {
@@ -255,7 +255,7 @@ class Attached {
     }
   }
 
-  /** With some flags that is the end of all. */
+  /** With some flags, one container's exit stops all the others. */
   async #handleExit(service: string, exitCode: number): Promise<void> {
     const { flags, err } = this.#context;
     const from = flags.get(upFlags.exitCodeFrom);

@@ -36,12 +36,12 @@ async function inspectConfigs(context: CommandContext): Promise<number> {
 }
 
 async function getConfig(api: DockerClient, name: string): Promise<Config> {
-  // The word is the original's own (`moby: client/config_inspect.go`).
+  // The typo is Docker's own (`moby: client/config_inspect.go`).
   if (name.trim() === '') throw new EmptyReference('invalid contig name or ID: value is empty');
   return api.get(`/configs/${name}`);
 }
 
-/** All configs or, if one cannot be found, none. */
+/** Prints all configs, or nothing if one is not found. */
 async function printPretty(context: CommandContext): Promise<number> {
   let text = '';
   for (const name of context.args) text += prettyConfig(await getConfig(context.api, name));

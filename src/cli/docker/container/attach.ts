@@ -1,4 +1,7 @@
-/** `docker attach`: this terminal becomes that of a running container. Source: `cli: cli/command/container/attach.go`. */
+/**
+ * `docker attach`: attaches this terminal to a running container.
+ * Source: `cli: cli/command/container/attach.go`.
+ */
 import type { ContainerInspect } from '../../../protocol/engine-api.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';

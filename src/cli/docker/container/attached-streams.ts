@@ -1,14 +1,15 @@
 /**
- * A container's or a command's streams at this terminal: what it writes is shown, what is typed is sent. With a terminal on the other
- * side keys go over as they are, Ctrl-C too; without one Ctrl-C is the caller's affair. Source: `cli: cli/command/container/hijack.go`.
- * Simplified: there are no detach keys but the default ones, Ctrl-P Ctrl-Q.
+ * Attaches this terminal to the streams of a container or an exec. With a TTY, keys are forwarded raw, including
+ * Ctrl-C. Without one, the caller handles Ctrl-C.
+ * Source: `cli: cli/command/container/hijack.go`.
+ * Simplified: only the default detach keys work, Ctrl-P Ctrl-Q.
  */
 import type { ApiChunk } from '../../../protocol/api.ts';
 import { describeError, type RequestParts } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 
 export interface AttachedStreams {
-  /** The other side has ended; or the user has let go of it. Rejects if the connection breaks. */
+  /** Resolves when the remote process exits or the user detaches. Rejects if the connection breaks. */
   ended: Promise<'ended' | 'detached'>;
   cancel(): void;
 }
@@ -43,14 +44,14 @@ export async function attachStreams(
   return { ended: Promise.race([ended.then((): 'ended' => 'ended'), detached]), cancel: stream.cancel };
 }
 
-/** Tells the other side how large this terminal is. `path`: `/containers/{id}` or `/exec/{id}`. */
+/** Sends the terminal's size. `path` is `/containers/{id}` or `/exec/{id}`. */
 export async function resizeTerminal({ api, process }: CommandContext, path: string): Promise<void> {
   const { terminal } = process.stdout;
   if (!terminal) return;
   try {
     await api.post(`${path}/resize`, { query: { h: String(terminal.rows), w: String(terminal.columns) } });
   } catch (error) {
-    // It has ended already; what it wrote is shown all the same.
+    // The process has already exited. Its output is still shown.
     if (describeError(error) === null) throw error;
   }
 }

@@ -8,7 +8,7 @@ import recorded from './testdata/container.json';
 const commands = [containerGroup, ...containerShortcuts];
 const docker: CommandGroup = { kind: 'group', name: 'docker', description: '', commands };
 
-// A JSON module's type is that of its literals, which has no optional fields in common.
+// The type of a JSON module is inferred from its literals, which do not share optional fields.
 const recording = recorded as unknown as Recording;
 
 it.each(recording.runs.map((run) => [run.args.join(' '), run] as const))('%s', async (_line, run) => {

@@ -1,5 +1,6 @@
 /**
- * Flags of `docker run` and `docker create`, and the request they make. Those for the host's configuration: `host-config.ts`.
+ * The flags of `docker run` and `docker create`, and the request built from them. `host-config.ts` has the `HostConfig`
+ * flags.
  * Source: `cli: cli/command/container/opts.go` (`addFlags`, `parse`).
  */
 
@@ -133,15 +134,18 @@ export const containerFlags = {
   workdir: stringFlag({ name: 'workdir', shorthand: 'w', description: 'Working directory in the container' }),
 };
 
-/** All of them, for the help and for reading. */
+/** All flags, for help and parsing. */
 export const allContainerFlags: readonly Flag<unknown>[] = [
   ...Object.values(containerFlags),
   ...hostConfigFlags,
-  // Shown here alone: elsewhere -h asks for help, too.
+  // Declared only here, because in other commands -h also means help.
   boolFlag({ name: 'help', description: 'Print this' }),
 ];
 
-/** Which streams are wanted: those of `--attach`; without it output, and input if it is interactive. None in the background. */
+/**
+ * Returns the streams to attach: those of `--attach`, or by default the output, plus the input if interactive. A
+ * detached container gets none.
+ */
 export function wantedStreams(
   { flags }: CommandContext,
   isDetached = false,
@@ -156,7 +160,7 @@ export function wantedStreams(
   };
 }
 
-/** The body of `POST /containers/create`; or what does not fit together. */
+/** Builds the body of `POST /containers/create`, or returns an error for conflicting flags. */
 export function createBody(context: CommandContext, isDetached: boolean): ParseResult<Record<string, unknown>> {
   const { flags, args, process } = context;
   const { get } = { get: flags.get.bind(flags) };
@@ -196,7 +200,7 @@ export function createBody(context: CommandContext, isDetached: boolean): ParseR
     ExposedPorts: Object.fromEntries([...Object.keys(ports.value), ...exposed.value].map((port) => [port, {}])),
     Tty: get(f.tty),
     OpenStdin: get(f.interactive),
-    // Input that is attached ends with the first client.
+    // An attached stdin closes when the first client disconnects.
     StdinOnce: get(f.interactive) && streams.stdin,
     Env: environment.value,
     Cmd: command.length > 0 ? command : null,
@@ -285,14 +289,14 @@ function healthcheck({ flags }: CommandContext): ParseResult<Record<string, unkn
   });
 }
 
-/** What is asked of a network for one container. */
+/** The endpoint settings of one container on one network. */
 interface Endpoint {
   Aliases?: readonly string[];
   IPAMConfig?: { IPv4Address: string };
   MacAddress?: string;
 }
 
-/** Networks by flag: the first one is the mode. Aliases and addresses given apart are the first one's. */
+/** Parses the `--network` flags. The first is the network mode, and separate alias and address flags apply to it. */
 function networksOf({ flags }: CommandContext): ParseResult<{ mode: string; endpoints: Record<string, Endpoint> }> {
   const f = containerFlags;
   const wanted: readonly NetworkAttachmentConfig[] = [...flags.get(f.network), ...flags.get(f.net)];

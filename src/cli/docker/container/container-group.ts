@@ -1,5 +1,5 @@
 /**
- * `docker container`, and those of its commands that `docker` has itself: `docker ps`, `docker kill`.
+ * `docker container`, and its top-level shortcuts such as `docker ps` and `docker kill`.
  * Source: `cli: cli/command/container/cmd.go`, `cli/command/commands/commands.go`.
  */
 import type { Command, CommandGroup } from '../command.ts';

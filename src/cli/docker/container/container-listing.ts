@@ -30,7 +30,7 @@ export function containerListing(withSize: boolean): Listing<ContainerRow> {
   };
 }
 
-/** What is empty leaves no blank behind its colon. */
+/** An empty field has no space after its colon. */
 const RAW = [
   'container_id: {{.ID}}',
   'image: {{.Image}}',
@@ -60,7 +60,7 @@ const fields: Listing<ContainerRow>['fields'] = {
     header: 'CREATED',
     value: ({ container, now }) => `${humanDuration(now - container.Created * 1000)} ago`,
   },
-  // The daemon tells it only where it keeps images for several platforms.
+  // The daemon reports the platform only with a multi-platform image store.
   Platform: { header: 'PLATFORM', value: () => null },
   Ports: { header: 'PORTS', value: ({ container }) => portsText(container.Ports) },
   State: { header: 'STATE', value: ({ container }) => container.State },
@@ -82,7 +82,7 @@ const lookups: Listing<ContainerRow>['lookups'] = {
   Label: ({ container }, name) => ownValue(container.Labels, name) ?? '',
 };
 
-/** Without leading slash; of several only the one without a link. */
+/** Strips the leading slash. Of several names, only the one that is not a link is shown. */
 function namesOf({ container, isTruncated }: ContainerRow): string {
   const names = container.Names.map((name) => name.slice(1));
   const own = isTruncated ? names.find((name) => !name.includes('/')) : undefined;
@@ -122,7 +122,7 @@ interface PortGroup {
   last: number;
 }
 
-/** Ports in order; those that follow each other and are published as they are become one range. */
+/** Formats sorted ports. Consecutive ports that are published unchanged collapse into a range. */
 export function portsText(ports: readonly ContainerPort[]): string {
   const finished: string[] = [];
   const mapped: string[] = [];

@@ -51,7 +51,7 @@ function split(argument: string): { container: string; path: string } {
   return { container: argument.slice(0, colon), path: argument.slice(colon + 1) };
 }
 
-/** An absolute path; a `/` or `/.` at its end stays, because it means the folder's inside. */
+/** Makes a path absolute. A trailing `/` or `/.` is kept, because it means the directory's contents. */
 function absolute(path: string, base: string): string {
   const full = path.startsWith('/') ? path : `${base === '/' ? '' : base}/${path}`;
   const parts: string[] = [];
@@ -122,7 +122,7 @@ async function copyIn(
   return 0;
 }
 
-/** What comes is an archive already, and goes into a folder. */
+/** Standard input is already an archive, which is extracted into a directory. */
 async function copyFromStdin(
   context: CommandContext,
   { container, path }: { container: string; path: string },
@@ -140,14 +140,14 @@ async function copyFromStdin(
   return 0;
 }
 
-/** What is at a path of a container; null: nothing. */
+/** Stats a path in a container. Returns null if it does not exist. */
 async function statOf({ api }: CommandContext, container: string, path: string): Promise<PathStat | null> {
   try {
     const { headers } = await api.request('HEAD', `/containers/${container}/archive`, { query: { path } });
     const header = headers[PATH_STAT_HEADER];
     return header === undefined ? null : (JSON.parse(decodeBase64Text(header)) as PathStat);
   } catch (error) {
-    // Whether it is the container that is missing, the next request tells.
+    // If the container itself is missing, the next request reports that.
     if (isNotFound(error)) return null;
     throw error;
   }
@@ -166,7 +166,7 @@ function entriesOf(context: CommandContext, path: string, name: string): Archive
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
-/** As long as the tar archive is: blocks of 512 bytes, two empty ones at the end. */
+/** Returns the size of the tar archive: 512-byte blocks, plus two empty ones at the end. */
 function archiveBytes(entries: readonly ArchiveEntry[]): number {
   const blocks = entries.map(({ text }) => 1 + Math.ceil(utf8Bytes(text ?? '').length / 512));
   return 512 * (2 + blocks.reduce((sum, count) => sum + count, 0));

@@ -1,5 +1,5 @@
 /**
- * Making a container for `docker run` and `docker create`, pulling its image if the host lacks it.
+ * Creates the container for `docker run` and `docker create`, pulling the image if the host lacks it.
  * Source: `cli: cli/command/container/create.go`, `cli/command/image/pull.go`.
  */
 import { StreamError } from '../../../protocol/api.ts';
@@ -55,7 +55,7 @@ function wantedPlatform({ flags }: CommandContext): ParseResult<string | undefin
   return text === '' ? parsed(undefined) : parsePlatform(text);
 }
 
-/** The daemon's refusal as a line; any other error is thrown on. */
+/** Turns an API error into an error line, and rethrows any other error. */
 export function reportCreateError(error: unknown): { ok: false; line: string } {
   const line = describeError(error);
   if (line === null) throw error;
@@ -92,7 +92,7 @@ export async function pullImage(context: CommandContext, image: string): Promise
   }
 }
 
-/** The whole name without tag and digest, and either of these. */
+/** Splits a reference into the full repository name and its tag or digest. */
 function nameAndTag(image: string): { fromImage: string; tag: string } {
   const reference = parseImageReference(image);
   if (!reference) throw new Error(`no image reference: ${image}`);

@@ -2,7 +2,7 @@
 import { type Command, exactArgs } from '../command.ts';
 import { completeAllContainers } from '../completion.ts';
 
-/** What has become of a path, by the daemon's number. */
+/** The letter for each of the daemon's change kinds. */
 const LETTERS = ['C', 'A', 'D'] as const;
 
 export const diffCommand: Command = {

@@ -40,7 +40,7 @@ async function runExec(context: CommandContext): Promise<number> {
   const variables = readVariables(process, flags.get(envFile), flags.get(env));
   if (!variables.ok) return context.fail(variables.message);
   const container = args[0]!;
-  // Only to say at once if there is no such container.
+  // Fails early if there is no such container.
   await api.get(`/containers/${container}/json`);
   const isDetached = flags.get(detach);
   if (!isDetached && flags.get(interactive) && flags.get(tty) && !process.stdin.isTerminal) {
@@ -95,7 +95,7 @@ async function attach(context: CommandContext, id: string, body: unknown): Promi
   } finally {
     process.signal.removeEventListener('abort', cancel);
   }
-  // What was asked for has ended well for docker, though the command in the container goes on.
+  // Docker exits successfully here, although the command keeps running in the container.
   if (process.signal.aborted) return 0;
   return (await api.get<ExecInspect>(`/exec/${id}/json`)).ExitCode ?? 0;
 }

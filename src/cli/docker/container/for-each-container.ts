@@ -1,12 +1,12 @@
 /**
- * Doing something to several containers at once.
- * Simplified: a name is printed if its own container was dealt with; the original prints the first so many names.
+ * Runs an operation on several containers concurrently.
  * Source: `cli: cli/command/container/utils.go` (`parallelOperation`).
+ * Simplified: a name is printed when its own container succeeds. Docker prints the first N names instead.
  */
 import { describeError } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 
-/** Does it to all at the same time, prints the names as they are done, then what went wrong with the others. */
+/** Runs the operation on all containers, prints each name as it succeeds, then prints the errors. */
 export async function forEachContainer(
   context: CommandContext,
   act: (name: string) => Promise<unknown>,
@@ -21,7 +21,7 @@ export async function forEachContainer(
   return errors.length === 0 ? 0 : context.fail(errors.join('\n'));
 }
 
-/** The line for what the daemon refuses, or null. */
+/** Returns the API error's line, or null on success. */
 export async function errorLine(act: () => Promise<unknown>): Promise<string | null> {
   try {
     await act();

@@ -1,6 +1,6 @@
 /**
- * Flags of `docker run` and `docker create` that say how the host is to run the container: devices, namespaces, weights, limits ... What nothing here
- * acts on is checked and sent all the same, and the daemon says that it has discarded it.
+ * The `HostConfig` flags of `docker run` and `docker create`: devices, namespaces, weights, limits and so on. Settings
+ * that are not simulated are still validated and sent, and the daemon warns that it discarded them.
  * Source: `cli: cli/command/container/opts.go` (`addFlags`, `parse`).
  */
 import { type Flag, listFlag, type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
@@ -47,7 +47,7 @@ const hostFields: Readonly<Record<string, string>> = {
   'volumes-from': 'VolumesFrom',
 };
 
-/** Those that have a form of their own. */
+/** Flags with a syntax of their own. */
 const shapedFlags = {
   annotation: mapFlag({ name: 'annotation', description: 'Annotations, for the runtime' }),
   blkioWeightDevice: pathRateFlag('blkio-weight-device', 'Weight of its block I/O on a device', 'Weight'),
@@ -141,7 +141,7 @@ function pathRateFlag(name: string, description: string, field: 'Weight' | 'Rate
   });
 }
 
-/** Only settings that have a namespace. Source: `cli: opts/opts.go` (`ValidateSysctl`). */
+/** Accepts only namespaced sysctls. Source: `cli: opts/opts.go` (`ValidateSysctl`). */
 function sysctlFlag(): Flag<Readonly<Record<string, string>>> {
   const flag = mapFlag({ name: 'sysctl', description: 'Settings of the kernel for it' });
   return {
@@ -155,12 +155,12 @@ function sysctlFlag(): Flag<Readonly<Record<string, string>>> {
 
 const OWN_SYSCTLS = /^(kernel\.(msgmax|msgmnb|msgmni|sem|shmall|shmmax|shmmni|shm_rmid_forced)=|net\.|fs\.mqueue\.)/;
 
-/** All of them, for the help and for reading. */
+/** All flags, for help and parsing. */
 export const hostConfigFlags: readonly Flag<unknown>[] = [...Object.values(shapedFlags), ...plainFlags];
 
 const flagNamed = (wanted: string): Flag<unknown> => plainFlags.find(({ name }) => name === wanted)!;
 
-/** Fields of the host's configuration that were asked for; or what is wrong with one. */
+/** Returns the `HostConfig` fields that the flags set, or the first error. */
 export function hostConfigOf(context: CommandContext): ParseResult<Record<string, unknown>> {
   const { flags, process } = context;
   const f = shapedFlags;
@@ -197,7 +197,7 @@ export function hostConfigOf(context: CommandContext): ParseResult<Record<string
   });
 }
 
-/** Reads each text; the first that cannot be read decides. */
+/** Parses each text and stops at the first error. */
 function allParsed<Value>(
   texts: readonly string[],
   parse: (text: string) => ParseResult<Value>,
@@ -219,7 +219,7 @@ const NAMESPACES: readonly { flag: string; word: string; modes: RegExp }[] = [
   { flag: 'cgroupns', word: 'CGROUP', modes: /^(private|host)?$/ },
 ];
 
-/** The first namespace flag with a mode that there is not; null: none. That of `--ipc` is looked at by the daemon. */
+/** Returns an error for the first namespace flag with an invalid mode, or null. The daemon validates `--ipc`. */
 function validateNamespaces({ flags }: CommandContext): string | null {
   const odd = NAMESPACES.find(({ flag, modes }) => !modes.test(String(flags.get(flagNamed(flag)))));
   return odd ? `--${odd.flag}: invalid ${odd.word} mode` : null;
@@ -237,7 +237,7 @@ function parseSecurityOption({ process }: CommandContext, option: string): Parse
   try {
     return parsed(`seccomp=${JSON.stringify(JSON.parse(profile.value))}`);
   } catch (error) {
-    // Simplified: the words are JavaScript's.
+    // Simplified: the error text comes from JavaScript's JSON parser.
     return unparsable(`compacting json for seccomp profile (${value}) failed: ${(error as Error).message}`);
   }
 }

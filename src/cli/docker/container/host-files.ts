@@ -1,7 +1,7 @@
 /**
- * Files of this host that a container is to see. The daemon of this world has no eyes for the files of a shell, so it is told of them when the
- * container is made.
- * Simplified: what changes on the host afterwards is not seen in the container, nor the other way round; folders of more than a megabyte stay empty.
+ * Sends the host files that a container bind-mounts along with the create request, because the simulated daemon cannot
+ * read the shell's file system.
+ * Simplified: later changes do not propagate in either direction, and directories larger than a megabyte stay empty.
  */
 import type { ArchiveEntry, HostFiles } from '../../../lib/archive.ts';
 import type { FileSystem } from '../../../shell/process.ts';

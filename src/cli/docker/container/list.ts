@@ -64,7 +64,9 @@ async function runList(context: CommandContext): Promise<number> {
   return 0;
 }
 
-/** Is the format a template that can be executed, and does it ask for sizes? Finding those is slow: docker avoids it. */
+/**
+ * Checks that the template runs and whether it uses sizes, which are slow to compute and so requested only if needed.
+ */
 function tryFormat(format: string): ParseResult<{ asksForSize: boolean }> {
   if (format === '') return parsed({ asksForSize: false });
   const template = createTemplate(format);

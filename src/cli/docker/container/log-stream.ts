@@ -1,5 +1,5 @@
 /**
- * Logs as a stream of lines: the flags, the query, and writing what comes to the stream it belongs to until it ends or Ctrl-C.
+ * Log streaming: the flags, the query, and copying each line to stdout or stderr until the stream ends or Ctrl-C.
  * Source: `cli: cli/command/container/logs.go`, `moby: client/container_logs.go`, `pkg/stdcopy`.
  */
 import { type ApiChunk, StreamError } from '../../../protocol/api.ts';
@@ -43,7 +43,7 @@ export function logQuery(
   return parsed({ ...query, tail: flags.get(logFlags.tail) });
 }
 
-/** Changes a line on its way, newline included. */
+/** Transforms a line, including its newline. */
 export type FormatLine = (line: string) => Promise<ParseResult<string>>;
 
 /** Streams `path` to standard output and error; returns the exit status. */
@@ -81,7 +81,7 @@ class LogWriter {
   #last: Promise<void> = Promise.resolve();
   #problem: string | null = null;
   #failure: unknown = null;
-  /** Called when a line cannot be formatted: there is no use in further ones. */
+  /** Called when a line cannot be formatted, so that the caller can stop the stream. */
   onProblem: () => void = () => undefined;
 
   constructor(context: CommandContext, format?: FormatLine) {
@@ -112,7 +112,7 @@ class LogWriter {
     this.onProblem();
   }
 
-  /** All lines are written; what was wrong with one, or null. */
+  /** Waits until all lines are written. Returns the formatting error, or null. */
   async finish(): Promise<string | null> {
     await this.#last;
     if (this.#failure !== null) throw this.#failure;

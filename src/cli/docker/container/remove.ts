@@ -37,7 +37,7 @@ async function runRemove(context: CommandContext): Promise<number> {
   return errors.length === 0 ? 0 : context.fail(errors.join('\n'));
 }
 
-/** What went wrong; with `--force` it is no failure that there is no such container. */
+/** Returns the error, if any. With `--force`, a missing container is not a failure. */
 async function removeOne(
   { api, flags }: CommandContext,
   reference: string,

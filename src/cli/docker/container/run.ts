@@ -1,8 +1,8 @@
 /**
- * `docker run` and `docker create`. In the foreground `run` shows the container's output to its end and ends with its exit code;
- * 125 if there was no container to speak of.
- * Signals go on to the container, and its end is waited for. Simplified: whoever presses Ctrl-C without effect presses it twice more within
- * seconds, and then docker leaves the container to itself.
+ * `docker run` and `docker create`. In the foreground, `run` streams the container's output and exits with its exit
+ * code, or with 125 if docker itself failed. It forwards signals to the container and waits for it to exit.
+ * Simplified: if Ctrl-C has no effect, the user is assumed to press it twice more within seconds, and docker then exits
+ * without the container.
  * Source: `cli: cli/command/container/run.go, create.go`.
  */
 
@@ -26,7 +26,10 @@ const sigProxy = boolFlag({ name: 'sig-proxy', default: true, description: 'Pass
 /** Exit status when docker itself has failed, not the container. */
 const DOCKER_FAILED = 125;
 
-/** From the first Ctrl-C to the third one; and how long a container may take to end after `timeout` has sent its one signal. */
+/**
+ * The assumed time from the first Ctrl-C to the third, and how long a container may take to exit after the one signal
+ * from `timeout`.
+ */
 const PATIENCE_MS = { interrupted: 3000, terminated: 60_000 };
 
 export const runCommand: Command = {
@@ -69,7 +72,7 @@ async function runContainer(context: CommandContext): Promise<number> {
   if (!created.ok) return failed(context, created.line);
   const { id } = created;
   const attached = isDetached ? null : await attach(context, id);
-  // Asked for before the start: a short command may be gone by the time the answer to that has come.
+  // Starts waiting before the start, because a short command may exit before the start request returns.
   const { exit } = await waitForExit(api, id, flags.get(containerFlags.rm) ? 'removed' : 'next-exit');
   exit.catch(() => undefined);
   if (isDetached) context.out(`${id}\n`);
@@ -78,7 +81,7 @@ async function runContainer(context: CommandContext): Promise<number> {
   } catch (error) {
     attached?.cancel();
     const { line } = reportCreateError(error);
-    // What is to be removed at its end is removed by the daemon now.
+    // With `--rm`, the daemon now removes the container.
     if (flags.get(containerFlags.rm)) await exit;
     return failed(context, line, exitOfStart(line));
   }
@@ -90,7 +93,7 @@ async function attach(context: CommandContext, id: string): Promise<AttachedStre
   const streams = wantedStreams(context);
   const ends = { tty: context.flags.get(containerFlags.tty), stdin: streams.stdin };
   const attached = await attachStreams(context, `/containers/${id}/attach`, { query: attachQuery(streams) }, ends);
-  // Whoever waits for its end learns of its failure.
+  // Avoids an unhandled rejection. Callers that await `ended` still see the failure.
   attached.ended.catch(() => undefined);
   return attached;
 }
@@ -104,7 +107,10 @@ function failed(context: CommandContext, line: string, exit = DOCKER_FAILED): nu
   return context.fail(`docker: ${line}\n\nRun 'docker run --help' for more information`, exit);
 }
 
-/** A container that did not start exits as a shell would that cannot run the command. `cli: run.go toStatusError` */
+/**
+ * A container that fails to start gets the shell's exit status for a command that cannot run. `cli: run.go
+ * toStatusError`
+ */
 function exitOfStart(line: string): number {
   if (/executable file not found|no such file or directory/.test(line)) return 127;
   return /permission denied|is a directory/.test(line) ? 126 : DOCKER_FAILED;
@@ -138,7 +144,7 @@ async function follow(
     if (ended === 'detached') return 0;
     return (await exit) ?? DOCKER_FAILED;
   } catch (error) {
-    // The daemon is gone, and with it whoever could tell how it ended.
+    // The daemon is gone, so the exit code is unknown.
     reportCreateError(error);
     return DOCKER_FAILED;
   } finally {

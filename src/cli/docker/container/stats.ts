@@ -30,7 +30,7 @@ export const statsCommand: Command = {
   complete: completeContainers,
 };
 
-/** What the daemon measures, as far as it is shown. */
+/** The displayed part of the daemon's stats. */
 interface StatsSample {
   name: string;
   id: string;
@@ -48,7 +48,7 @@ interface Cpu {
   online_cpus?: number;
 }
 
-/** One container; `reading` null: nothing is known. */
+/** One container's row. `reading` is null if there is no sample. */
 interface StatsRow {
   container: string;
   reading: StatsSample | null;
@@ -141,7 +141,7 @@ async function showStats(context: CommandContext): Promise<number> {
 
 /** The newest reading of each container. */
 class StatsCollector {
-  /** What the daemon says of those that it does not know. */
+  /** The daemon's errors for unknown containers. */
   readonly failures: string[] = [];
   readonly #context: CommandContext;
   readonly #rows: StatsRow[] = [];
@@ -170,12 +170,12 @@ class StatsCollector {
     }
   }
 
-  /** Resolves when each has said all it has to say. */
+  /** Resolves when every stats stream has ended. */
   async complete(): Promise<void> {
     for (const { done } of this.#streams) await done;
   }
 
-  /** `lineEnd`: what erases the rest of a line that was longer before. */
+  /** `lineEnd` is the escape sequence that erases the rest of a previously longer line. */
   print(lineEnd = ''): number {
     const text = renderListing(statsListing, this.#rows, { format: this.#context.flags.get(listFormatFlag) });
     if (!text.ok) return this.#context.fail(text.message);

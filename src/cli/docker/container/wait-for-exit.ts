@@ -1,13 +1,14 @@
 /**
- * Waiting for a container's end. The daemon says at once that it waits, and the exit code when there is one: so `run` can be sure
- * that it will hear of a command that is gone as soon as it was started. Source: `moby: client/container_wait.go`.
+ * Waits for a container to exit. The daemon sends the response head at once and the exit code later, so `run` cannot
+ * miss a command that exits right after it starts.
+ * Source: `moby: client/container_wait.go`.
  */
 import type { DockerClient } from '../client.ts';
 
-/** `next-exit`: that of a container that does not run yet. */
+/** `next-exit` is for a container that has not started yet. */
 export type WaitCondition = 'not-running' | 'next-exit' | 'removed';
 
-/** Resolves when the daemon waits, to the exit code's promise: null if nobody can tell any more. */
+/** Resolves once the daemon is waiting. `exit` then gives the exit code, or null if it can no longer be known. */
 export async function waitForExit(
   api: DockerClient,
   container: string,

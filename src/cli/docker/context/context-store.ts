@@ -20,7 +20,7 @@ export interface DockerContext {
 
 const NAME = /^[a-zA-Z0-9][a-zA-Z0-9_.+-]+$/;
 
-/** What is wrong with a new context's name; null: nothing. */
+/** Returns the error for an invalid context name, or null. */
 export function validateContextName(name: string): string | null {
   if (name === '') return 'context name cannot be empty';
   if (name === DEFAULT_CONTEXT) return '"default" is a reserved context name';
@@ -32,7 +32,7 @@ export function validateContextName(name: string): string | null {
 const folder = (process: Process): string => `${configDirectory(process)}/contexts/meta`;
 const pathOf = (process: Process, name: string): string => `${folder(process)}/${sha256(name)}/meta.json`;
 
-/** As Go says that the file is not there. */
+/** Formats Go's error for the missing metadata file. */
 export function notFound(process: Process, name: string): string {
   return `context "${name}": context not found: open ${pathOf(process, name)}: no such file or directory`;
 }
@@ -48,7 +48,7 @@ export function findContext(process: Process, name: string): DockerContext | nul
   return parse(process.host.files.read(pathOf(process, name)));
 }
 
-/** By name, without the default one. */
+/** Returns the stored contexts sorted by name, without the default one. */
 export function storedContexts(process: Process): DockerContext[] {
   const { files } = process.host;
   const found = (files.list(folder(process)) ?? []).flatMap(
@@ -75,7 +75,7 @@ export function removeContext(process: Process, name: string): void {
   process.host.files.remove(path.slice(0, path.lastIndexOf('/')));
 }
 
-/** A file that is none of ours counts as absent. */
+/** A malformed file counts as absent. */
 function parse(text: string | null): DockerContext | null {
   if (text === null) return null;
   try {
@@ -95,7 +95,7 @@ function parse(text: string | null): DockerContext | null {
   }
 }
 
-/** Which context commands use: named by a flag, overridden by `DOCKER_HOST`, by `DOCKER_CONTEXT`, or kept by `docker context use`. */
+/** Returns the current context, which comes from a flag, `DOCKER_HOST`, `DOCKER_CONTEXT` or `docker context use`. */
 export function currentContext(process: Process): string {
   const { env } = process;
   if (env.get('DOCKER_HOST')) return DEFAULT_CONTEXT;

@@ -76,7 +76,7 @@ async function updateContext({ args, err, fail, flags, out, process }: CommandCo
   return 0;
 }
 
-/** Where the daemon is; or what is wrong with what was given. */
+/** Returns the daemon's endpoint, or the error in the flag. */
 function endpointOf(
   given: Readonly<Record<string, string>>,
   host: string,

@@ -35,7 +35,7 @@ const contextListing: Listing<ContextRow> = {
   quiet: '{{.Name}}',
 };
 
-/** 45 columns, the last one for the sign that there is more. */
+/** Truncates to 45 columns, including the ellipsis. */
 function cut(text: string): string {
   const characters = [...text];
   return characters.length > 45 ? `${characters.slice(0, 44).join('')}…` : text;

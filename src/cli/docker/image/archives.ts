@@ -91,7 +91,7 @@ export const importCommand: Command = {
   },
 };
 
-/** Sends it and shows what the daemon tells meanwhile. */
+/** Sends the request and prints the daemon's progress messages. */
 async function printMessages(
   { api, process, fail }: CommandContext,
   path: string,

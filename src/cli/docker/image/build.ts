@@ -1,5 +1,5 @@
 /**
- * `docker build`, as the client does it that has no buildx: it sends the folder and shows what the daemon does with it.
+ * `docker build` with the legacy builder: sends the build context and prints the daemon's output.
  * Source: `cli: cli/command/image/build.go`.
  */
 
@@ -52,7 +52,7 @@ const ignored = flagLines(`
   --ulimit ulimit  Limits of processes (default [])
 `);
 
-/** What docker says of building without buildx. */
+/** Docker's deprecation notice for building without buildx. */
 export const LEGACY_BUILDER = `DEPRECATED: The legacy builder is deprecated and will be removed in a future release.
             Install the buildx component to build images with BuildKit:
             https://docs.docker.com/go/buildx/

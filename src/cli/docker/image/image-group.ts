@@ -1,4 +1,4 @@
-/** `docker image`: the images of this node; and those of its commands that `docker` has itself. */
+/** `docker image`, and its top-level shortcuts such as `docker pull`. */
 import { imageType } from '../../../lib/go-types/image.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { type Command, type CommandGroup, requiresMinArgs } from '../command.ts';

@@ -37,7 +37,7 @@ interface Report {
   SpaceReclaimed: number;
 }
 
-/** Removes them; what is said of it, and how many bytes are free again. */
+/** Prunes images and returns the report text and the bytes reclaimed. */
 export async function pruneImages(
   api: DockerClient,
   isAll: boolean,

@@ -1,6 +1,7 @@
 /**
- * A folder on its way to the daemon that makes an image of it. Source: `cli: cli/command/image/build.go`, `cli/command/image/build/context.go`.
- * Simplified: the context is a folder of this host; all its files are sent, but for what `.dockerignore` names as it stands there.
+ * Collects a build context and sends it to the daemon.
+ * Source: `cli: cli/command/image/build.go`, `cli/command/image/build/context.go`.
+ * Simplified: the context must be a local directory, and `.dockerignore` entries are matched literally.
  */
 
 import { ARCHIVE_TYPE, type Archive, type ArchiveEntry } from '../../../lib/archive.ts';
@@ -13,14 +14,14 @@ import { formatDecimalSize } from '../../opts/memory-bytes.ts';
 import { type DockerClient, Interrupted } from '../client.ts';
 import { jsonMessages } from '../progress/json-messages.ts';
 
-/** What is sent: files, and which of them says how. */
+/** The files to send, and the path of the Dockerfile among them. */
 export interface BuildContext {
   entries: readonly ArchiveEntry[];
   /** Relative to the folder. */
   dockerfile: string;
 }
 
-/** The files of a folder; or why there is nothing to send. An empty `dockerfile` is that of the folder. */
+/** Reads the build context, or returns an error. An empty `dockerfile` means the directory's default one. */
 export function readBuildContext(process: Process, path: string, dockerfile: string): ParseResult<BuildContext> {
   const { files } = process.host;
   if (path === '-' || /^(https?|git):|^git@/.test(path))
@@ -59,7 +60,7 @@ export function sendingLine({ entries }: BuildContext): string {
   return `Sending build context to Docker daemon  ${formatDecimalSize(archiveBytes(entries), 4)}\n`;
 }
 
-/** As long as the tar archive is: blocks of 512 bytes, two empty ones at the end. */
+/** Returns the size of the tar archive: 512-byte blocks, plus two empty ones at the end. */
 function archiveBytes(entries: readonly ArchiveEntry[]): number {
   const blocks = entries.map(({ text }) => 1 + Math.ceil(utf8Bytes(text ?? '').length / 512));
   return 512 * (2 + blocks.reduce((sum, count) => sum + count, 0));
@@ -70,7 +71,7 @@ export function pairsQuery(pairs: Readonly<Record<string, string>>): string | un
   return Object.keys(pairs).length === 0 ? undefined : JSON.stringify(pairs);
 }
 
-/** Has an image made and shows its steps; gives the image's ID, or what went wrong. Throws `Interrupted` after Ctrl-C. */
+/** Builds the image and prints its steps. Returns the image's ID or the error. Throws `Interrupted` after Ctrl-C. */
 export async function sendBuild(
   api: DockerClient,
   { entries, dockerfile }: BuildContext,

@@ -89,7 +89,7 @@ async function createNetwork(context: CommandContext): Promise<number> {
   return 0;
 }
 
-/** Subnets with the ranges, gateways and other addresses that lie in them; or why they do not fit together. */
+/** Groups the IP ranges, gateways and auxiliary addresses by subnet, or returns why they do not match. */
 function ipamConfigs(flags: ParsedFlags): { configs: IpamConfig[] } | { diagnostic: string } {
   const networks = flags.get(subnets);
   if (networks.length < flags.get(ranges).length || networks.length < flags.get(gateways).length) {
@@ -97,7 +97,7 @@ function ipamConfigs(flags: ParsedFlags): { configs: IpamConfig[] } | { diagnost
   }
   const configs = new Map<string, IpamConfig>();
   for (const subnet of networks) {
-    // What is compared with nothing is left to the daemon.
+    // A subnet with nothing to compare against is validated by the daemon.
     for (const other of configs.keys()) {
       const wrong = notComparable(subnet, other);
       if (wrong !== null) return { diagnostic: wrong };
@@ -114,7 +114,7 @@ function ipamConfigs(flags: ParsedFlags): { configs: IpamConfig[] } | { diagnost
   return diagnostic === null ? { configs: [...configs.values()] } : { diagnostic };
 }
 
-/** Why a subnet cannot be held against another one, or against nothing but an address. */
+/** Returns the error that prevents comparing a subnet with another subnet or with an address. */
 function notComparable(subnet: string, other: string | null): string | null {
   if (!isPrefix(subnet)) return `invalid subnet: invalid CIDR address: ${subnet}`;
   return other !== null && !isPrefix(other) ? `invalid CIDR address: ${other}` : null;

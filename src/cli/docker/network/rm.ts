@@ -31,7 +31,7 @@ async function removeNetworks(context: CommandContext): Promise<number> {
   return failed ? context.fail('exit status 1') : 0;
 }
 
-/** Removes one; a refusal is printed at once. */
+/** Removes one network and prints any error at once. */
 async function removeNetwork(context: CommandContext, name: string): Promise<boolean> {
   try {
     await context.api.delete(`/networks/${name}`);

@@ -1,4 +1,6 @@
-/** Does an address lie in a subnet? IPv4 by its bits; IPv6 is left to the daemon. Simplified: nothing here has IPv6 addresses. */
+/**
+ * Subnet membership for IPv4. IPv6 is left to the daemon. Simplified: nothing in the simulation has an IPv6 address.
+ */
 import { isIpv4 } from '../../opts/ip-address.ts';
 
 /** `10.1.0.0/24`, or anything with a colon and a length. */

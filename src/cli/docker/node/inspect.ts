@@ -37,7 +37,7 @@ async function inspectNodes(context: CommandContext): Promise<number> {
   return inspectObjects(context, args, format, find, { badTemplateStatus: 1 });
 }
 
-/** All nodes or, if one cannot be found, none. */
+/** Prints all nodes, or nothing if one is not found. */
 async function printPretty(context: CommandContext): Promise<number> {
   let text = '';
   for (const reference of context.args) {

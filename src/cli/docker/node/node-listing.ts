@@ -3,7 +3,7 @@ import type { Node, SwarmInfo, TlsInfo } from '../../../protocol/engine-api.ts';
 import type { Listing } from '../../table/listing.ts';
 import { capitalize } from '../capitalize.ts';
 
-/** A node with what the asked daemon knows of the swarm. */
+/** A node, with the queried daemon's swarm info. */
 export interface NodeRow {
   node: Node;
   swarm: SwarmInfo | null;

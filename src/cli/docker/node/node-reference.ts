@@ -1,8 +1,14 @@
-/** `self` as a node's name: the node of the daemon that is asked. Source: `docker/cli: cli/command/node/cmd.go` (`Reference`). */
+/**
+ * Resolves the node name `self` to the queried daemon's node.
+ * Source: `docker/cli: cli/command/node/cmd.go` (`Reference`).
+ */
 import type { Info } from '../../../protocol/engine-api.ts';
 import type { DockerClient } from '../client.ts';
 
-/** What to ask for. On a daemon without swarm a swarm request is sent, so that its refusal says why. */
+/**
+ * Returns the node reference to request. Outside a swarm it sends a swarm request, so that the daemon's error explains
+ * why.
+ */
 export async function resolveNodeReference(
   api: DockerClient,
   reference: string,

@@ -1,4 +1,7 @@
-/** A node for people: `docker node inspect --pretty`. Source: `docker/cli: cli/command/node/formatter.go` (the pretty template). */
+/**
+ * The output of `docker node inspect --pretty`.
+ * Source: `docker/cli: cli/command/node/formatter.go` (the pretty template).
+ */
 
 import { printTime } from '../../../lib/go-types/time.ts';
 import type { Node } from '../../../protocol/engine-api.ts';

@@ -5,7 +5,7 @@
 import type { Node, NodeSpec } from '../../../protocol/engine-api.ts';
 import type { CommandContext } from '../command.ts';
 
-/** The new spec; or why nothing is to be sent: `note` goes on with the next node, `error` ends. */
+/** The new spec, or why nothing is sent: a `note` skips to the next node, and an `error` ends the command. */
 export type NodeChange = { spec: NodeSpec } | { note: string } | { error: string };
 
 /** Applies `change` to all nodes named; prints `done(name)` for each that changed. */

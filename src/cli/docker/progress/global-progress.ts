@@ -20,7 +20,7 @@ export class GlobalProgress implements ProgressUpdater {
     const current = currentTasks(tasks, (task) => task.NodeID ?? '');
     const nodeCount = current.length;
     if (!this.#isInitialized && nodeCount === 0) {
-      // The tasks are not made yet, or no node meets the constraints: which of both cannot be seen.
+      // Either the tasks are not created yet or no node meets the constraints. The client cannot tell which.
       this.#output.line('overall progress', 'waiting for new tasks');
       return false;
     }

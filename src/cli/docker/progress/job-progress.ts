@@ -13,7 +13,7 @@ function isOfIteration(task: Task, service: Service): boolean {
   return task.JobIteration !== undefined && task.JobIteration.Index === service.JobStatus?.JobIteration.Index;
 }
 
-/** One task per place: the one that has come less far. */
+/** Returns the least advanced task of each slot or node. */
 function leastAdvanced<Place extends string | number>(
   tasks: readonly Task[],
   placeOf: (task: Task) => Place,
@@ -36,7 +36,7 @@ function drawCompleted(output: ProgressOutput, completed: number, total: number)
   output.line('job progress', `${padded} out of ${total} complete`, { current: completed, total });
 }
 
-/** A job of a fixed number of tasks, so many at once. */
+/** Progress of a job with a fixed number of tasks and limited concurrency. */
 export class ReplicatedJobProgress implements ProgressUpdater {
   readonly #output: ProgressOutput;
   readonly #total: number;
@@ -85,7 +85,7 @@ export class ReplicatedJobProgress implements ProgressUpdater {
 /** A job with one task on every node that was there when it began. */
 export class GlobalJobProgress implements ProgressUpdater {
   readonly #output: ProgressOutput;
-  /** Nodes of the first look; later ones are not waited for. */
+  /** The nodes seen in the first poll. Later nodes are not waited for. */
   #nodes: ReadonlySet<string> | null = null;
 
   constructor(output: ProgressOutput) {

@@ -1,5 +1,6 @@
 /**
- * What the daemon tells while it pulls, pushes or builds: layers are lines that are drawn again, other messages stay.
+ * Displays the daemon's JSON messages during a pull, push or build. Layer lines are redrawn in place, and other
+ * messages are appended.
  * Source: `moby: pkg/jsonmessage/jsonmessage.go` (`DisplayJSONMessagesStream`).
  */
 import type { ApiChunk } from '../../../protocol/api.ts';
@@ -14,7 +15,7 @@ interface JsonMessage {
   aux?: unknown;
 }
 
-/** Shows messages on a stream; `onAux` gets what is meant for the program. */
+/** Prints messages to a stream. `onAux` receives the auxiliary data meant for the program. */
 export function jsonMessages(stream: OutputStream, onAux: (aux: unknown) => void = () => undefined) {
   const lines = createProgressLines(stream);
   return (chunk: ApiChunk): void => {

@@ -1,11 +1,11 @@
 /**
- * Lines that are drawn again in place: each has a name; the first time it is added below the others, later it is rewritten.
- * On a terminal with ANSI cursor movements; elsewhere every change is a line of its own, and bars are left out.
+ * Named progress lines. A line is appended the first time and rewritten in place afterwards, with ANSI cursor
+ * movements. Without a terminal, every change is a new line and bars are omitted.
  * Source: `moby: pkg/jsonmessage/jsonmessage.go` (`DisplayJSONMessagesStream`), `pkg/streamformatter`.
  */
 import type { OutputStream } from '../../../shell/process.ts';
 
-/** How much of something is done; with `units` the numbers stand behind the bar. */
+/** A progress bar. With `units`, the numbers are shown after it. */
 export interface Bar {
   current: number;
   total: number;

@@ -1,8 +1,11 @@
-/** What a display of one kind of service does at every look at the cluster. Source: `cli: .../service/progress/progress.go`. */
+/**
+ * The interface of the progress display for each service mode. It is called on every poll.
+ * Source: `cli: .../service/progress/progress.go`.
+ */
 import type { Service, Task } from '../../../protocol/engine-api.ts';
 import type { ProgressOutput } from './progress-lines.ts';
 
-/** The cluster at one moment, as far as the display needs it. */
+/** The cluster state from one poll. */
 export interface Observation {
   service: Service;
   /** Tasks of the service's newest spec. */
@@ -13,12 +16,12 @@ export interface Observation {
   rollback: boolean;
 }
 
-/** Draws what it sees; true once the service is as wanted. */
+/** Draws an observation. Returns true once the service has converged. */
 export interface ProgressUpdater {
   update(observation: Observation): boolean;
 }
 
-/** The first line of services that keep running. */
+/** Draws the `overall progress` line of a long-running service. */
 export function drawOverall(output: ProgressOutput, done: number, total: number, rollback: boolean): void {
   output.line('overall progress', `${rollback ? 'rolling back update: ' : ''}${done} out of ${total} tasks`);
 }

@@ -11,7 +11,7 @@ import { currentTasks, isRunning, maxBars } from './task-states.ts';
 
 export class ReplicatedProgress implements ProgressUpdater {
   readonly #output: ProgressOutput;
-  /** Slots, in the order in which they were seen: a slot's place in it is the number of its line. */
+  /** Slots in the order they were first seen. A slot's index gives its line number. */
   readonly #slots: number[] = [];
   #isInitialized = false;
   #isDone = false;
@@ -38,7 +38,7 @@ export class ReplicatedProgress implements ProgressUpdater {
     return running === replicas;
   }
 
-  /** All lines once, so that they come in order. */
+  /** Draws every line once, so that they appear in order. */
   #begin(replicas: number, rollback: boolean): void {
     drawOverall(this.#output, 0, replicas, rollback);
     for (let line = 1; replicas <= maxBars && line <= replicas; line++) {

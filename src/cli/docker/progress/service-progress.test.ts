@@ -1,4 +1,4 @@
-/** What a person sees while a service converges, against recordings of the real client: every byte sent to the terminal. */
+/** Compares the progress of a converging service with recordings of the real client, byte for byte. */
 import { expect, it } from 'vitest';
 import { comparable, play, type Recording } from '../../../testing/fixtures/cli/recorded-commands.ts';
 import type { CommandGroup } from '../command.ts';
@@ -7,7 +7,7 @@ import recorded from './testdata/convergence.json';
 
 const docker: CommandGroup = { kind: 'group', name: 'docker', description: '', commands: [serviceGroup] };
 
-// A JSON module's type is that of its literals, which has no optional fields in common.
+// The type of a JSON module is inferred from its literals, which do not share optional fields.
 const recording = recorded as unknown as Recording;
 
 it.each(recording.runs.map((run) => [run.about ?? run.args.join(' '), run] as const))('%s', async (_about, run) => {

@@ -1,6 +1,6 @@
 /**
- * Waits until a service has become what it was told to be, and shows how it gets there: looks at the cluster every 200 ms.
- * A service that keeps running must then stay so for its monitor period (`verify`); a job is done when it is done.
+ * Waits for a service to converge and shows its progress, polling every 200 ms. A long-running service must then stay
+ * stable for its monitor period (`verify`). A job is done as soon as it completes.
  * Source: `cli: cli/command/service/progress/progress.go` (`ServiceProgress`), `cli/command/service/helpers.go`.
  */
 import type * as docker from '../../../protocol/engine-api.ts';
@@ -15,15 +15,15 @@ import { ReplicatedProgress } from './replicated-progress.ts';
 const pollMs = 200;
 const defaultMonitorMs = 5000;
 
-/** What a waiting command needs. */
+/** The context of a command that waits for convergence. */
 export interface Waiting {
   api: DockerClient;
   process: Process;
 }
 
 /**
- * Shows the progress of `service` (name or ID, as the user gave it) until it has converged.
- * Resolves with the error line if its update was paused, else with null; Ctrl-C leaves the work to the cluster. Throws `Interrupted` when it is terminated.
+ * Shows the progress of `service` (name or ID, as given) until it converges. Resolves with the error line if the update
+ * was paused, and otherwise with null. Ctrl-C stops waiting but not the update. Throws `Interrupted` when terminated.
  */
 export async function waitOnService(waiting: Waiting, service: string, quiet: boolean): Promise<string | null> {
   const output = quiet ? silentProgress : createProgressLines(waiting.process.stdout);
@@ -46,7 +46,7 @@ class ServiceWatch {
   #hasConverged = false;
   #convergedAt: number | null = null;
   #rollback = false;
-  /** Said after the last line. */
+  /** The message to print after the last line. */
   #lastMessage: string | null = null;
 
   constructor(waiting: Waiting, name: string, output: ProgressOutput) {
@@ -73,7 +73,7 @@ class ServiceWatch {
     this.#output.message(`Use \`docker service ps ${this.#name}\` to check progress.`);
   }
 
-  /** One look; `continue`, or how the command ends: an error line or null. */
+  /** Polls once. Returns `continue`, or the command's result: an error line or null. */
   async #poll(): Promise<'continue' | string | null> {
     const { api } = this.#waiting;
     const service = await api.get<docker.Service>(`/services/${this.#name}`, { insertDefaults: 'false' });
@@ -133,7 +133,7 @@ class ServiceWatch {
     }
     this.#convergedAt ??= this.#waiting.process.host.clock.now();
     const leftMs = this.#monitorMs - this.#stableMs();
-    // In the real client some microseconds have always passed, so that whole seconds are never left: hence `ceil`.
+    // In the real client a few microseconds have always passed, so the time left is never a whole second. Hence `ceil`.
     if (leftMs > 0) {
       const seconds = Math.ceil(leftMs / 1000);
       this.#output.line('verify', `Waiting ${seconds} seconds to verify that tasks are stable...`);

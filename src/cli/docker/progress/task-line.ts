@@ -3,20 +3,20 @@ import type { Task } from '../../../protocol/engine-api.ts';
 import type { ProgressOutput } from './progress-lines.ts';
 import { isTerminal, stateNumber } from './task-states.ts';
 
-/** A full bar of a service's task, and of a job's. */
+/** The length of a full bar for a service task, and for a job task. */
 const runningTotal = 9;
 const completeTotal = 10;
 
-/** Lines of states are padded to the longest one, so that bars stand below each other. */
+/** States are padded to the longest one so that the bars line up. */
 const stateWidth = 'allocated'.length;
 
-/** A task that is to keep running. One that has ended, or is to end, leaves its line as it is. */
+/** Draws a long-running task. A task that has ended or is shutting down leaves its line unchanged. */
 export function drawServiceTask(output: ProgressOutput, task: Task, id: string): void {
   if (!task.Status.Err && (isTerminal(task.DesiredState) || isTerminal(task.Status.State))) return;
   drawTask(output, task, id, runningTotal);
 }
 
-/** A task that is to complete. */
+/** Draws a job's task. */
 export function drawJobTask(output: ProgressOutput, task: Task, id: string): void {
   drawTask(output, task, id, completeTotal);
 }

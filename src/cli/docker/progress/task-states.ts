@@ -1,5 +1,5 @@
 /**
- * Task states in the order a progress display counts them, and which of several tasks of one place is shown.
+ * The order of task states in progress displays, and which task is shown for a slot or node.
  * Source: `cli: cli/command/service/progress/progress.go`.
  */
 import type { Task, TaskState } from '../../../protocol/engine-api.ts';
@@ -24,24 +24,24 @@ const ORDER: readonly TaskState[] = [
 /** Above this many tasks only the summary is shown. */
 export const maxBars = 20;
 
-/** Place of a state from 1 on; 0 if it is not counted. */
+/** Returns the state's rank from 1, or 0 if it is not counted. */
 export function stateNumber(state: TaskState | undefined): number {
   return state === undefined ? 0 : ORDER.indexOf(state) + 1;
 }
 
-/** Past running. */
+/** Returns true for states after `running`. */
 export function isTerminal(state: TaskState | undefined): boolean {
   return stateNumber(state) > stateNumber('running');
 }
 
-/** Runs, and is wanted to. */
+/** Returns true if both the current and the desired state are `running`. */
 export function isRunning(task: Task): boolean {
   return !isTerminal(task.DesiredState) && task.Status.State === 'running';
 }
 
 /**
- * One task per place (slot or node): the one with the lowest desired state, then the lowest state.
- * Simplified: places come in ascending order; the original walks a Go map, whose order is random.
+ * Returns one task per slot or node: the one with the lowest desired state, then the lowest state.
+ * Simplified: the result is in ascending order. Docker iterates over a Go map, whose order is random.
  */
 export function currentTasks<Place extends string | number>(
   tasks: readonly Task[],
@@ -58,7 +58,7 @@ export function currentTasks<Place extends string | number>(
   return [...current].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
 }
 
-/** Wanted to come less far than `existing`; or as far, and has come less far. */
+/** Returns true if `task` has a lower desired state than `existing`, or the same one and a lower state. */
 function isEarlier(task: Task, existing: Task): boolean {
   const [wanted, existingWanted] = [stateNumber(task.DesiredState), stateNumber(existing.DesiredState)];
   if (wanted !== existingWanted) return wanted < existingWanted;

@@ -1,11 +1,11 @@
 /**
- * Who is logged in where: `~/.docker/config.json`, as docker keeps it without a credential helper. Source: `cli: cli/config/configfile/file.go`,
- * `cli/config/credentials/file_store.go`.
+ * Registry credentials in `~/.docker/config.json`, as docker stores them without a credential helper.
+ * Source: `cli: cli/config/configfile/file.go`, `cli/config/credentials/file_store.go`.
  */
 import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../../lib/base64.ts';
 import type { Process } from '../../../shell/process.ts';
 
-/** Docker Hub, as its credentials are filed. */
+/** The key for Docker Hub's credentials. */
 export const HUB = 'https://index.docker.io/v1/';
 
 export interface Credentials {
@@ -18,12 +18,11 @@ interface ConfigFile {
   currentContext?: string;
 }
 
-/** Where settings are. */
 export function configDirectory({ env }: Process): string {
   return env.get('DOCKER_CONFIG') ?? `${env.get('HOME') ?? '/home/docker'}/.docker`;
 }
 
-/** What is in `config.json`; a file that is no JSON counts as empty. */
+/** Reads `config.json`. Invalid JSON counts as an empty file. */
 export function readConfigFile(process: Process): ConfigFile {
   const text = process.host.files.read(`${configDirectory(process)}/config.json`);
   try {
@@ -59,7 +58,7 @@ export function saveCredentials(process: Process, server: string, { username, pa
   writeConfigFile(process, { ...settings, auths: { ...settings.auths, [serverKey(server)]: { auth } } });
 }
 
-/** Returns whether there was something to forget. */
+/** Returns true if there were credentials to erase. */
 export function eraseCredentials(process: Process, server: string): boolean {
   const settings = readConfigFile(process);
   const { [serverKey(server)]: known, ...auths } = settings.auths ?? {};
@@ -67,7 +66,7 @@ export function eraseCredentials(process: Process, server: string): boolean {
   return known !== undefined;
 }
 
-/** `X-Registry-Auth`: JSON in URL-safe base64; of somebody who is not logged in an empty object. */
+/** Returns `X-Registry-Auth`: JSON in URL-safe base64, or an empty object if not logged in. */
 export function authHeader(process: Process, server: string): string {
   const credentials = credentialsFor(process, server);
   const json = JSON.stringify(credentials ? { ...credentials, serveraddress: serverKey(server) } : {});

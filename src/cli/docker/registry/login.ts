@@ -71,7 +71,7 @@ function otherAccount({ stderr }: Process): string {
   return `\n${mark} To login with a different account, run 'docker logout' followed by 'docker login'\n\n\n`;
 }
 
-/** Null: there is nobody to ask. */
+/** Returns null if there is no terminal to prompt on. */
 async function credentialsGiven({ flags, process, out }: CommandContext): Promise<Credentials | null> {
   const given = { username: flags.get(username), password: flags.get(password) };
   if (flags.get(passwordStdin)) return { ...given, password: (await readToEnd(process)).replace(/[\r\n]+$/, '') };
@@ -82,7 +82,7 @@ async function credentialsGiven({ flags, process, out }: CommandContext): Promis
     return ((await process.stdin.read(process.signal)) ?? '').trim();
   };
   const name = given.username || (await ask('Username: '));
-  // Simplified: what is typed is seen.
+  // Simplified: the password is echoed.
   return { username: name, password: given.password || (await ask('Password: ')) };
 }
 

@@ -1,5 +1,5 @@
 /**
- * What a secret or a config is made from: a file of the shell's host, or standard input (`-`).
+ * Reads the data of a secret or config from a file or from standard input (`-`).
  * Source: `cli: cli/command/secret/create.go` (`readSecretData`), `cli/command/config/create.go` (`readConfigData`).
  */
 
@@ -8,10 +8,10 @@ import type { Process } from '../../../shell/process.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { readTextFile, readToEnd } from '../../read-input.ts';
 
-/** The most that is read: twice what the manager takes, in bytes. */
+/** The read limit in bytes, which is twice the manager's limit. */
 const maxBytes = { secret: 2 * 500 * 1024, config: 2 * 1000 * 1024 };
 
-/** The content as base64, or the complaint. */
+/** Returns the content as base64, or an error. */
 export async function readContent(
   process: Process,
   kind: 'secret' | 'config',

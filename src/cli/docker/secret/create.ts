@@ -36,7 +36,7 @@ async function createSecret(context: CommandContext): Promise<number> {
   return 0;
 }
 
-/** A driver brings the data itself. */
+/** With a driver, the driver supplies the data. */
 async function secretData({ process, flags, args }: CommandContext): Promise<ParseResult<string | null>> {
   const file = args[1] ?? '';
   if (flags.get(driver) === '') return readContent(process, 'secret', file);

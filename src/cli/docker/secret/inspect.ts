@@ -33,7 +33,7 @@ async function inspectSecrets(context: CommandContext): Promise<number> {
   return inspectObjects(context, args, format, find, { badTemplateStatus: 1 });
 }
 
-/** All secrets or, if one cannot be found, none. */
+/** Prints all secrets, or nothing if one is not found. */
 async function printPretty(context: CommandContext): Promise<number> {
   let text = '';
   for (const name of context.args) text += prettySecret(await context.api.get<Secret>(`/secrets/${name}`));

@@ -1,5 +1,5 @@
 /**
- * The spec that a command line of `service create` asks for, and the contradictions found in it, in the real client's order.
+ * Builds the spec for `service create`, and reports conflicting flags in the real client's order.
  * Source: `cli: cli/command/service/opts.go` (`ToService`).
  */
 import type {
@@ -135,7 +135,7 @@ export function updateConfigFlags(kind: 'update' | 'rollback') {
       };
 }
 
-/** An update config with what the flags say about it; undefined if they say nothing. Values are checked by the daemon. */
+/** Applies the flags to an update config. Returns undefined if none is given. The daemon validates the values. */
 export function updateConfigOf(
   flags: ParsedFlags,
   kind: 'update' | 'rollback',
@@ -147,7 +147,7 @@ export function updateConfigOf(
   return sentUpdateConfig({ ...before, ...given });
 }
 
-/** A restart policy with what the flags say about it; undefined if they say nothing. */
+/** Applies the flags to a restart policy. Returns undefined if none is given. */
 export function restartPolicyOf(flags: ParsedFlags, before = defaultRestartPolicy): RestartPolicy | undefined {
   const { restartCondition, restartDelay, restartMaxAttempts, restartWindow } = shared;
   if (!anyOf(flags, [restartCondition, restartDelay, restartMaxAttempts, restartWindow])) return undefined;

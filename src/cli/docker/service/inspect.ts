@@ -53,7 +53,7 @@ async function findService(api: DockerClient, name: string): Promise<{ service: 
   }
 }
 
-/** All services or, if one cannot be found, none. */
+/** Prints all services, or nothing if one is not found. */
 async function printPretty(context: CommandContext): Promise<number> {
   const now = context.process.host.clock.now();
   let text = '';

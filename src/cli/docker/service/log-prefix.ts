@@ -1,6 +1,6 @@
 /**
- * The prefix of each line of `service logs`: `web.1.icha7g64rf9b@node1    | `, as wide for all replicas.
- * The daemon sends who wrote a line before it: `com.docker.swarm.node.id=...,com.docker.swarm.service.id=...,... text`.
+ * Prefixes each line of `service logs` with `web.1.icha7g64rf9b@node1    | `, padded to one width for all replicas. The
+ * daemon identifies the task before each line: `com.docker.swarm.node.id=...,com.docker.swarm.service.id=...,... text`.
  * Source: `cli: cli/command/service/logs.go` (`taskFormatter`, `logWriter`), `internal/logdetails/parse_logs.go`.
  */
 import type { Task } from '../../../protocol/engine-api.ts';
@@ -10,7 +10,7 @@ import { truncateId } from '../../table/display-width.ts';
 import type { DockerClient } from '../client.ts';
 import { IdResolver } from '../task/id-resolver.ts';
 
-/** The user's wishes. */
+/** Options from the command line. */
 export interface PrefixOptions {
   noResolve: boolean;
   noTrunc: boolean;

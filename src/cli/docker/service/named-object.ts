@@ -1,5 +1,5 @@
 /**
- * Objects that a service refers to by name: networks, secrets, configs are looked up, for the manager wants their IDs.
+ * Resolves the networks, secrets and configs that a service names to the IDs that the manager requires.
  * Source: `cli: cli/command/service/parse.go`, `opts.go` (`resolveNetworkID`), `moby: client/utils.go` (`trimID`).
  */
 import type {
@@ -12,7 +12,7 @@ import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import type { FileReference } from '../../opts/file-reference.ts';
 import { type DockerClient, filtersQuery } from '../client.ts';
 
-/** The complaint of the real client about a blank name, before it asks the daemon; null if there is none. */
+/** Returns the real client's error for a blank name, which it reports before any request, or null. */
 export function validateNotBlank(kind: 'service' | 'network' | 'container' | 'task', name: string): string | null {
   return name.trim() === '' ? `invalid ${kind} name or ID: value is empty` : null;
 }

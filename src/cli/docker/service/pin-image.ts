@@ -1,6 +1,6 @@
 /**
- * Pins a service's image to the digest its tag has now, so that all nodes run the same image and a later update of the
- * tag changes nothing; and notes the platforms the image is made for, which the scheduler filters by.
+ * Pins a service's image to the current digest of its tag, so that all nodes run the same image even if the tag moves.
+ * Also records the image's platforms, which the scheduler filters by.
  * Source: `moby: client/service_create.go` (`resolveContainerSpecImage`).
  */
 import { ConnectionError } from '../../../protocol/api.ts';
@@ -40,7 +40,7 @@ export async function pinImage(
   return { task: { ...pinned, Placement: { ...task.Placement, Platforms: platforms } }, warning: null };
 }
 
-/** Nodes call ARM `armv7l` and the like, images `arm`: so the architecture of those is left open. */
+/** Nodes report ARM as `armv7l` and the like, but images as `arm`, so that architecture is left unset. */
 function toPlatform({ architecture, os }: { architecture: string; os: string }): Platform {
   return withoutEmpty({ Architecture: architecture.toLowerCase() === 'arm' ? '' : architecture, OS: os });
 }

@@ -1,5 +1,5 @@
 /**
- * `service inspect --pretty`: a service for reading. Tabs, blanks and blank lines are docker's own.
+ * The output of `service inspect --pretty`. The whitespace matches docker's.
  * Source: `cli: cli/command/service/formatter.go` (`serviceInspectPrettyTemplate`).
  */
 

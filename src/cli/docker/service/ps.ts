@@ -34,7 +34,7 @@ async function runPs(context: CommandContext): Promise<number> {
   return context.fail(found.missing.join('\n'));
 }
 
-/** IDs of the services: by full ID, else by name, else by the start of an ID that only one has. */
+/** Resolves services by full ID, then by name, then by unique ID prefix. */
 async function findServices(
   api: DockerClient,
   names: readonly string[],

@@ -73,7 +73,7 @@ function withReplicas(mode: ServiceMode, replicas: number): ServiceMode | null {
   return null;
 }
 
-/** What the daemon refuses becomes an error line, so that the other services still get their turn. */
+/** Turns an API error into an error line, so that the other services are still scaled. */
 async function inWords(run: () => Promise<string | null>): Promise<string | null> {
   try {
     return await run();

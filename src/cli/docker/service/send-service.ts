@@ -11,18 +11,17 @@ import type {
 import type { DockerClient } from '../client.ts';
 import { pinImage, tagImage } from './pin-image.ts';
 
-/** How to send. */
 export interface SendOptions {
   /** Ask the registry for the image's digest. */
   queryRegistry?: boolean;
-  /** Hand on the user's credentials for the registry. */
+  /** Forwards the user's registry credentials. */
   registryAuth?: boolean;
 }
 
-/** Credentials of one who has never logged in, as the real client encodes them. */
+/** Empty credentials, as the real client encodes them. */
 const noCredentials = { 'X-Registry-Auth': 'e30=' };
 
-/** Creates a service; returns its ID and what to warn of. */
+/** Creates a service and returns its ID and any warnings. */
 export async function createService(
   api: DockerClient,
   spec: ServiceSpec,
@@ -33,7 +32,7 @@ export async function createService(
   return { id: answer.ID, warnings: [...(answer.Warnings ?? []), ...(warning === null ? [] : [warning])] };
 }
 
-/** Replaces the spec of `service`; the version says of which one. Returns what to warn of. */
+/** Replaces the spec of `service` at the given version, and returns any warnings. */
 export async function updateService(
   api: DockerClient,
   service: Service,

@@ -1,4 +1,4 @@
-/** `docker service` against recordings of the real client: what it prints and what it asks of the daemon. */
+/** Compares `docker service` with recordings of the real client: output and requests. */
 import { describe, expect, it } from 'vitest';
 import { comparable, play, type Recording, withoutTimes } from '../../../testing/fixtures/cli/recorded-commands.ts';
 import type { CommandGroup } from '../command.ts';
@@ -12,7 +12,7 @@ import update from './testdata/update.json';
 
 const docker: CommandGroup = { kind: 'group', name: 'docker', description: '', commands: [serviceGroup] };
 
-// A JSON module's type is that of its literals, which has no optional fields in common.
+// The type of a JSON module is inferred from its literals, which do not share optional fields.
 const recordings = [create, update, ls, ps, inspect, logs] as unknown as Recording[];
 
 describe.each(recordings.map((recording) => [recording.about, recording] as const))('%s', (_about, recording) => {

@@ -359,7 +359,7 @@ export const updateOnly = {
   genericResourceRm: removal('generic-resource-rm', 'Remove a resource of your own kind'),
 };
 
-/** What the help of `create` shows as defaults: SwarmKit's own. */
+/** The defaults shown in the help of `create`, which are SwarmKit's. */
 const shownDefaults: Record<string, string> = {
   'stop-grace-period': '10s',
   'restart-condition': '"any"',

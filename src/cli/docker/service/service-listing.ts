@@ -43,7 +43,7 @@ interface PortRange {
   target: { first: number; last: number };
 }
 
-/** Ports of the routing mesh; those that follow each other on both sides become one range. */
+/** Formats the routing mesh's ports. Ports that are consecutive on both sides collapse into a range. */
 function portsText(ports: readonly PortConfig[]): string {
   const sorted = ports.toSorted((a, b) =>
     a.Protocol === b.Protocol

@@ -1,6 +1,6 @@
 /**
- * What `service update` makes of a service's spec: every `--x-add` and `--x-rm`, and every flag that replaces a value.
- * Works on a copy, step by step; steps that ask the daemon (networks, secrets, configs) are in `update.ts`.
+ * Applies the flags of `service update` to a copy of the spec: every `--x-add` and `--x-rm`, and every flag that
+ * replaces a value. The steps that need the daemon (networks, secrets, configs) are in `update.ts`.
  * Source: `cli: cli/command/service/update.go` (`updateService` and its parts).
  */
 import type {
@@ -28,7 +28,7 @@ import { sentHealthConfig } from '../../spec/spec-parts.ts';
 import { logDriverOf, restartPolicyOf, updateConfigOf } from './create-spec.ts';
 import { updateOnly as only, shared } from './service-flags.ts';
 
-/** The spec after all flags that need no daemon; or the first contradiction. */
+/** Applies all flags that need no daemon. Returns the new spec or the first error. */
 export function updateSpec(before: ServiceSpec, flags: ParsedFlags, process: Process): ParseResult<ServiceSpec> {
   const change = new Change(before, flags, process);
   const problem = change.apply();
@@ -317,13 +317,13 @@ function mergedRecord(
   return sortedRecord(new Map([...kept, ...Object.entries(toRecord(added))]));
 }
 
-/** Additions, then removals, without doubles, sorted. */
+/** Applies additions, then removals, and returns a sorted list without duplicates. */
 function mergedList(before: string[] | undefined, removed: readonly string[], added: readonly string[]): string[] {
   const all = new Set([...(before ?? []), ...added]);
   return [...all].filter((entry) => !removed.includes(entry)).sort();
 }
 
-/** A port goes by target, protocol and mode, whatever it is published as. */
+/** A port is removed by target, protocol and mode, regardless of its published port. */
 function changedPorts(
   before: PortConfig[],
   removed: readonly PortConfig[],

@@ -121,7 +121,7 @@ async function withFiles({ flags, api }: CommandContext, spec: ContainerSpec): P
   return parsed({ ...next, Privileges: privilegesWith(credentialSpec, next.Privileges) });
 }
 
-/** Configs that stay; one that the engine reads (no file) stays as long as the credential spec names it. */
+/** Returns the configs to keep. A runtime config (no file) is kept while the credential spec refers to it. */
 function keptConfigs(
   spec: ContainerSpec,
   removed: readonly string[],

@@ -1,4 +1,4 @@
-/** `docker stack config`. What reads stack files is loaded when it is first needed: few who type commands deploy stacks. */
+/** `docker stack config`. The stack file loader loads on first use, because most sessions never need it. */
 import { awaitImport } from '../../../shell/os/lazy-import.ts';
 import { type Command, noArgs } from '../command.ts';
 import { composeFiles, skipInterpolation } from './deploy-flags.ts';

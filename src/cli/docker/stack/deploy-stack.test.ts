@@ -1,4 +1,4 @@
-/** `docker stack deploy` of the reference stacks: what it says, and what it asks the engine to make. */
+/** Deploys the reference stacks and checks the output and the create requests. */
 import { describe, expect, it } from 'vitest';
 import type { ApiClient, ApiRequest } from '../../../protocol/api.ts';
 import {
@@ -12,7 +12,7 @@ import {
 import { runGroup } from '../root.ts';
 import { stackGroup } from './stack-group.ts';
 
-/** Bodies of requests to make things, by kind. */
+/** The bodies of create requests, by object kind. */
 interface Made {
   networks: { Name: string }[];
   secrets: { Name: string }[];
@@ -57,7 +57,7 @@ async function deploy(stack: ReferenceStack) {
   return { exit, stderr: withoutTimes(output.stderr), made: inOrder(swarm.made) };
 }
 
-/** By name; of several uses of one secret or config by target. */
+/** Sorts by name, and repeated uses of one secret or config by target. */
 function inOrder(made: Made): unknown {
   const byName = (a: { Name: string }, b: { Name: string }) => (a.Name < b.Name ? -1 : 1);
   const sorted = Object.entries(made).map(([kind, bodies]) => [kind, bodies.toSorted(byName)]);
@@ -78,7 +78,7 @@ function useOf({ SecretName, ConfigName, File }: Use): string {
   return JSON.stringify([SecretName ?? ConfigName, File?.Name ?? '']);
 }
 
-/** Without what the client only tells daemons older than API 1.44. */
+/** Drops the fields that the client sends only to daemons older than API 1.44. */
 function recorded(name: string): unknown {
   return JSON.parse(reference(`${name}.deploy.json`)!, (key, value) => (key === 'CheckDuplicate' ? undefined : value));
 }

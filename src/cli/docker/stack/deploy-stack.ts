@@ -1,7 +1,7 @@
 /**
- * Deploys a stack: makes its networks, secrets, configs and services, or changes those that are there.
+ * Deploys a stack: creates its networks, secrets, configs and services, or updates the existing ones.
  * Source: `cli: cli/command/stack/swarm/deploy.go, deploy_composefile.go`.
- * Simplified: in the order of their names; the original walks Go maps, whose order is random.
+ * Simplified: objects are processed in name order. Docker iterates over Go maps, whose order is random.
  */
 import type { Config, Info, Network, Secret, Service, ServiceSpec } from '../../../protocol/engine-api.ts';
 import { convertConfigs, convertSecrets } from '../../compose/convert-file-objects.ts';
@@ -46,7 +46,7 @@ const detachNotice = `Since --detach=false was not specified, tasks will be crea
 In a future release, --detach=false will become the default.
 `;
 
-/** The IDs of its services. */
+/** Returns the IDs of the deployed services. */
 async function deploy(
   context: CommandContext,
   stack: string,
@@ -78,7 +78,7 @@ async function deploy(
 const notManager =
   'this node is not a swarm manager. Use "docker swarm init" or "docker swarm join" to connect this node to swarm and try again';
 
-/** Services of the stack that the files do not name any more. */
+/** Removes the stack's services that the files no longer define. */
 async function pruneServices(context: CommandContext, stack: string, { services }: StackFile): Promise<void> {
   const found = await attempt('Failed to list services', () => stackServicesOf(context.api, stack));
   if (!found.ok) {
@@ -117,7 +117,7 @@ async function createNetworks(
   return parsed(null);
 }
 
-/** Those that are there are updated: what they hold cannot change, their labels can. */
+/** Existing objects are updated. Their labels can change, but their data cannot. */
 async function createFileObjects(
   { api, out }: CommandContext,
   kind: 'secret' | 'config',
@@ -182,7 +182,7 @@ async function createStackService(
   return made.ok ? parsed(made.value.id) : made;
 }
 
-/** An image that the file names as before stays pinned as it is, unless the registry is always asked. */
+/** An unchanged image keeps its pinned digest, unless `--resolve-image` is `always`. */
 async function updateStackService(
   { api, out, err, flags }: CommandContext,
   service: Service,
@@ -197,7 +197,7 @@ async function updateStackService(
   const task = {
     ...spec.TaskTemplate,
     ...(keepsImage && { ContainerSpec: { ...spec.TaskTemplate.ContainerSpec, Image: container?.Image } }),
-    // A deployment forces nothing: what was forced before stays so.
+    // Preserves the counter, so that a deploy does not force an update.
     ForceUpdate,
   };
   const options = {
@@ -222,7 +222,7 @@ async function waitOnServices(context: CommandContext, ids: readonly string[]): 
   return errors.length === 0 ? 0 : context.fail(errors.join('\n'));
 }
 
-/** What was asked for, or the daemon's refusal after what was tried. */
+/** Returns the result, or the API error prefixed with `what`. */
 async function attempt<T>(what: string, act: () => Promise<T>): Promise<ParseResult<T>> {
   try {
     return parsed(await act());

@@ -1,4 +1,4 @@
-/** `docker stack deploy`. What reads stack files is loaded when it is first needed. */
+/** `docker stack deploy`. The stack file loader loads on first use. */
 import { awaitImport } from '../../../shell/os/lazy-import.ts';
 import { type Command, exactArgs } from '../command.ts';
 import { deployFlags } from './deploy-flags.ts';

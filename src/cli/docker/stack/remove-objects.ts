@@ -1,9 +1,11 @@
-/** Removes what belongs to stacks, one by one, saying so; a refusal does not keep the others. Source: `cli: cli/command/stack/swarm/remove.go`. */
+/**
+ * Removes a stack's objects one by one and reports each. An error does not stop the others.
+ * Source: `cli: cli/command/stack/swarm/remove.go`.
+ */
 import type { Service } from '../../../protocol/engine-api.ts';
 import { describeError } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 
-/** Something to be removed. */
 export interface Removable {
   id: string;
   name: string;

@@ -45,7 +45,7 @@ async function removeStacks(context: CommandContext): Promise<number> {
   return errors.length === 0 ? 0 : context.fail(errors.join('\n'));
 }
 
-/** The line to end with, or null. */
+/** Returns the error line, or null. */
 async function removeStack(context: CommandContext, stack: string): Promise<string | null> {
   const { api, flags } = context;
   const services = removableServices(await stackServicesOf(api, stack));
@@ -68,8 +68,8 @@ const pollMs = 100;
 const endStates: ReadonlySet<string> = new Set(['complete', 'shutdown', 'failed', 'rejected']);
 
 /**
- * Simplified: looks ten times a second until every task has ended or is gone; the original looks without a pause and counts
- * one ended task a look, which ends the wait by chance.
+ * Simplified: polls ten times a second until every task has ended or is gone. Docker polls without a pause and counts
+ * one ended task per poll, so its wait ends by chance.
  */
 async function waitUntilStopped({ api, process }: CommandContext, stack: string): Promise<string | null> {
   try {

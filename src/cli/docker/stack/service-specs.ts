@@ -25,7 +25,7 @@ export async function serviceSpecs(
   return parsed(specs);
 }
 
-/** Secrets and configs, by name: the order in the file must not change the spec. */
+/** Resolves secrets and configs, sorted by name so that their order in the file does not change the spec. */
 async function findFiles(
   api: DockerClient,
   stack: string,

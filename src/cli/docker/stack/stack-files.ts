@@ -1,5 +1,6 @@
 /**
- * The stack files of a command line: loaded and printed, or loaded for deployment with notes on what stacks cannot do.
+ * Loads the stack files of a command line, either to print them or to deploy them with warnings about unsupported
+ * options.
  * Source: `cli: cli/command/stack/config.go, loader/loader.go` (`LoadComposefile`).
  */
 import { loadStackFiles } from '../../compose/load.ts';

@@ -1,4 +1,7 @@
-/** What belongs to a stack, found by its label; and which names a stack can have. Source: `cli: cli/command/stack/swarm/common.go, common.go`. */
+/**
+ * Finds a stack's objects by label, and validates stack names.
+ * Source: `cli: cli/command/stack/swarm/common.go, common.go`.
+ */
 
 import { quote } from '../../../lib/go-template/go-strconv.ts';
 import type { Config, Network, Secret, Service, Task } from '../../../protocol/engine-api.ts';
@@ -7,7 +10,7 @@ import type { Filters } from '../../flags/flag-types.ts';
 import { type DockerClient, describeError, filtersQuery } from '../client.ts';
 import type { CompleteWord } from '../command.ts';
 
-/** Conditions under which only objects of the stack are shown. */
+/** Returns the filters that select only the stack's objects. */
 export function stackFilters(stack: string, filters: Filters = {}): string | undefined {
   return filtersQuery({ ...filters, label: [...(filters.label ?? []), `${namespaceLabel}=${stack}`] });
 }
@@ -32,7 +35,7 @@ export function stackTasksOf(api: DockerClient, stack: string): Promise<Task[]> 
   return api.get('/tasks', { filters: stackFilters(stack) });
 }
 
-/** Services of all stacks, by stack; or the complaint about one whose label has gone. */
+/** Returns all stack services grouped by stack, or an error if one has lost its label. */
 export async function allStacks(api: DockerClient): Promise<Map<string, number> | { error: string }> {
   const services = await api.get<Service[]>('/services', { filters: filtersQuery({ label: [namespaceLabel] }) });
   const stacks = new Map<string, number>();
@@ -55,7 +58,7 @@ export const completeStacks: CompleteWord = async ({ api }) => {
   }
 };
 
-/** Blanks and quotes alone are no name. */
+/** A name cannot consist of only spaces and quotes. */
 export function validateStackName(name: string): string | null {
   return name.replace(/^[\s"']+/, '') === '' ? `invalid stack name: ${quote(name)}` : null;
 }

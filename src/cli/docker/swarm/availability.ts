@@ -14,7 +14,7 @@ export const availabilityFlag = stringFlag({
   values: availabilities,
 });
 
-/** The value to send, empty if the flag was not given; or the line that refuses it. */
+/** Returns the value to send (empty if the flag is absent), or an error line. */
 export function chosenAvailability(
   flags: ParsedFlags,
 ): { ok: true; value: NodeAvailability | '' } | { ok: false; line: string } {

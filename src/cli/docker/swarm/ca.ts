@@ -103,7 +103,7 @@ function readPem({ flags, process }: CommandContext, flag: Flag<string>): ParseR
   return text.includes('-----BEGIN ') ? parsed(text) : unparsable('file contents must be in PEM format');
 }
 
-/** As if the flag's value had been read with the command line, as the real client does. */
+/** Reports the error as a flag error, because the real client reads the file while parsing flags. */
 function refuseFile(context: CommandContext, flag: Flag<string>, why: string): number {
   const diagnostic = `invalid argument "${context.flags.get(flag)}" for "--${flag.name}" flag: ${why}`;
   context.err(flagErrorText({ command: swarmCa, path: context.commandPath }, diagnostic));

@@ -1,5 +1,5 @@
 /**
- * Shows how a new root certificate reaches the nodes, until all have it: looks at the cluster every 200 ms.
+ * Shows the progress of a root CA rotation until every node has the new root, polling every 200 ms.
  * Source: `cli: cli/command/swarm/progress/root_rotation.go`.
  */
 
@@ -49,7 +49,7 @@ function draw(
   const rootsRight = count((tlsInfo) => tlsInfo.TrustRoot === desired.TrustRoot);
   output.line(digest, `sha256:${sha256(desired.TrustRoot ?? '')}`);
   output.line(certificates, '', { current: certificatesRight, total, units: 'nodes' });
-  // As long as certificates are to be renewed no root counts as rotated.
+  // No root counts as rotated until all certificates are renewed.
   const areCertificatesDone = certificatesRight === total && !RootRotationInProgress;
   output.line(roots, ' ', { current: areCertificatesDone ? rootsRight : 0, total, units: 'nodes' });
   return areCertificatesDone && rootsRight === total;

@@ -1,4 +1,4 @@
-/** `docker swarm`: begin, join, leave and change a swarm. */
+/** `docker swarm`: initialise, join, leave and update a swarm. */
 import type { CommandGroup } from '../command.ts';
 import { swarmCa } from './ca.ts';
 import { swarmInit } from './init.ts';

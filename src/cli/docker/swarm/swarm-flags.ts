@@ -1,5 +1,5 @@
 /**
- * Flags that `swarm init` and `swarm update` share, and what they make of a swarm's spec.
+ * The flags that `swarm init` and `swarm update` share, and how they change the swarm's spec.
  * Source: `docker/cli: cli/command/swarm/opts.go`.
  */
 import type { ExternalCa, SwarmSpec } from '../../../protocol/engine-api.ts';
@@ -72,7 +72,7 @@ export const listenAddr = valueFlag({
   parse: parseListenAddress,
 });
 
-/** A spec with nothing said, as Go's zero value looks in JSON. */
+/** Returns Go's zero value of the spec, as JSON. */
 export function emptySwarmSpec(): SwarmSpec {
   return {
     Labels: null as unknown as Record<string, string>,
@@ -85,7 +85,7 @@ export function emptySwarmSpec(): SwarmSpec {
   };
 }
 
-/** The spec with what the flags change. External authorities without a certificate of their own get the swarm's, if there is one. */
+/** Applies the flags to the spec. An external CA without its own certificate gets the swarm's, if there is one. */
 export function mergeSwarmSpec(
   spec: SwarmSpec,
   flags: ParsedFlags,
@@ -107,7 +107,7 @@ export function mergeSwarmSpec(
   return mergeCaFlags(merged, flags, trustRoot);
 }
 
-/** The spec with what the flags about certificates change. */
+/** Applies the CA flags to the spec. */
 export function mergeCaFlags(spec: SwarmSpec, flags: ParsedFlags, trustRoot?: string): SwarmSpec {
   const config = { ...spec.CAConfig };
   if (flags.changed(certExpiry)) config.NodeCertExpiry = flags.get(certExpiry);

@@ -2,7 +2,7 @@
 import type { Swarm, SwarmSpec } from '../../../protocol/engine-api.ts';
 import type { DockerClient } from '../client.ts';
 
-/** Which secrets to make anew. */
+/** Selects the tokens and keys to rotate. */
 export interface Rotation {
   worker?: boolean;
   manager?: boolean;

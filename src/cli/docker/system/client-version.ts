@@ -1,4 +1,4 @@
-/** The command line that this one is: version 28.2.2 of docker's client, as `docker version` and `docker info` name it. */
+/** The client that this CLI reproduces, as `docker version` and `docker info` report it: 28.2.2. */
 export const clientVersion = {
   Version: '28.2.2',
   ApiVersion: '1.50',

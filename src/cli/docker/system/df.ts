@@ -110,7 +110,7 @@ function usageRows({ Images, Containers, Volumes }: DiskUsage): UsageRow[] {
   ];
 }
 
-/** What a template of `--verbose` sees of all objects. */
+/** The type that a `--verbose` template receives. */
 function detailType(isTruncated: boolean): GoStruct {
   return struct('*formatter.diskUsageContext', {
     Images: sliceOf(rowType(imageListing(false))),
@@ -120,7 +120,7 @@ function detailType(isTruncated: boolean): GoStruct {
   });
 }
 
-/** Images and containers as rows. What a container's image takes stands with the images. */
+/** Returns the image and container rows. A container's image size is counted under images. */
 function detailRows({ process }: CommandContext, { Images, Containers }: DiskUsage, isTruncated: boolean) {
   const now = process.host.clock.now();
   return {

@@ -1,5 +1,6 @@
 /**
- * `docker events`: what has happened on this host and, on a manager, in the swarm; then what happens, until Ctrl-C or `--until`.
+ * `docker events`: prints past events of this host (and of the swarm, on a manager), then streams new ones until Ctrl-C
+ * or `--until`.
  * Source: `cli: cli/command/system/events.go`.
  */
 
@@ -19,7 +20,7 @@ const format = stringFlag({ name: 'format', description: inspectFormatFlag.descr
 const since = stringFlag({ name: 'since', description: 'Begin with what has happened since a time' });
 const until = stringFlag({ name: 'until', description: 'End at a time' });
 
-/** How `docker events` ends after Ctrl-C. */
+/** The exit status after Ctrl-C. */
 const interruptedStatus = 130;
 
 export const eventsCommand: Command = {
@@ -65,7 +66,7 @@ async function showEvents(context: CommandContext): Promise<number> {
   return process.signal.aborted ? interruptedStatus : 0;
 }
 
-/** The template of `--format`, tried on an event without content; null prints events as words. */
+/** Parses `--format` and tests it on an empty event. A null template selects the default format. */
 function eventTemplate(text: string): { template: Template | null } | { diagnostic: string } {
   if (text === '') return { template: null };
   const created = createTemplate(text === 'json' ? '{{json .}}' : text);
@@ -84,7 +85,7 @@ function eventLine(event: EventMessage, template: Template | null): string {
   return `${timestampText(event)} ${event.Type} ${event.Action} ${id}${pairs.length === 0 ? '' : ` (${pairs.join(', ')})`}\n`;
 }
 
-/** In JSON, too: a double knows the nanoseconds of our century only roughly. */
+/** Fixes the nanoseconds in JSON too, because a double cannot hold a current Unix time in nanoseconds exactly. */
 function exactNanos(json: string): string {
   return json.replace(/"timeNano":(\d+)/, (_, nanos: string) => `"timeNano":${Math.round(Number(nanos) / 1000)}000`);
 }

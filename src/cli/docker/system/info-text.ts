@@ -1,4 +1,7 @@
-/** The daemon's part of `docker info`, for people. Source: `docker/cli: cli/command/system/info.go` (`prettyPrintServerInfo`). */
+/**
+ * Formats the server section of `docker info`.
+ * Source: `docker/cli: cli/command/system/info.go` (`prettyPrintServerInfo`).
+ */
 import type { ClusterInfo, Info, SwarmInfo } from '../../../protocol/engine-api.ts';
 import { humanDuration } from '../../opts/human-duration.ts';
 import { formatBinarySize } from '../../opts/memory-bytes.ts';
@@ -18,12 +21,12 @@ export function serverInfoText(info: Info): string {
   return `${lines.join('\n')}\n\n`;
 }
 
-/** A line for what is known; none otherwise. */
+/** Returns a line if the value is known, and nothing otherwise. */
 function known(label: string, value: string | undefined): string[] {
   return value ? [` ${label}: ${value}`] : [];
 }
 
-/** A title and what belongs to it; nothing if there is nothing. */
+/** Returns a titled section, or nothing if it has no lines. */
 function titled(title: string, lines: readonly string[]): string[] {
   return lines.length === 0 ? [] : [title, ...lines];
 }

@@ -21,19 +21,19 @@ export const infoCommand: Command = {
   run: showInfo,
 };
 
-/** What could be learnt from the daemon. */
+/** The result of querying the daemon. */
 interface InfoResult {
   info: Info | null;
-  /** The daemon refused: its words. */
+  /** The daemon's error message. */
   apiError: string | null;
-  /** There is no daemon to ask. */
+  /** The connection error, if the daemon is unreachable. */
   unreachable: string | null;
 }
 
 const clientInfo = {
   Debug: false,
   ...clientVersion,
-  // The client's own part does not know which version was agreed upon.
+  // The client section does not know the negotiated API version.
   ApiVersion: '',
   Plugins: [],
   Warnings: null,

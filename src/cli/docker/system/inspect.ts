@@ -120,7 +120,7 @@ async function findAny(
   return { error: `Error: No such object: ${reference}` };
 }
 
-/** The object, or null if there is none of this kind; if no other kind is left to try, the daemon's refusal is thrown. */
+/** Returns the object, or null if there is none of this kind. Throws the API error if no other kind is left to try. */
 async function find(
   api: DockerClient,
   kind: Kind,

@@ -1,6 +1,6 @@
 /**
- * Names for the IDs of nodes and services, each asked for once. What cannot be found keeps its ID. Who is not waited for
- * yet may be asked for already: fifty answers then take as long as one.
+ * Resolves node and service IDs to names, with one request per ID. An ID that is not found is shown as it is. Lookups
+ * can be started ahead of time, so that they run concurrently.
  * Source: `cli: cli/command/idresolver/idresolver.go`.
  */
 import type { Node, Service } from '../../../protocol/engine-api.ts';

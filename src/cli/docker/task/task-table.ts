@@ -1,6 +1,6 @@
 /**
- * The table of tasks that `service ps`, `node ps` and `stack ps` print: tasks of one slot below each other, the newest
- * first, older ones with ` \_ ` before their name.
+ * The task table of `service ps`, `node ps` and `stack ps`. A slot's tasks are grouped, newest first, and older ones
+ * are prefixed with ` \_ `.
  * Source: `cli: cli/command/task/print.go`, `formatter.go`.
  */
 import type { Task } from '../../../protocol/engine-api.ts';
@@ -51,7 +51,7 @@ const taskListing: Listing<TaskRow> = {
   table: '{{.ID}}\t{{.Name}}\t{{.Image}}\t{{.Node}}\t{{.DesiredState}}\t{{.CurrentState}}\t{{.Error}}\t{{.Ports}}',
 };
 
-/** What differs between the commands. */
+/** Per-command options. */
 export interface PrintTasksOptions {
   /** `-q` prints IDs in full without `--no-trunc`: so does `service ps`, `node ps` does not. */
   quietIsFull?: boolean;
@@ -74,7 +74,7 @@ export async function printTasks(
   const images = new Map<string, string>();
   const imageOf = ({ Spec }: Task): string => {
     const image = Spec.ContainerSpec?.Image ?? '';
-    // Thousands of tasks have few images.
+    // Caches the result, because thousands of tasks share a few images.
     if (!images.has(image)) images.set(image, isTruncated ? withoutDigest(image) : image);
     return images.get(image)!;
   };
@@ -103,7 +103,7 @@ async function inOrder(tasks: readonly Task[], resolver: IdResolver): Promise<{ 
     name: `${services.get(task.ServiceID ?? '')}.${task.Slot || (task.NodeID ?? '')}`,
   }));
   return named.sort((a, b) => {
-    // Numbers decide within a service, which are compared sooner than names.
+    // Within a service, slot numbers decide, because they are cheaper to compare than names.
     const isSameService = a.task.ServiceID === b.task.ServiceID && a.task.Slot && b.task.Slot;
     const order = isSameService ? a.task.Slot! - b.task.Slot! : compareNaturally(a.name, b.name);
     return order || compareTimes(b.task.CreatedAt, a.task.CreatedAt);

@@ -9,10 +9,10 @@ import { type Command, type CommandContext, requiresMaxArgs } from '../command.t
 const driver = stringFlag({ name: 'driver', shorthand: 'd', default: 'local', description: 'What keeps the volume' });
 const labels = listFlag({ name: 'label', description: 'Labels of the volume', parse: parseLabel });
 const options = mapFlag({ name: 'opt', shorthand: 'o', description: 'Options for the driver' });
-/** The name as a flag, as it once was. */
+/** The legacy way to give the name. */
 const nameFlag = stringFlag({ name: 'name', description: 'Name of the volume', hidden: true });
 
-/** Of volumes of the cluster (CSI), which are not modelled. */
+/** Flags for cluster volumes (CSI), which are not modelled. */
 const clusterFlags = flagLines(`
   --availability string  Availability in the cluster ("active", "pause", "drain") (default "active")
   --group string  Group in the cluster

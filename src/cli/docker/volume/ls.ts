@@ -28,7 +28,7 @@ const CLUSTER_TABLE = '{{.Name}}\t{{.Group}}\t{{.Driver}}\t{{.Availability}}\t{{
 async function listVolumes(context: CommandContext): Promise<number> {
   const { api, flags } = context;
   const list = await api.get<VolumeList>('/volumes', { filters: filtersQuery(flags.get(filter)) });
-  // There are no volumes of the cluster.
+  // Cluster volumes are not modelled.
   const shown = flags.get(cluster) ? [] : (list.Volumes ?? []);
   const listing = flags.get(cluster) ? { ...volumeListing, table: CLUSTER_TABLE } : volumeListing;
   const rows = shown.toSorted((a, b) => compareNaturally(a.Name, b.Name));

@@ -27,7 +27,7 @@ const volumeInspect: Command = {
   complete: completeVolumes,
 };
 
-/** There are no volumes of the cluster. */
+/** Cluster volumes are not modelled. */
 const volumeUpdate: Command = {
   kind: 'command',
   name: 'update',

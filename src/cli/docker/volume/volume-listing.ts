@@ -5,7 +5,7 @@ import { formatDecimalSize } from '../../opts/memory-bytes.ts';
 import type { Listing } from '../../table/listing.ts';
 import { labelsText } from '../labels-text.ts';
 
-/** Simplified: there are no volumes of the cluster (CSI), so what belongs to them is not known. */
+/** Simplified: cluster volumes (CSI) are not modelled, so their fields have no values. */
 export const volumeListing: Listing<Volume> = {
   typeName: '*formatter.volumeContext',
   fields: {
