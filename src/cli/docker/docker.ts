@@ -117,7 +117,7 @@ async function runCommandLine(process: Process, line: CommandLine): Promise<numb
   const diagnostic = validateRootFlags(line.flags);
   if (diagnostic !== null) return fail(process, diagnostic);
   const endpoint = withDaemon(process, line.flags);
-  if ('complaint' in endpoint) return fail(process, endpoint.diagnostic);
+  if ('diagnostic' in endpoint) return fail(process, endpoint.diagnostic);
   if (name === 'help') return help(endpoint.process, rest);
   const command = findCommand(dockerCommands, name);
   if (!command)

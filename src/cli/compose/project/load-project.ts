@@ -55,7 +55,7 @@ export async function loadProject(
   const location = findProject(process, options, warn);
   if (!location.ok) return location;
   if (location.value.files.length === 0) return unparsable('no configuration file provided: not found');
-  const loading = { process, place: location.value, warn };
+  const loading = { process, location: location.value, warn };
   let sections: Sections | null = null;
   for (const file of location.value.files) {
     const read = await loadFile(loading, file);

@@ -64,7 +64,7 @@ export const networkCreate: Command = {
 async function createNetwork(context: CommandContext): Promise<number> {
   const { api, flags } = context;
   const ipam = ipamConfigs(flags);
-  if ('complaint' in ipam) return context.fail(ipam.diagnostic);
+  if ('diagnostic' in ipam) return context.fail(ipam.diagnostic);
   const body: Omit<NetworkCreateRequest, 'ConfigFrom'> & { ConfigFrom: { Network: string } | null } = {
     Driver: flags.get(driver),
     Scope: flags.get(scope),

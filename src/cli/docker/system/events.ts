@@ -37,7 +37,7 @@ export const eventsCommand: Command = {
 async function showEvents(context: CommandContext): Promise<number> {
   const { api, flags, process, fail, out } = context;
   const template = eventTemplate(flags.get(format));
-  if ('complaint' in template) return fail(`Error parsing format: ${template.diagnostic}`, 64);
+  if ('diagnostic' in template) return fail(`Error parsing format: ${template.diagnostic}`, 64);
   const query: Record<string, string | undefined> = { filters: filtersQuery(flags.get(filter)) };
   for (const [name, text] of [
     ['since', flags.get(since)],
