@@ -218,8 +218,12 @@ const folder = {
   },
 };
 
-/** These tests keep no state in modules, so one process can load and compile the engine for all their files. */
-const ENGINE_TESTS = 'src/{engine,cli,shell,lib}/**/*.test.ts';
+/** These tests keep no state in modules, so one process can load and compile the engine for all their files. The persistence tests replace globals. */
+const ENGINE_TESTS = [
+  'src/{engine,cli,shell,lib}/**/*.test.ts',
+  'src/worker/*.test.ts',
+  'src/worker/!(persistence)/**/*.test.ts',
+];
 /** Simulations, recordings and whole scenarios, also without module state. `npm run test:fast` leaves them out. */
 const SIMULATION_TESTS = 'src/testing/**/*.test.ts';
 
@@ -228,11 +232,11 @@ export default defineConfig({
   ...(isSingle ? single : folder),
   test: {
     projects: [
-      { extends: true, test: { name: 'engine', include: [ENGINE_TESTS], isolate: false } },
+      { extends: true, test: { name: 'engine', include: ENGINE_TESTS, isolate: false } },
       { extends: true, test: { name: 'simulations', include: [SIMULATION_TESTS], isolate: false } },
       {
         extends: true,
-        test: { name: 'page', include: ['src/**/*.test.{ts,tsx}'], exclude: [ENGINE_TESTS, SIMULATION_TESTS] },
+        test: { name: 'page', include: ['src/**/*.test.{ts,tsx}'], exclude: [...ENGINE_TESTS, SIMULATION_TESTS] },
       },
     ],
     tags: [{ name: 'long', description: 'Runs in `npm run test:long` instead of `npm test`.', timeout: 600_000 }],

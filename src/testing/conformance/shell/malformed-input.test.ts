@@ -158,7 +158,7 @@ const commands: readonly [string, string][] = [
 
 describe('no command hangs the simulation', () => {
   // Retry, because a single slow run may be due to a busy machine.
-  test.each(commands)('%s', { timeout: 30_000, retry: 2 }, async (_name, source) => {
+  test.each(commands)('%s', { timeout: 30_000, retry: 2, tags: ['long'] }, async (_name, source) => {
     const { longestMs, ended } = await torture(source);
     expect({ ended, isSlow: isWithin(longestMs, LONGEST_MS) ? false : longestMs }).toEqual({
       ended: true,
