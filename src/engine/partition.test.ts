@@ -1,4 +1,7 @@
-/** Partitions: one fault cuts all links between an island and the rest, the picture says which, and mending takes them all back. */
+/**
+ * Tests partitions: one fault cuts all links between an island and the rest, the snapshot lists them, and healing
+ * restores them all.
+ */
 import { describe, expect, it } from 'vitest';
 import { startNamed } from '../content/scenarios/scenarios.ts';
 import { Cluster } from './cluster.ts';
@@ -25,7 +28,7 @@ describe('a partition', () => {
     expect(cluster.snapshot().quorum!.leader).not.toBeNull();
   });
 
-  it('counts for the quorum only the managers that the one who leads can reach', () => {
+  it('counts towards the quorum only the managers that the leader can reach', () => {
     const cluster = world();
     const { leader, members } = cluster.snapshot().quorum!;
     const others = members.map(({ machine }) => machine).filter((name) => name !== leader);
@@ -34,7 +37,7 @@ describe('a partition', () => {
     expect(reachable.map(({ machine }) => machine).sort()).toEqual([leader!, ...others.slice(2)].sort());
   });
 
-  it('is mended as a whole, with qualities and clogs', () => {
+  it('is healed as a whole, including link qualities and clogs', () => {
     const cluster = world();
     cluster.fault({ kind: 'partition', machines: ['node1'] });
     cluster.fault({ kind: 'link-quality', from: 'node1', to: 'node2', loss: 0.2 });

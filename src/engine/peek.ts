@@ -69,7 +69,7 @@ export function peek(cluster: PeekedCluster, host: string, request: ApiRequest):
   return response && !hasToRun ? { response, takes } : null;
 }
 
-/** Follows `Manager.place`: the leader that this manager knows of answers from its own store. */
+/** Mirrors `ControlCalls.forward`: the leader that this manager knows answers from its own store. */
 function askLeader(
   { kernel, hardware, machines }: PeekedCluster,
   asker: Machine,

@@ -54,8 +54,8 @@ export class ControlCalls {
   }
 
   /**
-   * A call of this machine's daemon to the control API; answered through `host.controlDone(token, ...)`, at the latest after 20 s.
-   * It goes to the leader; while no leader is known it waits, or fails at once if that has lasted more than ten ticks.
+   * Starts a control API call for this machine's daemon. The result goes to `done` within 20 s.
+   * While no leader is known the call waits, or fails at once if there has been none for more than ten ticks.
    */
   call(token: string, request: ControlRequest): void {
     this.state.waiting[token] = { request, deadline: this.kernel.now + REQUEST_TIMEOUT, sentTo: null, waits: false };
@@ -66,7 +66,7 @@ export class ControlCalls {
     this.forward(token);
   }
 
-  /** Tries to bring a waiting call to the leader. */
+  /** Serves a waiting call here or sends it to the leader. If there is none, it polls again later. */
   forward(token: string): void {
     const call = this.state.waiting[token];
     if (!call || call.sentTo !== null) return;
@@ -86,7 +86,8 @@ export class ControlCalls {
       );
       return;
     }
-    // Only looked at once: who has begun to wait waits until the daemon's limit. `swarmkit: raft.go LeaderConn`
+    // The quorum is checked only once: a call that has started waiting waits until the daemon's timeout. `swarmkit:
+    // raft.go LeaderConn`
     if (leader === null && !call.waits && this.manager.raftNode.lostQuorum)
       return this.settle(token, { ok: false, error: NO_LEADER });
     call.waits = true;
@@ -100,7 +101,7 @@ export class ControlCalls {
     this.settle(token, { ok: false, error: DEADLINE });
   }
 
-  /** Nobody listened where a message of ours went. */
+  /** Handles a message from this machine that found nobody listening. */
   refused(envelope: Envelope): void {
     if (envelope.kind !== 'control.request') return;
     const { token } = envelope.payload as ManagerMessages['control.request'];
@@ -147,12 +148,12 @@ export class ControlCalls {
   }
 
   /**
-   * Serves a call as leader; `replyTo` is the machine that asked, null for our own daemon.
+   * Serves a call as the leader. `replyTo` is the calling machine, or null for the local daemon.
    *
-   * Reads are answered from this store at once, as SwarmKit does: neither read index nor lease asks a majority whether this is the leader
-   * still (Raft thesis 6.4). So they are linearizable as long as nobody else has been elected: a leader begins to serve only when it has
-   * applied an entry of its own term, and with it all that was ever committed before. One that is cut off and deposed shows what was,
-   * until CheckQuorum makes it step down, within two election times.
+   * Reads are answered from the local store at once, as in SwarmKit: neither a read index nor a lease confirms the
+   * leadership (Raft thesis 6.4). They are linearizable as long as no other leader has been elected, because a leader
+   * serves only after applying an entry of its own term, and with it everything committed before. A partitioned,
+   * deposed leader serves stale data until CheckQuorum makes it step down, within two election timeouts.
    */
   private serve(token: string, request: ControlRequest, replyTo: string | null): void {
     const api = this.manager.subsystem<ControlApi>('controlapi');

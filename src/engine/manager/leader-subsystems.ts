@@ -1,4 +1,4 @@
-/** What runs on the leader only, in the order in which it is started. `swarmkit: manager/manager.go becomeLeader` */
+/** The subsystems that run only on the leader, in start order. `swarmkit: manager/manager.go becomeLeader` */
 import { CaServer } from './ca-server.ts';
 import { ControlApi, type ControlApiState } from './controlapi/control-api.ts';
 import { Dispatcher } from './dispatcher/dispatcher.ts';

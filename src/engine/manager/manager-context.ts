@@ -6,29 +6,33 @@ import type { ManagerMessageKind, ManagerMessages, Relayed } from './messages.ts
 import type { RaftNode } from './raft-node.ts';
 import type { LeaderContext, Subsystem } from './subsystem.ts';
 
-/** What a manager's subsystems may do beyond the store: send messages and change the raft group. */
+/** Extends `LeaderContext` with sending messages and changing the Raft membership. */
 export interface ManagerContext extends LeaderContext {
   readonly raftId: string;
   readonly tickLength: Micros;
-  /** Since which event nothing can be heard of a host, or 0. Only for the trace. */
+  /** Returns the event that made a host unreachable, or 0. Only for the trace. */
   silenceOf(host: string): EventId;
-  /** Sends to an agent or joining host, through the manager that passed its request on. */
+  /** Replies to an agent or joining host, through the manager that relayed its request. */
   answer<K extends ManagerMessageKind>(to: Relayed, kind: K, payload: ManagerMessages[K], label?: MessageLabel): void;
-  /** Whether a node is about to become a member: one that has lost its log is taken out first, and joins anew. */
+  /**
+   * Returns true if the node is about to become a member. One that lost its log is removed first and then joins again.
+   */
   isJoining(nodeId: string): boolean;
   removeMember(raftId: string): void;
   transferLeadership(): void;
-  /** Where a node's agent is, if it has a session. */
+  /** Returns the route to a node's agent, or null if it has no session. */
   agentOf(nodeId: string): Relayed | null;
-  /** Whether a node that has no session any more has left its connection open: its machine fell silent. */
+  /** Returns true if a node without a session has left its connection open because its machine stopped responding. */
   leftOpen(nodeId: string): boolean;
-  /** Does a host answer to its address? */
+  /** Returns true if the host would answer an ARP request. */
   answersArp(host: string): boolean;
-  /** In a turn: this object is changed because of that event. `begin` says so of all the objects it names. */
+  /**
+   * Within a turn, records the event that causes this object's change. `begin` does so for all the objects it names.
+   */
   attribute(object: ObjectRef, event: EventId): void;
 }
 
-/** A subsystem that takes messages of agents. */
+/** A subsystem that receives messages from agents. */
 export interface MessageReceiver {
   receive(kind: ManagerMessageKind, payload: unknown): void;
 }
@@ -40,7 +44,7 @@ export interface AgentDirectory {
   silenceOf(nodeId: string): Silence | null;
 }
 
-/** A node whose heartbeat is overdue: when it was last heard, and when it counts as Down, so many periods later. */
+/** An overdue node: its last heartbeat, and when it will be marked Down, `periods` heartbeat periods later. */
 export interface Silence {
   heardAt: Micros;
   downAt: Micros;

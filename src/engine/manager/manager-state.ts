@@ -17,26 +17,26 @@ export interface ManagerState {
   leading: { term: number; started: boolean; subsystems: Record<string, unknown> } | null;
   membership: MembershipState;
   waiting: Record<string, WaitingCall>;
-  /** Sessions of agents of which something was lost on the way: the agent has to open another one. Oldest first. */
+  /** Agent sessions that lost a message, oldest first. Their agents must open new ones. */
   brokenSessions: string[];
-  /** Machines whose agents talk to this manager itself, and when each was last heard. */
+  /** The machines whose agents connect directly to this manager, with the time of their last heartbeat. */
   callers: Record<string, Micros>;
-  /** As leader: who gets the answer to a write (null: this machine's own daemon). */
+  /** On the leader: the machine that gets the reply to each write. Null means this machine's own daemon. */
   answerTo: Record<string, string | null>;
-  /** What a founding member makes the cluster from. */
+  /** The options from which the first manager creates the cluster. */
   bootstrap: BootstrapOptions | null;
 }
 
-/** What every entry of the raft log carries. */
+/** The payload of a normal Raft log entry. */
 export interface StoreEntry {
   readonly changes: readonly StoreChange[];
-  /** Subsystem that wrote it. */
+  /** The subsystem that wrote it. */
   readonly writer: string;
-  /** Trace event that it was written because of. */
+  /** The trace event that caused the write. */
   readonly cause: EventId;
-  /** By object, where the writer said more precisely which event made it change that one. */
+  /** By object id, a more specific cause where the writer gave one. */
   readonly causes: Readonly<Record<string, EventId>>;
-  /** What it changes, in a few words. */
+  /** A short description of the changes. */
   readonly note: string;
 }
 
@@ -47,13 +47,13 @@ export interface Turn {
   cause: EventId;
 }
 
-/** A control call of this machine's daemon that has no answer yet. */
+/** An unanswered control call from this machine's daemon. */
 interface WaitingCall {
   request: ControlRequest;
   deadline: Micros;
-  /** Manager it was sent to; null while no leader is known, own name if answered here. */
+  /** The manager it was sent to, which is this machine if it is served locally. Null while no leader is known. */
   sentTo: string | null;
-  /** It has found no leader, and looks again every second. */
+  /** True once it has found no leader and retries every second. */
   waits: boolean;
 }
 

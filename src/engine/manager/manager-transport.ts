@@ -9,7 +9,7 @@ import {
   type Relayed,
 } from './messages.ts';
 
-/** Answers come on the connection of the request: no port that is closed to new ones stops them. */
+/** Replies use the request's connection, so a port that is closed to new connections does not block them. */
 const REPLY_PORT = 0;
 
 export class ManagerTransport {
@@ -25,7 +25,7 @@ export class ManagerTransport {
     this.hardware.send(OPEN_CONNECTION, { from: this.machine, to, port: MANAGER_PORT, kind, payload, label });
   }
 
-  /** On the connection that the request has come by. */
+  /** Sends on the connection that the request arrived on. */
   sendBack<K extends ManagerMessageKind>(
     to: string,
     kind: K,
@@ -43,7 +43,7 @@ export class ManagerTransport {
   ): void {
     if (to.via === undefined || to.via === this.machine) this.sendBack(to.origin, kind, payload, label);
     else {
-      // The manager in between hands it on as it is.
+      // The relaying manager forwards it unchanged.
       this.hardware.send(OPEN_CONNECTION, {
         from: this.machine,
         to: to.via,
@@ -59,7 +59,7 @@ export class ManagerTransport {
     this.answer(to, 'raft.join-reply', { ...outcome, incarnation: to.incarnation });
   }
 
-  /** Passes an answer of the leader on to the host that asked. */
+  /** Forwards the leader's reply to the host that made the request. */
   relay(envelope: Envelope): void {
     const { to, payload } = envelope.payload as { to: string; payload: unknown };
     this.hardware.send(OPEN_CONNECTION, {

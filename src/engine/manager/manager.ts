@@ -1,9 +1,10 @@
 /**
- * One manager: its member of the raft group, its copy of the object store, and, while it leads, the subsystems that make
- * the cluster do what is wanted. `swarmkit: manager/manager.go`
+ * One manager: its Raft member, its copy of the object store and, while it leads, the subsystems that reconcile the
+ * cluster. This file handles leadership, write turns and applying entries; `control-calls.ts` and `request-router.ts`
+ * handle requests. `swarmkit: manager/manager.go`
  *
- * Invariants: one write transaction is under way at a time; subsystems run only while this member leads and has applied
- * every entry that was there before (`leading`); what is remembered between events is in `state`, plain data.
+ * Invariants: only one write transaction is in progress at a time; subsystems run only while this member leads and has
+ * applied every earlier entry (`leading`); everything kept between events is plain data in `state`.
  */
 
 import type { EventId, Micros, ObjectRef } from '../../protocol/events.ts';
@@ -32,21 +33,21 @@ import { sizeOfStore } from './snapshot-size.ts';
 import type { RaftMember, Subsystem } from './subsystem.ts';
 import { traceChanges } from './trace-changes.ts';
 
-/** What a manager's machine offers it. */
+/** The callbacks that the swarm node provides to its manager. */
 export interface ManagerHost {
-  /** A control call of this machine's own daemon has its answer. */
+  /** Called with the result of a control call from this machine's daemon. */
   controlDone(token: string, result: ControlResult): void;
-  /** This member is no longer in the raft group. */
+  /** Called when this member has been removed from the Raft group. */
   removedFromRaft(): void;
-  /** The raft member has stopped: its disk takes nothing more. */
+  /** Called when the Raft member has stopped because its disk rejects writes. */
   raftFailed(error: string): void;
-  /** The raft member has been left alone before it had learnt that it is one. */
+  /** Called when the Raft member lost contact before it learned of its own membership. */
   raftForgotten(): void;
-  /** The switch of `Start.preVote`. */
+  /** The value of `Start.preVote`. */
   readonly preVote: boolean;
-  /** Something has been applied, or leadership has changed. */
+  /** Called when an entry was applied or leadership changed. */
   progressed(): void;
-  /** An entry has been applied here. */
+  /** Called with the store events of each entry applied here. */
   storeChanged(events: readonly StoreEvent[]): void;
 }
 
@@ -65,7 +66,7 @@ export class Manager implements ManagerView {
   private readonly membership: MembershipChanges;
   private subsystems: readonly Subsystem[] = [];
   private readonly byName = new Map<string, Subsystem>();
-  /** In a turn: the newest event told of each object; empty between events. */
+  /** Within a turn, the latest cause recorded for each object. Empty between events. */
   private readonly turnCauses = new Map<string, EventId>();
   /** Membership changes applied in the event that is being handled; empty between events. */
   private readonly appliedChanges: ConfEntry[] = [];
@@ -111,17 +112,20 @@ export class Manager implements ManagerView {
     return this.state.raftNode.nodeId;
   }
 
-  /** Does this manager lead, with its subsystems running. */
+  /** True if this manager is the leader and its subsystems are running. */
   get isLeading(): boolean {
     return this.state.leading?.started === true;
   }
 
-  /** The dispatcher, scheduler and so on, while this manager leads. */
+  /** Returns a subsystem (dispatcher, scheduler ...) by name while this manager leads. */
   subsystem<T extends Subsystem>(name: string): T | undefined {
     return this.byName.get(name) as T | undefined;
   }
 
-  /** Of a node that misses heartbeats, in the world's time; null while beats come, and where this manager does not lead. */
+  /**
+   * Returns an overdue node's heartbeat deadline in simulation time. Null while its heartbeats arrive, or if this
+   * manager is not the leader.
+   */
   silenceOf(nodeId: string): Silence | null {
     const silence = this.subsystem<Subsystem & AgentDirectory>('dispatcher')?.silenceOf(nodeId);
     if (!silence) return null;
@@ -129,7 +133,7 @@ export class Manager implements ManagerView {
     return { ...silence, heardAt: silence.heardAt - ahead, downAt: silence.downAt - ahead };
   }
 
-  /** Managers as agents should know them. */
+  /** Returns the list of managers that agents are given. */
   remotes(): RemoteManager[] {
     return this.raftNode.members().map(({ nodeId, address }) => ({ nodeId, address }));
   }
@@ -160,7 +164,7 @@ export class Manager implements ManagerView {
     this.host.progressed();
   }
 
-  /** Changes of the group that have just been applied are in force now: tells who waits for them, and who tells agents. */
+  /** Announces newly applied membership changes to waiting joiners and to the subsystems. */
   private noteMembers(): void {
     if (this.appliedChanges.length === 0) return;
     for (const entry of this.appliedChanges.splice(0)) this.membership.applied(entry);
@@ -255,7 +259,7 @@ export class Manager implements ManagerView {
     this.wrote(turn, false);
   }
 
-  /** The event that the writer told of each object it changed. */
+  /** Returns the cause that the writer recorded for each changed object. */
   private causesOf(changes: readonly StoreChange[]): Record<string, EventId> {
     const causes = byId<EventId>();
     for (const change of changes) {
@@ -266,7 +270,7 @@ export class Manager implements ManagerView {
     return causes;
   }
 
-  /** Notes what an event of the turn under way is about. */
+  /** Records an event of the current turn as the cause of changes to these objects. */
   private attribute(objects: readonly ObjectRef[], event: EventId): EventId {
     for (const object of objects) this.turnCauses.set(object.slice(object.indexOf(':') + 1), event);
     return event;
@@ -312,7 +316,7 @@ export class Manager implements ManagerView {
     });
   }
 
-  /** Tells the subsystems of changes, each under its own cause; those with the same one together. */
+  /** Delivers store events to the subsystems in runs that share a cause, with that cause current. */
   private deliver(events: readonly StoreEvent[]): void {
     const commit = this.kernel.cause;
     const groups = byCause(events);
@@ -346,7 +350,7 @@ export class Manager implements ManagerView {
 
   // ---- context of subsystems
 
-  /** A subsystem's timer. */
+  /** Dispatches a subsystem's timer. */
   timer(name: string, kind: string, data: unknown): void {
     this.subsystem(name)?.timer?.(kind, data);
   }

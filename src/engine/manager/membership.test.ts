@@ -1,4 +1,4 @@
-/** Who may leave the raft group, and when, asked of a whole world. */
+/** Tests in a whole cluster which managers may leave the Raft group, and when. */
 import { expect, it } from 'vitest';
 import { Cluster } from '../cluster.ts';
 import { initialKernel, Kernel } from '../kernel/kernel.ts';
@@ -25,11 +25,11 @@ function managers(count: number): Cluster {
 
 const leaderOf = (world: Cluster) => world.machines.find(({ swarm }) => swarm.manager?.isLeading);
 
-it('of two managers that are demoted at once only those go that leave a majority behind', () => {
+it('of two managers demoted at once, only those whose removal leaves a majority are removed', () => {
   const world = managers(4);
   world.fault({ kind: 'power-off', machine: 'node4' });
   world.advance(world.now + seconds(5));
-  // Each of them alone may go: two of three are left, or two of three. Both may not: one of two would be left.
+  // Removing either one leaves two of three reachable. Removing both would leave one of two.
   for (const { id, meta, spec } of leaderOf(world)!.swarm.manager!.store.all('node')) {
     const name = world.machines.find(({ swarm }) => swarm.state.identity?.nodeId === id)!.name;
     if (name !== 'node2' && name !== 'node3') continue;
@@ -41,7 +41,7 @@ it('of two managers that are demoted at once only those go that leave a majority
   expect(leaderOf(world)?.swarm.manager?.raftNode.members()).toHaveLength(3);
 });
 
-it('who only asks for votes and hears nothing is not reachable, and does not count for the majority that is left', () => {
+it('a member that only requests votes and receives nothing is unreachable and does not count towards the remaining majority', () => {
   const world = managers(3);
   const { name: leader, swarm } = leaderOf(world)!;
   const [deaf, other] = world.machines.map(({ name }) => name).filter((name) => name !== leader);
@@ -59,7 +59,7 @@ it('who only asks for votes and hears nothing is not reachable, and does not cou
   expect(raftNode.canRemoveMember(idOf(deaf!))).toBe(true);
 });
 
-it('a removal whose turn has come is asked for again: the one before it may have taken the majority that was there', () => {
+it('a queued removal is checked again when its turn comes, because the previous one may have cost the majority', () => {
   const proposed: ConfChange[] = [];
   const members = new Set(['a', 'b', 'c', 'away']);
   const there = (): number => [...members].filter((id) => id !== 'away').length;

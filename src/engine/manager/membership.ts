@@ -1,12 +1,12 @@
 /**
- * Changes of the raft group, one at a time, as the leader makes them: joins of new managers, removals of demoted ones.
- * `swarmkit: manager/state/raft/raft.go Join, RemoveMember`. A change that raft does not accept yet (one is pending, or the
- * leader has committed nothing in its own term) waits for the next change of raft's state.
+ * The leader's changes to the Raft membership, one at a time: joins of new managers and removals of demoted ones.
+ * `swarmkit: manager/state/raft/raft.go Join, RemoveMember`. A change that Raft does not accept yet (another is
+ * pending, or the leader has committed nothing in its term) waits for Raft's next state change.
  *
- *
- * One departure, for safety: a node that is a member already but has lost its log asks to join anew. SwarmKit hands it its old raft ID,
- * under which it has promised what it no longer knows: it may vote twice in a term, and mostly panics at the first heartbeat
- * (`tocommit(X) is out of range [lastIndex(0)]`, moby #29180). Here the old ID is removed, and the node gets a new one.
+ * There is one departure, for safety. When a member that has lost its log asks to join again, SwarmKit gives it its old
+ * Raft ID although it has forgotten its promises: it may vote twice in a term, and usually panics at the first
+ * heartbeat (`tocommit(X) is out of range [lastIndex(0)]`, moby #29180). Here the old ID is removed and the node gets a
+ * new one.
  */
 import { swarmId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -30,7 +30,7 @@ function joins({ type, context }: ConfChange, nodeId: string, incarnation?: stri
   );
 }
 
-/** Who waits for the answer to a join. */
+/** The node that is waiting for the reply to a join. */
 export type JoinRequester = Relayed & Pick<RaftJoinRequest, 'incarnation'>;
 
 interface RequestedChange {
@@ -66,8 +66,8 @@ export class MembershipChanges {
   }
 
   /**
-   * A manager asks to become a member; `answers`: it can be reached. If it asks again because it has had no answer, it gets the one answer; if it was a member under
-   * another ID, that one goes first.
+   * Handles a manager's request to become a member; `answers` is true if it is reachable. A repeated request gets a
+   * single reply. If the node was a member under another ID, that ID is removed first.
    */
   add({ nodeId, address, incarnation, origin, via }: RaftJoinRequest, answers: boolean): void {
     const requester: JoinRequester = via === undefined ? { origin, incarnation } : { origin, incarnation, via };
@@ -88,7 +88,7 @@ export class MembershipChanges {
       if (!this.node.canRemoveMember(raftId)) return this.answer(requester, { ok: false, message: WOULD_LOSE_QUORUM });
       this.remove(raftId);
     }
-    // An earlier life's wish is void.
+    // Drops the requests of the node's earlier incarnations.
     this.state.queue = queue.filter(({ change }) => !joins(change, nodeId));
     const context: MemberContext = { nodeId, address, incarnation };
     this.state.queue.push({
@@ -98,7 +98,7 @@ export class MembershipChanges {
     this.pump();
   }
 
-  /** Is a wish of this node to become a member still to be done? */
+  /** Returns true if a join request from this node is queued or in progress. */
   isJoining(nodeId: string): boolean {
     const { queue, current } = this.state;
     return (current !== null && joins(current.change, nodeId)) || queue.some(({ change }) => joins(change, nodeId));
@@ -108,13 +108,13 @@ export class MembershipChanges {
     const wanted = (entry: RequestedChange): boolean =>
       entry.change.type === 'remove' && entry.change.raftId === raftId;
     if (this.state.queue.some(wanted) || (this.state.current && wanted(this.state.current))) return;
-    // The entry says whom it takes out, as nobody can look that up afterwards.
+    // The entry names the removed member, because it cannot be looked up afterwards.
     const context = this.node.contextOf(raftId) ?? null;
     this.state.queue.push({ change: { type: 'remove', raftId, context }, requester: null });
     this.pump();
   }
 
-  /** Proposes the next change if raft takes it now. */
+  /** Proposes the next change if Raft accepts it now. */
   pump(): void {
     if (!this.node.isLeader || this.state.current !== null) return;
     const next = this.state.queue[0];
@@ -134,8 +134,9 @@ export class MembershipChanges {
   }
 
   /**
-   * The change before this one, or a fault, has taken the majority that would have been left: `raft.go RemoveMember` asks when a removal's
-   * turn has come. The role manager tries again; a join that was to follow is refused.
+   * Drops a removal that would no longer leave a majority, because of the previous change or a fault. `raft.go
+   * RemoveMember` also checks this when the removal's turn comes. The role manager retries; a join that depended on the
+   * removal is rejected.
    */
   private dropRemoval(removal: RequestedChange): void {
     const nodeId = this.node.contextOf(removal.change.raftId)?.nodeId;
@@ -145,7 +146,7 @@ export class MembershipChanges {
     this.pump();
   }
 
-  /** A change of the group has been applied here. */
+  /** Called when a membership change has been applied here. */
   applied(entry: ConfEntry): void {
     const { type, raftId, context } = entry.change;
     const member = context as MemberContext | null;
@@ -159,7 +160,7 @@ export class MembershipChanges {
     if (current.requester) this.answer(current.requester, { ok: true, raftId, members: this.node.members() });
   }
 
-  /** Leadership is lost: whoever waits is told to ask again. */
+  /** Tells all waiting joiners to retry, after leadership is lost. */
   abandon(): void {
     const waiting = this.state.current ? [this.state.current, ...this.state.queue] : this.state.queue;
     this.state.queue = [];

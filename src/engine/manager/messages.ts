@@ -1,8 +1,8 @@
 /**
- * What travels between machines for the control plane, all on port 2377: payloads by message kind.
+ * The control-plane messages between machines, all on port 2377: payloads by message kind.
  * Sources: `swarmkit: api/raft.proto`, `api/dispatcher.proto`, `api/ca.proto`, `api/control.proto`.
- * Payloads are immutable data. A manager that does not lead passes dispatcher and CA requests on to the leader
- * (`swarmkit: protobuf/plugin/raftproxy`), and the answers back.
+ * Payloads are immutable. A follower forwards dispatcher and CA requests to the leader (`swarmkit:
+ * protobuf/plugin/raftproxy`) and relays the replies.
  */
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { Message as RaftMessage } from '../raft/types.ts';
@@ -24,22 +24,22 @@ import type { ControlError, ControlRequest, ControlResult } from './controlapi/c
 /** Port of the manager's API: raft, dispatcher, CA and control. */
 export const MANAGER_PORT = 2377;
 
-/** Where managers are, as agents and joining nodes remember it. */
+/** A manager's id and address, as agents and joining nodes store them. */
 export interface RemoteManager {
   readonly nodeId: string;
   /** `ip:port` */
   readonly address: string;
 }
 
-/** Marks what a manager passes on: who asked it, so that the answer finds its way back. */
+/** The return route of a request that a manager may forward. */
 export interface Relayed {
-  /** Host that asks. */
+  /** The requesting host. */
   readonly origin: string;
-  /** Manager in between, if the request was passed on. */
+  /** The relaying manager, if the request was forwarded. */
   readonly via?: string;
 }
 
-/** A raft message; `sender` tells a member that does not know the sender yet where to answer. */
+/** The payload that carries a Raft message. */
 export interface RaftEnvelope {
   readonly message: RaftMessage;
 }
@@ -48,7 +48,7 @@ export interface RaftEnvelope {
 export interface RaftJoinRequest extends Relayed {
   readonly nodeId: string;
   readonly address: string;
-  /** Drawn anew whenever the node begins to join: who asks again with the same one has not been a member meanwhile. */
+  /** Drawn each time the node starts to join. A node that repeats the same value has not been a member in between. */
   readonly incarnation: string;
 }
 export type RaftJoinOutcome =
@@ -59,7 +59,7 @@ export type RaftJoinOutcome =
     }
   | { readonly ok: false; readonly message: string };
 
-/** An answer belongs to the request's `life`: one that comes when the node no longer asks, or asks anew, is void. */
+/** A reply carries the request's `incarnation`. It is ignored if the node has stopped joining or started over. */
 export type RaftJoinReply = RaftJoinOutcome & { readonly incarnation: string };
 
 /** Asks for a certificate: with a token to join, or with the node's own identity to renew. `swarmkit: ca/server.go IssueNodeCertificate` */
@@ -77,7 +77,7 @@ export type CertificateReply =
       readonly role: NodeRole;
       readonly issuedAt: Micros;
       readonly expiresAt: Micros;
-      /** Who has signed it: during a root rotation not yet the root that is trusted. */
+      /** The signer. During a root rotation this is not yet the trusted root. */
       readonly issuer: Issuer;
       readonly managers: readonly RemoteManager[];
       readonly rootCa: RootCertificate;
@@ -90,11 +90,11 @@ export interface SessionRequest extends Relayed {
   readonly nodeId: string;
   readonly address: string;
   readonly description: NodeDescription;
-  /** Tells this attempt from others: when it was made. */
+  /** The time of the request, which identifies this attempt. */
   readonly asked: Micros;
 }
 
-/** What a session tells the agent, at its start and whenever node or managers change. */
+/** Sent to the agent when a session starts, and whenever its node or the managers change. */
 export interface SessionMessage {
   readonly sessionId: string;
   readonly node: Node;
@@ -109,7 +109,7 @@ export interface SessionMessage {
   readonly networks: readonly Network[];
   /** True for the first one. */
   readonly first: boolean;
-  /** Of the request that it answers. */
+  /** The `asked` of the request that it answers. */
   readonly asked: Micros;
 }
 
@@ -119,11 +119,11 @@ export interface HeartbeatRequest extends Relayed {
 }
 export interface HeartbeatReply {
   readonly sessionId: string;
-  /** When the next beat is expected. */
+  /** Time until the next heartbeat is expected. */
   readonly period: Micros;
 }
 
-/** What became of a task, and the event that made it so. */
+/** A task's new status and the event that caused it. */
 export interface StatusUpdate {
   readonly taskId: string;
   readonly status: TaskStatus;
@@ -136,16 +136,16 @@ export interface StatusRequest extends Relayed {
   readonly updates: readonly StatusUpdate[];
 }
 
-/** The dispatcher will not serve this: the session is over. */
+/** The dispatcher rejects a request, which ends the session. */
 export interface DispatcherError {
   /** Empty if there was none yet. */
   readonly sessionId: string;
   readonly message: string;
 }
 
-/** A piece of an agent's assignments. */
+/** One change to an agent's assignments. */
 export type Assignment =
-  /** `cause`: why the task is what it is now. */
+  /** `cause` is the event behind the task's latest change. */
   | { readonly action: 'update'; readonly task: Task; readonly cause: EventId }
   | { readonly action: 'update'; readonly secret: Secret }
   | { readonly action: 'update'; readonly config: Config }
@@ -167,11 +167,11 @@ export interface AttachNetworkRequest extends Relayed {
   readonly containerId: string;
   /** Name or id of the network. */
   readonly target: string;
-  /** Wanted ones; empty: any. */
+  /** The requested addresses. Empty means any. */
   readonly addresses: readonly string[];
 }
 
-/** ... and gives it back. */
+/** A node releases such an attachment. */
 export interface DetachNetworkRequest extends Relayed {
   readonly token: string;
   readonly nodeId: string;
@@ -188,13 +188,13 @@ export interface ResourceReply {
 
 // ---- logs of tasks. `swarmkit: api/logbroker.proto`
 
-/** Whose logs are wanted. */
+/** Selects the services and tasks whose logs are requested. */
 export interface LogSelector {
   readonly serviceIds: readonly string[];
   readonly taskIds: readonly string[];
 }
 
-/** Which part of them. */
+/** Selects which log lines are requested. */
 export interface LogOptions {
   readonly follow: boolean;
   readonly stdout: boolean;
@@ -215,7 +215,7 @@ export interface LogMessage {
   readonly details?: readonly string[];
 }
 
-/** A manager's daemon asks the leader's log broker, under a name of its own. */
+/** A manager's daemon subscribes at the leader's log broker, under an id that it chooses. */
 export interface SubscribeLogsRequest extends Relayed {
   readonly id: string;
   readonly selector: LogSelector;
@@ -225,7 +225,7 @@ export interface CancelLogsRequest extends Relayed {
   readonly id: string;
 }
 
-/** The broker tells a node that somebody wants logs of its tasks, or does no more. */
+/** The broker tells a node that a subscription to its tasks' logs has started or ended. */
 export interface LogSubscription {
   readonly id: string;
   readonly selector: LogSelector;
@@ -233,7 +233,7 @@ export interface LogSubscription {
   readonly close: boolean;
 }
 
-/** A node hands in lines; `close`: it has no more. */
+/** A node publishes log lines. `close` means that it has no more. */
 export interface PublishLogsRequest extends Relayed {
   readonly id: string;
   readonly nodeId: string;
@@ -241,13 +241,13 @@ export interface PublishLogsRequest extends Relayed {
   readonly close: boolean;
 }
 
-/** What the broker passes on to who asked. */
+/** The lines that the broker forwards to the subscriber. */
 export interface LogMessages {
   readonly id: string;
   readonly messages: readonly LogMessage[];
 }
 
-/** There is no more; `error`: why not all could be had. */
+/** Ends a subscription. `error` says why lines are missing. */
 export interface LogsEnd {
   readonly id: string;
   readonly error: string | null;
@@ -289,7 +289,7 @@ export interface ManagerMessages {
 }
 export type ManagerMessageKind = keyof ManagerMessages;
 
-/** An answer on its way back through the manager that passed the question on. */
+/** A reply on its way back through the manager that forwarded the request. */
 export interface RelayedAnswer {
   readonly kind: ManagerMessageKind;
   readonly to: string;

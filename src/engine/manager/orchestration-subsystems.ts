@@ -1,6 +1,8 @@
 /**
- * The subsystems that turn wanted into actual, in the order in which a new leader starts them.
- * Source: `swarmkit: manager/manager.go becomeLeader`. Role manager, dispatcher and control API are their manager's own.
+ * The subsystems that reconcile the actual state with the desired state, in the order in which a new leader starts
+ * them.
+ * Source: `swarmkit: manager/manager.go becomeLeader`. `leader-subsystems.ts` adds the role manager, dispatcher and
+ * control API.
  */
 import { Allocator, type AllocatorState } from './allocator/allocator.ts';
 import { KeyManager } from './keymanager/key-manager.ts';

@@ -1,6 +1,6 @@
 /**
- * All subsystems together under random users and faults: what must always hold is looked at after every step, what must hold
- * once things have settled at the end. A seed that fails stays in the list.
+ * Runs all subsystems together under random commands and faults. Safety invariants are checked after every step, and
+ * convergence at the end. A failing seed stays in the list.
  */
 import { expect, test } from 'vitest';
 import { TestLeader } from '../../testing/fixtures/manager/test-leader.ts';
@@ -64,7 +64,7 @@ function disturb(leader: TestLeader, rng: Random): void {
   }
 }
 
-/** Address owners: no address twice on one network. */
+/** Checks that no address is used twice on one network. */
 function checkAddresses(leader: TestLeader): void {
   const held: string[] = [];
   for (const task of leader.store.all('task')) {
@@ -79,7 +79,7 @@ function checkAddresses(leader: TestLeader): void {
   expect(held.length).toBe(new Set(held).size);
 }
 
-/** At most one task of a slot is meant to run and has started; two while one takes the other's place. */
+/** Checks that a slot has at most one started task with desired state running, or two during a replacement. */
 function checkSlots(leader: TestLeader): void {
   const meantToRun = new Map<string, number>();
   for (const task of leader.store.all('task')) {
@@ -101,7 +101,7 @@ function checkReservations(leader: TestLeader): void {
   }
 }
 
-/** States only rise. */
+/** Checks that task states only move forward. */
 function watchStates(leader: TestLeader): void {
   leader.store.onCommit((events) => {
     for (const { kind, action, object, old } of events) {
@@ -143,7 +143,7 @@ test.each(SEEDS)('seed %i', (seed) => {
   expect(stopped.filter((task) => task.status.state >= TaskState.assigned)).toEqual([]);
 });
 
-test('the same seed gives the same world, also when it is copied on the way', () => {
+test('the same seed gives the same result, even if the state is copied midway', () => {
   const run = (copy: boolean): string[] => {
     const leader = begin(5);
     const rng = new Random(seedStream(5, 'disturb'));

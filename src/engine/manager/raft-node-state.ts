@@ -1,5 +1,6 @@
 /**
- * What a manager's member of the raft group remembers, and how it comes by it: as a founder, as one who joins, or from its disk.
+ * The state of a manager's Raft member, and the three ways to create it: founding a cluster, joining one, or restarting
+ * from disk.
  * `swarmkit: manager/state/raft/storage.go`
  */
 
@@ -14,11 +15,11 @@ import { type Durable, initialState, type RaftState, restoredState } from '../ra
 import type { Entry, HardState, Message, RaftId, Ready, Role, Snapshot } from '../raft/types.ts';
 import type { RaftJoinRequest } from './messages.ts';
 
-/** What a member remembers of another one besides Raft's own book-keeping. */
+/** The transport state that a member keeps for each peer, beside Raft's own. */
 export interface Peer {
   machine: string;
   lastHeard: Micros;
-  /** Since when a message to it has had no answer; null when it has answered since. */
+  /** When the oldest unanswered message was sent to it. Null if it has replied since. */
   unansweredSince: Micros | null;
   refused: boolean;
 }
@@ -29,10 +30,10 @@ export interface RaftNodeState {
   address: string;
   profile: TimingProfile;
   raft: RaftState;
-  /** The `Ready` whose writes the disk is syncing; the token tells lives apart. */
+  /** The `Ready` whose writes the disk is syncing. The token distinguishes incarnations. */
   open: { ready: Ready; token: number } | null;
   nextToken: number;
-  /** Index of the first entry of the log on disk; null if that log is to be begun anew. */
+  /** Index of the first log entry on disk. Null if the log on disk must be started over. */
   diskFirst: number | null;
   peers: Record<RaftId, Peer>;
   lastTick: Micros;
@@ -40,32 +41,35 @@ export interface RaftNodeState {
   ticksWithNoLeader: number;
   /** Host name of the last leader this member knew. */
   lastLeader: string | null;
-  /** Last role and term told to the trace. */
+  /** The role and term last written to the trace. */
   traced: { role: Role; term: number };
-  /** Machines that have said yes in the present candidacy, itself first. */
+  /** The machines that granted their vote in the current candidacy, itself first. */
   grantedBy: string[];
-  /** Machines that have said no, and why. */
+  /** The machines that rejected it, and why. */
   refusals: RaftView['refusals'];
-  /** Votes and places asked for by who has not yet answered to a health check, by its number. `of`: the machine that was asked. */
+  /**
+   * Vote and join requests whose sender has not answered its health check yet, by check number. `of` is the machine
+   * being checked.
+   */
   unchecked: Record<number, { of: string; message: Message | null; join: RaftJoinRequest | null; until: Micros }>;
   nextCheck: number;
-  /** The last snapshot that it got in place of entries, and when; null while entries were enough. */
+  /** The last snapshot received from a leader, and when. Null if entries have always been enough. */
   restored: { index: number; at: Micros } | null;
-  /** Parts of a snapshot that have come from a member. */
+  /** The snapshot chunks received so far from each member. */
   parts: Record<RaftId, { index: number; count: number }>;
-  /** The disk has refused a write. */
+  /** True if the disk has rejected a write. */
   failed: boolean;
-  /** What the disk may hold of an earlier membership is void. */
+  /** True if anything on disk from an earlier membership must be discarded. */
   isNew: boolean;
-  /** Members of which it was told when it joined: it may vote for them before it has heard of them in the log. */
+  /** The members named in the join reply. It may vote for them before they appear in its log. */
   bootstrap: readonly RaftId[];
 }
 
-/** Context of a member in the membership: who it is and where. */
+/** A member's context in the Raft configuration: its node id and address. */
 export interface MemberContext {
   readonly nodeId: string;
   readonly address: string;
-  /** Of its request to join. */
+  /** The incarnation in its join request. */
   readonly incarnation?: string;
 }
 
@@ -79,8 +83,8 @@ export function foundingMember(raftId: RaftId, nodeId: string, address: string, 
 }
 
 /**
- * Whether a disk holds a member's log. A node that has an identity but no log has lost part of its disk: what it has promised as a
- * member is forgotten, so it must not go on as that member.
+ * Returns true if the disk holds a Raft log. A node with an identity but no log has lost part of its disk. It has
+ * forgotten its promises, so it must not continue as that member.
  */
 export function hasRaftLog(durable: Readonly<Record<string, unknown>>): boolean {
   return durable[DISK.hard] !== undefined;
@@ -97,7 +101,7 @@ export function joiningMember(
   return { ...memberState(raftId, nodeId, address, profile, initialState(), 1), isNew: true, bootstrap };
 }
 
-/** A member that comes back from its disk. The owner restores its state machine from `snapshot` first. */
+/** A member that restarts from disk. The owner first restores its state machine from `snapshot`. */
 export function returningMember(
   durable: Readonly<Record<string, unknown>>,
   identity: { raftId: RaftId; nodeId: string; address: string; profile: TimingProfile },
@@ -106,7 +110,7 @@ export function returningMember(
   const entries = (durable[DISK.log] as Entry[] | undefined) ?? [];
   const hardState = (durable[DISK.hard] as HardState | undefined) ?? { term: 0, vote: null, commit: 0 };
   const raft = restoredState({ hardState, entries, snapshot });
-  // A power cut between a received snapshot and the end of the old log leaves both: nothing follows that log any more.
+  // A power cut between saving a received snapshot and deleting the old log leaves both, and that log is obsolete.
   const isOld = entries.length > 0 && lastIndex(raft.log) !== entries[entries.length - 1]!.index;
   const first = entries[0]?.index ?? (snapshot?.index ?? 0) + 1;
   return {
@@ -122,7 +126,7 @@ export function returningMember(
   };
 }
 
-/** The disk rewritten so that this member wakes up as the only one. `swarmkit: storage.go loadAndStart` */
+/** Rewrites the disk so that this member restarts as the only one. `swarmkit: storage.go loadAndStart` */
 export function rewriteAsOnlyMember(
   hardware: Hardware,
   machine: string,
@@ -154,7 +158,7 @@ function memberState(
   address: string,
   profile: TimingProfile,
   raft: RaftState,
-  /** Null: what log there is on disk is void. */
+  /** Null means that any log on disk is obsolete. */
   diskFirst: number | null,
 ): RaftNodeState {
   return {

@@ -1,12 +1,13 @@
 /**
- * One manager's member of the raft group, put on a machine: ticks from the machine's clock, the log on its disk, messages
- * over its wires. `swarmkit: manager/state/raft/raft.go Node`
+ * Runs a manager's Raft member on a machine: ticks come from the machine's clock, the log is on its disk, and messages
+ * go over its links. `swarmkit: manager/state/raft/raft.go Node`
  *
- * Invariant: a message that depends on something being durable leaves only after the disk has synced it (Raft 5.1, figure 2),
- * because the whole `Ready` is handled in that order and only one is open at a time.
+ * Invariant: a message that depends on durable state is sent only after the disk has synced it (Raft 5.1, figure 2),
+ * because each `Ready` is handled in that order and only one is open at a time.
  *
- * A member whose disk takes no more can promise nothing: it stops, as SwarmKit's does (`failed to save entries to storage`).
- * Simplified: SwarmKit's log goes on for a while in a file of 64 MB laid out beforehand, and rarely cannot be read again afterwards.
+ * A member whose disk is full can make no promises, so it stops, as in SwarmKit (`failed to save entries to storage`).
+ * Simplified: SwarmKit's log continues for a while in a preallocated 64 MB file, and in rare cases is unreadable
+ * afterwards.
  */
 
 import type { Micros } from '../../protocol/events.ts';
@@ -36,7 +37,10 @@ import { MANAGER_PORT, type RaftJoinRequest } from './messages.ts';
 import { DISK, type MemberContext, type Peer, type RaftNodeState } from './raft-node-state.ts';
 import type { RaftMember } from './subsystem.ts';
 
-/** Constants of a timing profile. `swarmkit: raft.go DefaultRaftConfig`; Raft paper 5.6 and 9.3 for the other. */
+/**
+ * The tick length and the election and heartbeat timeouts of each timing profile. `swarmkit: raft.go
+ * DefaultRaftConfig`; Raft paper 5.6 and 9.3 for the other profile.
+ */
 export const RAFT_TIMING: Readonly<
   Record<TimingProfile, { tick: Micros; electionTicks: number; heartbeatTicks: number }>
 > = {
@@ -44,67 +48,70 @@ export const RAFT_TIMING: Readonly<
   paper: { tick: milliseconds(15), electionTicks: 10, heartbeatTicks: 3 },
 };
 
-/** What the cluster's spec says of the log. `swarmkit: raft.go getCurrentRaftConfig` */
+/** The log settings in the cluster spec. `swarmkit: raft.go getCurrentRaftConfig` */
 export interface LogSettings {
   /** Entries between snapshots; 0: none are made. */
   readonly snapshotInterval: number;
   /** Entries kept behind a snapshot. */
   readonly logEntriesForSlowFollowers: number;
 }
-/** Until the cluster object is known. `swarmkit: raft.go DefaultRaftConfig` */
+/** Used until the cluster object is known. `swarmkit: raft.go DefaultRaftConfig` */
 export const DEFAULT_LOG_SETTINGS: LogSettings = { snapshotInterval: 10_000, logEntriesForSlowFollowers: 500 };
 /** A snapshot beyond this size goes in several messages of one stream. `swarmkit: transport/peer.go GRPCMaxMsgSize` */
 const MAX_MESSAGE_BYTES = 4 * 1024 * 1024;
-/** A message that got no answer for so long counts as failed. `swarmkit: transport/peer.go` */
+/** A message that gets no reply for this long counts as failed. `swarmkit: transport/peer.go` */
 const SEND_TIMEOUT: Micros = seconds(2);
 /** `swarmkit: raft.go Join` */
 const JOIN_CHECK_TIMEOUT: Micros = seconds(5);
-/** A new member that hears of no leader for so long asks to join anew. */
+/** A new member that hears from no leader for this many ticks asks to join again. */
 const REJOIN_TICKS = 100;
 /** Leaderless for more ticks than this: calls fail at once. `swarmkit: raft.go lostQuorumTimeout` */
 export const LOST_QUORUM_TICKS = 10;
 
-/** What travels besides Raft's own messages: is a candidate really there? `swarmkit: transport/peer.go healthCheck` */
+/**
+ * A probe, outside Raft's own messages, that checks whether a candidate is reachable. `swarmkit: transport/peer.go
+ * healthCheck`
+ */
 interface HealthCheck {
   readonly check: number;
 }
 
-/** What the raft node's owner does with what comes out of it. */
+/** The callbacks through which the Raft node reaches its manager. */
 export interface RaftNodeOwner {
-  /** A committed entry, in order. `local` proposals are recognised by index and term. */
+  /** Applies a committed entry, in log order. The owner recognises its own proposals by index and term. */
   applyEntry(entry: Entry): void;
   /** Replaces the state machine by a snapshot's. */
   applySnapshot(snapshot: Snapshot): void;
   /** The state machine as of now, for a snapshot. */
   saveState(): unknown;
-  /** What a saved state takes on the wire. */
+  /** Returns the size in bytes of a saved state when it is sent. */
   sizeOf(savedState: unknown): number;
   logSettings(): LogSettings;
-  /** Ask before an election whether it can be won (thesis 9.6). SwarmKit: off. */
+  /** Enables pre-vote (thesis 9.6). It is off in SwarmKit. */
   readonly preVote: boolean;
   /** Role, leader or commit index may have changed. */
   raftChanged(): void;
   /** This member has been removed from the group. */
   removed(): void;
-  /** Has this node been removed from the swarm? Nobody talks to it then. */
+  /** Returns true if the node was removed from the swarm, in which case its messages are ignored. */
   isRevoked(nodeId: string): boolean;
-  /** The disk has refused a write: the member has stopped. */
+  /** Called when the member has stopped because the disk rejected a write. */
   failed(error: string): void;
-  /** This member does not know that it is one, and has not heard of a leader for long. */
+  /** Called when this member has not learned of its own membership and has long heard from no leader. */
   forgotten(): void;
-  /** Who asks for a place in the group can be reached, or cannot. */
+  /** Called with the result of a joining node's health check. */
   joinerChecked(request: RaftJoinRequest, answers: boolean): void;
 }
 
 export const HEALTH = { ask: 'raft.health', answer: 'raft.health-reply' } as const;
 
 const HEALTH_QUESTIONS = channel({ quiet: true, unordered: true, persistent: true });
-/** They go back by the asker's connection. */
+/** Health replies use the requester's connection. */
 export const HEALTH_ANSWERS = channel({ quiet: true, unordered: true });
 const CALLS = channel({ unordered: true, persistent: true });
 const STREAM = channel({ persistent: true });
 
-/** What raft's messages are called on the wire. */
+/** The message kind for each Raft message type. */
 const KINDS: Readonly<Record<Message['type'], string>> = {
   'vote-request': 'raft.vote-request',
   'vote-reply': 'raft.vote-reply',
@@ -126,7 +133,7 @@ export class RaftNode {
   private readonly hardware: Hardware;
   private readonly machine: string;
   private readonly owner: RaftNodeOwner;
-  /** Whose process its ticks are. */
+  /** The kernel process that owns its ticks. */
   private readonly process: string;
 
   constructor(kernel: Kernel, hardware: Hardware, machine: string, state: RaftNodeState, owner: RaftNodeOwner) {
@@ -150,12 +157,12 @@ export class RaftNode {
     );
   }
 
-  /** What a tick really takes: the machine's clock may be wrong. */
+  /** The true length of a tick, which differs if the machine's clock drifts. */
   get tickLength(): Micros {
     return Math.round(RAFT_TIMING[this.state.profile].tick / this.kernel.rateOf(this.machine));
   }
 
-  /** Begins to tick. */
+  /** Starts ticking. */
   start(): void {
     this.state.lastTick = this.kernel.now;
     this.markMembership();
@@ -163,7 +170,7 @@ export class RaftNode {
     this.drive();
   }
 
-  /** The disk says from the first moment that there is a member here, and nothing of what was there before. */
+  /** Records on disk from the start that there is a member here, and discards what was there before. */
   private markMembership(): void {
     const { state, raft } = this;
     const { disk } = this.hardware.machine(this.machine);
@@ -190,14 +197,15 @@ export class RaftNode {
   }
 
   /**
-   * Made a member, and left alone before it had learnt that it is one: perhaps it was removed meanwhile; it never campaigns, and so nobody
-   * tells it. It asks to join anew, and keeps what it has promised until it is another member. SwarmKit leaves it waiting until its
-   * role is changed.
+   * Handles a member that was added but lost contact before it learned of its membership. It may have been removed
+   * since, but it never campaigns, so nobody tells it. It asks to join again, and keeps its promises until it has a new
+   * ID. SwarmKit leaves it waiting until its role is changed.
    */
   private joinAnewIfForgotten(): void {
     const { configuration, electionElapsed } = this.raft.state;
     const isMember = configuration.members.has(this.state.raftId);
-    // Ticks since a leader's last word: nothing else ends the wait of one that does not campaign.
+    // This counts the ticks since the last message from a leader: nothing else resets it on a member that does not
+    // campaign.
     if (!isMember && electionElapsed > 0 && electionElapsed % REJOIN_TICKS === 0) this.owner.forgotten();
   }
 
@@ -205,13 +213,13 @@ export class RaftNode {
     return this.raft.state.role === 'leader';
   }
 
-  /** Host name of the leader this member believes in, or null. */
+  /** Returns the hostname of the leader that this member knows, or null. */
   leaderMachine(): string | null {
     const { leader } = this.raft.state;
     return leader === null ? null : this.machineOf(leader);
   }
 
-  /** Where the next proposal will stand in the log. */
+  /** Returns the log index that the next proposal will get. */
   nextIndex(): number {
     return lastIndex(this.raft.state.log) + 1;
   }
@@ -229,8 +237,8 @@ export class RaftNode {
   }
 
   /**
-   * Hands leadership to a member that can be reached. `swarmkit: raft.go TransferLeadership` means the one that has been active for the
-   * longest, but never sets what it compares with, and takes whichever comes last out of a Go map.
+   * Transfers leadership to a reachable member. `swarmkit: raft.go TransferLeadership` intends to pick the longest
+   * active one, but never updates the value it compares with, so it takes whichever a Go map yields last.
    */
   transferLeadership(): boolean {
     const others = this.members().filter((member) => member.raftId !== this.state.raftId && member.reachable);
@@ -241,14 +249,15 @@ export class RaftNode {
     return result.ok;
   }
 
-  /** A raft message from another machine, or a question whether this one is there. */
+  /** Handles a Raft message or health check from another machine. */
   receive(envelope: Envelope): void {
     if (this.state.failed) return;
     if (envelope.kind === HEALTH.ask)
       return this.sendHealth(HEALTH.answer, envelope.from, envelope.payload as HealthCheck);
     if (envelope.kind === HEALTH.answer) return this.checked((envelope.payload as HealthCheck).check, envelope);
     const { message, parts, nodeId } = envelope.payload as { message: Message; parts?: number; nodeId: string };
-    // Its certificate is on the list of those that are void: it does not even learn that it is no member any more. `swarmkit: ca/auth.go`
+    // The sender's certificate is revoked, so it does not even learn that it is no longer a member. `swarmkit:
+    // ca/auth.go`
     if (this.raft.state.configuration.removed.has(message.from) && this.owner.isRevoked(nodeId)) return;
     const peer = this.peer(message.from, envelope.from);
     peer.lastHeard = this.kernel.now;
@@ -273,8 +282,9 @@ export class RaftNode {
   }
 
   /**
-   * Whether it shows that what is sent to its sender arrives: whoever only asks for votes, or still takes itself for the leader, may hear
-   * nothing of this one. To a follower its leader's next word is the answer. `swarmkit: transport/peer.go run, setActive`
+   * Returns true if the message proves that its sender receives ours. A member that only requests votes, or still
+   * believes that it leads, may receive nothing from this one. For a follower, the leader's next message counts as the
+   * reply. `swarmkit: transport/peer.go run, setActive`
    */
   private isAnswer(message: Message): boolean {
     const { type } = message;
@@ -286,18 +296,18 @@ export class RaftNode {
     this.traceReceived(message, envelope);
     this.raft.step(message);
     this.drive();
-    // Being told so leaves nothing to write or send.
+    // A removal notice leaves nothing to write or send, so it produces no `Ready`.
     if (this.raft.state.notifiedRemoved) this.owner.removed();
   }
 
   /**
-   * A vote is given only to a member that can be reached: who cannot hear others must not disturb them.
+   * Votes are granted only to reachable members, so that one that receives nothing cannot disrupt the others.
    * `swarmkit: raft.go ProcessRaftMessage`
    */
   private checkCandidate(message: Message, from: string): void {
     const { members } = this.raft.state.configuration;
     if (!members.has(message.from) && !this.state.bootstrap.includes(message.from)) {
-      // Raft itself tells a removed one that it is.
+      // Raft itself tells a removed member that it was removed.
       if (this.raft.state.configuration.removed.has(message.from)) this.raft.step(message);
       return this.drive();
     }
@@ -306,7 +316,9 @@ export class RaftNode {
     this.sendHealth(HEALTH.ask, from, { check });
   }
 
-  /** Nobody becomes a member who cannot be reached at the address that it gives. `swarmkit: raft.go Join, checkHealth` */
+  /**
+   * A node can join only if it is reachable at the address that it advertises. `swarmkit: raft.go Join, checkHealth`
+   */
   checkJoiner(join: RaftJoinRequest): void {
     const to = this.hardware.hostAt(join.address);
     if (to === null) return this.owner.joinerChecked(join, false);
@@ -341,7 +353,9 @@ export class RaftNode {
     this.hardware.send(by, { from: this.machine, to, port: MANAGER_PORT, kind, payload });
   }
 
-  /** Whether the last part of a snapshot has come, and none is missing. `swarmkit: raft.go StreamRaftMessage` */
+  /**
+   * Returns true if the last chunk of a snapshot has arrived and none is missing. `swarmkit: raft.go StreamRaftMessage`
+   */
   private isComplete({ from, snapshot }: InstallSnapshot, parts: number): boolean {
     const had = this.state.parts[from];
     const count = had?.index === snapshot.index ? had.count + 1 : 1;
@@ -350,12 +364,12 @@ export class RaftNode {
     return count >= parts;
   }
 
-  /** A raft message of ours found nobody listening. */
+  /** Handles a Raft message from this member that found nobody listening. */
   refused(envelope: Envelope): void {
     if (this.state.failed) return;
     if (envelope.kind === HEALTH.ask) this.forget((envelope.payload as HealthCheck).check);
     if (envelope.kind === HEALTH.ask || envelope.kind === HEALTH.answer) return;
-    // Answers about joining are no messages of Raft's own; who joins asks again.
+    // Join replies are not Raft messages; the joining node asks again.
     const { message } = envelope.payload as { message?: Message };
     const peer = message && this.state.peers[message.to];
     if (!peer) return;
@@ -365,7 +379,7 @@ export class RaftNode {
     this.drive();
   }
 
-  /** The disk has synced the writes of the open `Ready`. */
+  /** Called when the disk has synced the writes of the open `Ready`. */
   synced(token: number): void {
     const { open } = this.state;
     if (!open || open.token !== token) return;
@@ -373,7 +387,7 @@ export class RaftNode {
     this.drive();
   }
 
-  /** Members of the group as this one has applied them. */
+  /** Returns the members in the configuration that this member has applied. */
   members(): RaftMember[] {
     const { leader } = this.raft.state;
     const result: RaftMember[] = [];
@@ -415,7 +429,7 @@ export class RaftNode {
     return this.state.peers[raftId]?.machine ?? null;
   }
 
-  /** Is there a connection with another member that cannot be ended, because its machine does not answer any more? */
+  /** True if a connection to another member cannot be closed, because its machine no longer responds. */
   get hasSilentPeer(): boolean {
     for (const raftId of this.raft.state.configuration.members.keys()) {
       const to = this.machineOf(raftId);
@@ -437,7 +451,7 @@ export class RaftNode {
     this.kernel.schedule(tick, 'manager.tick', this.process, this.machine);
   }
 
-  /** Handles every `Ready` until Raft has nothing to say or the disk is at work. */
+  /** Handles each `Ready` until there is none left or the disk is syncing. */
   private drive(): void {
     while (this.state.open === null && !this.state.failed && this.raft.hasReady()) {
       this.traceRole();
@@ -468,7 +482,7 @@ export class RaftNode {
     return hasSpace;
   }
 
-  /** Nothing can be promised any more: nothing more is said. */
+  /** Stops the member: it can make no more promises, so it sends nothing more. */
   private fail(): void {
     this.state.failed = true;
     this.owner.failed('failed to save entries to storage: no space left on device');
@@ -483,7 +497,8 @@ export class RaftNode {
     for (const entry of ready.committed) this.owner.applyEntry(entry);
     this.state.open = null;
     this.raft.advance(ready);
-    // Now, while what is applied is what the store holds: the owner may propose something, which opens the next `Ready`.
+    // Snapshots now, while the store matches the applied index. The owner may propose next, which opens another
+    // `Ready`.
     this.maybeSnapshot();
     this.campaignIfAlone();
     this.noteLeader();
@@ -492,7 +507,7 @@ export class RaftNode {
     if (notifiedRemoved || configuration.removed.has(this.state.raftId)) this.owner.removed();
   }
 
-  /** A sole member waits for nobody. `swarmkit: raft.go Run` */
+  /** A sole member campaigns without waiting for a timeout. `swarmkit: raft.go Run` */
   private campaignIfAlone(): void {
     const { role, configuration } = this.raft.state;
     const { members } = configuration;
@@ -504,7 +519,7 @@ export class RaftNode {
     if (leader !== null) this.state.lastLeader = this.machineOf(leader);
   }
 
-  /** `swarmkit: storage.go triggerSnapshot`. One that cannot be saved is left out; the log then grows on. */
+  /** `swarmkit: storage.go triggerSnapshot`. A snapshot that cannot be saved is skipped, and the log keeps growing. */
   private maybeSnapshot(): void {
     const { log } = this.raft.state;
     const { snapshotInterval, logEntriesForSlowFollowers } = this.owner.logSettings();
@@ -533,7 +548,7 @@ export class RaftNode {
     const to = this.machineOf(message.to);
     if (to === null) return;
     const peer = this.peer(message.to, to);
-    // An answer goes to somebody who has just spoken, and is not answered itself.
+    // A reply gets no reply of its own, so it never counts as unanswered.
     if (!isReply(message)) peer.unansweredSince ??= this.kernel.now;
     const kind = KINDS[message.type];
     const bytes = message.type === 'snapshot' ? this.owner.sizeOf(message.snapshot.data) : 0;
@@ -548,7 +563,7 @@ export class RaftNode {
       });
       return;
     }
-    // One stream: its parts keep their order.
+    // The chunks travel on one stream, so they keep their order.
     const parts = Math.ceil(bytes / MAX_MESSAGE_BYTES);
     for (let part = 1; part <= parts; part++) {
       const label = { ...labelOf(message), note: `${labelOf(message).note}, part ${part} of ${parts}` };
@@ -601,7 +616,7 @@ export class RaftNode {
     return 'member' in refusal ? { ...refusal, member: this.machineOf(refusal.member) ?? refusal.member } : refusal;
   }
 
-  /** Tells the trace of a new role or term. */
+  /** Traces a new role or term. */
   private traceRole(): void {
     const { role, term } = this.raft.state;
     const { traced } = this.state;
@@ -637,7 +652,7 @@ export class RaftNode {
     }
   }
 
-  /** Seconds since anything was heard from the last leader's side, for the trace. */
+  /** Returns the seconds since the last message from any peer, for the trace. */
   private silence(): number {
     let last = 0;
     for (const id in this.state.peers) last = Math.max(last, this.state.peers[id]!.lastHeard);

@@ -15,11 +15,11 @@ import type { ManagerTransport } from './manager-transport.ts';
 import { MANAGER_PORT, type ManagerMessageKind, type ManagerMessages, type Relayed } from './messages.ts';
 import type { Subsystem } from './subsystem.ts';
 
-/** Between two beats of an agent at most, with what is lost on the way. `swarmkit: dispatcher.go` */
+/** The longest gap between two heartbeats of an agent, including delays. `swarmkit: dispatcher.go` */
 const MAX_HEARTBEAT_GAP: Micros = seconds(6);
-/** Messages of the streams between dispatcher and agents, also those that are passed on. */
+/** Matches the messages of the streams between the dispatcher and agents, including relayed ones. */
 const STREAMED = /^(relay\.)?dispatcher\.(assignments|session-message|status)$/;
-/** Broken sessions remembered: an agent that was not heard of for so many has another session long since. */
+/** The most broken sessions remembered. An agent whose session is older than that has long since opened another. */
 const MAX_BROKEN_SESSIONS = 1000;
 
 export class RequestRouter {
@@ -46,7 +46,7 @@ export class RequestRouter {
     this.transport = transport;
   }
 
-  /** Requests of agents and joining hosts: served by the leader, passed on to it by others. */
+  /** Serves a request from an agent or joining host on the leader, and otherwise forwards it. */
   receive(kind: ManagerMessageKind, request: Relayed, from: string): void {
     if (kind === 'dispatcher.heartbeat' && request.via === undefined) this.state.callers[from] = this.kernel.now;
     if (this.isBroken(kind, request)) {
@@ -69,7 +69,7 @@ export class RequestRouter {
     }
     if (kind === 'raft.join') {
       const join = request as ManagerMessages['raft.join'];
-      // A node that is to be a worker has no place here, whatever its certificate still says.
+      // A node whose desired role is worker may not join, whatever its certificate still says.
       if (this.manager.store.get('node', join.nodeId)?.spec.desiredRole === 'manager')
         this.manager.raftNode.checkJoiner(join);
       else this.transport.answerJoin(join, { ok: false, message: `node ${join.nodeId} is not a manager` });
@@ -83,8 +83,9 @@ export class RequestRouter {
   }
 
   /**
-   * A message of ours is lost for good, or found nobody. What agents are told, and what they report, are streams: with a part of it missing the
-   * stream is broken, and at its next beat the agent is sent to open another session, which begins with everything.
+   * Handles a message that was lost or found nobody listening. Assignments and reports are streams, so one missing
+   * message breaks the session. At its next heartbeat the agent is told to open a new one, which starts with the full
+   * state.
    */
   dropped({ kind, payload }: Envelope): void {
     const inner = kind.startsWith('relay.') ? (payload as { payload: unknown }).payload : payload;
@@ -101,7 +102,7 @@ export class RequestRouter {
     return sessionId !== undefined && this.state.brokenSessions.includes(sessionId);
   }
 
-  /** No leader to serve it: the asker is told, and tries again later or elsewhere. */
+  /** Rejects a request because there is no leader. The sender retries later or with another manager. */
   private refuse(kind: ManagerMessageKind, request: Relayed, from: string): void {
     const to: Relayed = from === request.origin ? { origin: request.origin } : request;
     if (kind === 'raft.join') {

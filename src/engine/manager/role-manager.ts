@@ -1,10 +1,10 @@
 /**
- * Turns the wanted role of a node into its role. `swarmkit: manager/role_manager.go`
+ * Reconciles a node's role with its desired role. `swarmkit: manager/role_manager.go`
  *
- * Promotion: the role is set at once; the node then renews its certificate and joins the raft group by itself.
- * Demotion: the member is taken out of the raft group first, if that leaves a quorum; the role follows. The leader never
- * takes itself out: it hands leadership on, and the next leader finishes the job. A node that was removed by force while it was
- * a member is taken out the same way, as soon as it can be.
+ * Promotion sets the role at once; the node then renews its certificate and joins the Raft group by itself.
+ * Demotion first removes the member from the Raft group, if that leaves a quorum, and then changes the role. The leader
+ * never removes itself: it transfers leadership, and the next leader finishes the job. A member whose node was
+ * force-removed is removed the same way, as soon as possible.
  */
 import { milliseconds, seconds } from '../kernel/time.ts';
 import type { Node } from '../store/objects.ts';
@@ -20,7 +20,7 @@ interface RoleManagerState {
 
 /** `swarmkit: role_manager.go roleReconcileInterval` */
 const RETRY = seconds(5);
-/** Until the call that has taken a member out has ended. Measured: the next command still finds the role that was. */
+/** The time until the call that removes a member returns. Measured: the next command still sees the old role. */
 const REMOVAL_TIME = milliseconds(200);
 
 export class RoleManager implements Subsystem<RoleManagerState> {
@@ -35,7 +35,7 @@ export class RoleManager implements Subsystem<RoleManagerState> {
 
   start(): void {
     for (const node of this.context.store.all('node')) this.consider(node);
-    // Members whose node is gone or demoted are taken out (a leader may have died half-way).
+    // Removes members whose node is deleted or demoted, in case a leader died halfway.
     this.reconcile();
   }
 
@@ -49,7 +49,7 @@ export class RoleManager implements Subsystem<RoleManagerState> {
     if (changed) this.reconcile();
   }
 
-  /** The member that was to be taken out is out: the role of its node follows. */
+  /** Once a member has been removed, its node's role can change. */
   membersChanged(): void {
     if (this.state.pending.length > 0) this.context.schedule(this.name, REMOVAL_TIME, 'removed');
   }
@@ -95,7 +95,7 @@ export class RoleManager implements Subsystem<RoleManagerState> {
     this.context.schedule(this.name, RETRY, 'retry');
   }
 
-  /** Members whose node is gone or is a worker already: a leader may have died half-way. */
+  /** Removes members whose node is deleted or already a worker, in case a leader died halfway. */
   private removeStaleMembers(): void {
     for (const { raftId, nodeId } of this.context.members()) {
       const node = this.context.store.get('node', nodeId);
@@ -118,7 +118,7 @@ export class RoleManager implements Subsystem<RoleManagerState> {
     else if (this.context.canRemoveMember(member.raftId)) this.context.removeMember(member.raftId);
   }
 
-  /** Or will be one in a moment. */
+  /** Returns true if the node is a member or is about to become one. */
   private isMember(nodeId: string): boolean {
     return this.memberOf(nodeId) !== undefined || this.context.isJoining(nodeId);
   }

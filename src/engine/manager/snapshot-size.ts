@@ -1,6 +1,6 @@
 /**
- * What the object store takes on the wire, as a snapshot: decides in how many messages it travels.
- * Simplified: typical sizes of the protobuf messages (`swarmkit: api/objects.proto`) instead of an encoding, which nobody reads.
+ * Estimates the size of a store snapshot, which determines how many messages it takes to send.
+ * Simplified: it uses typical sizes of the protobuf messages (`swarmkit: api/objects.proto`) instead of encoding them.
  */
 import type { ObjectKind } from '../store/objects.ts';
 import type { StoreState } from '../store/store.ts';

@@ -1,13 +1,15 @@
 /**
- * What a leader's subsystem is (allocator, scheduler, orchestrators ...), and what it gets from its manager.
+ * The interface of a leader's subsystems (allocator, scheduler, orchestrators ...), and the context that their manager
+ * provides.
  * Subsystems do not know each other: they meet in the store, as in `swarmkit: manager/`. They start when leadership is
  * gained and all committed entries are applied, and stop when it is lost.
  *
- * Writing is by turns, one raft entry at a time: a subsystem asks for a turn (`requestWrite`), gets a transaction that
- * starts from the newest applied state, and hears of the commit like everybody else.
+ * Subsystems write in turns, one Raft entry at a time. A subsystem requests a turn (`requestWrite`), gets a transaction
+ * that starts from the latest applied state, and is notified of the commit like every other.
  *
- * All that a subsystem remembers between events is in its `state`, plain data; it is created anew with each leadership
- * (`start`), and handed to the constructor when a cloned world is put together again (then `start` is not called).
+ * Everything that a subsystem keeps between events is plain data in its `state`. Each new leadership starts with a
+ * fresh state (`start`). When a checkpoint is restored, the state is passed to the constructor and `start` is not
+ * called.
  */
 import type { EventPayloads } from '../../protocol/event-payloads.ts';
 import type { EventId, EventKind, Micros, ObjectRef } from '../../protocol/events.ts';
@@ -30,32 +32,34 @@ export interface RaftMember {
   /** `ip:port` */
   readonly address: string;
   readonly leader: boolean;
-  /** Did the last message to it succeed. */
+  /** True if the last message to it succeeded. */
   readonly reachable: boolean;
 }
 
-/** What a manager gives to each of its leader-only subsystems. */
+/** The context that a manager gives to each of its leader-only subsystems. */
 export interface LeaderContext {
   readonly store: Store;
   /** Host name of the leading machine. */
   readonly machine: string;
   /** Node id of the leading machine. */
   readonly nodeId: string;
-  /** By the machine's monotonic clock: for delays and timers. */
+  /** The machine's monotonic time, for delays and timers. */
   readonly now: Micros;
-  /** By its wall clock: for what is written into the store or a certificate, which other machines and later leaders read. */
+  /**
+   * The machine's wall time, for values in the store or in certificates, which other machines and later leaders read.
+   */
   readonly wallClock: Micros;
-  /** The trace event that what goes on right now is caused by; kept by those who act on it later, together with other things. */
+  /** The current cause. A subsystem that defers or batches work stores it with that work. */
   readonly cause: EventId;
   /**
-   * Asks for a write turn of subsystem `name`. Without `data`, turns asked for before the turn has come are one turn.
-   * With `data` every call gets its own turn, in order. What is going on now is the cause of what the turn does.
+   * Requests a write turn for subsystem `name`. Requests without `data` are merged until the turn runs; with `data`,
+   * every call gets its own turn, in order. The current cause becomes the turn's cause.
    */
   requestWrite(name: string, data?: unknown): void;
   /** Calls `timer(kind, data)` of subsystem `name` after `delay`, unless leadership has ended. Returns a handle for `cancel`. */
   schedule(name: string, delay: Micros, kind: string, data?: unknown): number;
   cancel(handle: number): void;
-  /** Dice for a purpose (`scheduler.ties`, `ids` ...). For `subject`, see `Kernel.random`. */
+  /** Returns the random stream for a purpose (`scheduler.ties`, `ids` ...). For `subject`, see `Kernel.random`. */
   random(purpose: string, subject?: string): Random;
   /** A fresh id of 25 base36 characters. `subject` names the object, such as `service web`. */
   newId(subject?: string): string;
@@ -65,7 +69,7 @@ export interface LeaderContext {
   begin: Emit;
   /** Members of the raft group. */
   members(): RaftMember[];
-  /** Could this member be removed without losing the quorum. `swarmkit: raft.go CanRemoveMember` */
+  /** Returns true if this member could be removed without losing the quorum. `swarmkit: raft.go CanRemoveMember` */
   canRemoveMember(raftId: string): boolean;
 }
 
@@ -73,19 +77,21 @@ export interface LeaderContext {
 export interface Subsystem<State = unknown> {
   readonly name: string;
   readonly state: State;
-  /** Leadership has begun: take stock of the store, ask for turns, set timers. */
+  /** Called when leadership begins. The subsystem scans the store, requests turns and sets timers. */
   start(): void;
-  /** An entry has been applied (also those this subsystem wrote). Called in the order in which subsystems were started. */
+  /**
+   * Called for every applied entry, including this subsystem's own, in the order in which the subsystems were started.
+   */
   onCommit(events: readonly StoreEvent[]): void;
-  /** Its turn to write. Doing nothing is fine: then nothing is proposed. */
+  /** Runs the subsystem's write turn. If it changes nothing, nothing is proposed. */
   write(transaction: Transaction, data: unknown): void;
-  /** The entry of a turn with this `data` was committed and applied, or given up because leadership was lost. */
+  /** Called when the entry of the turn with this `data` was applied, or abandoned because leadership was lost. */
   written?(data: unknown, ok: boolean): void;
-  /** Leadership is lost; this manager still runs. It can say good-bye, no more. */
+  /** Called when leadership is lost while the manager keeps running. The subsystem may only send final messages. */
   stop?(): void;
-  /** A timer that it set. */
+  /** Handles a timer that the subsystem set. */
   timer?(kind: string, data: unknown): void;
 }
 
-/** Makes a subsystem; `state` is given when a cloned world is put together again. */
+/** Creates a subsystem. `state` is given when a checkpoint is restored. */
 export type SubsystemFactory = (context: LeaderContext, state?: unknown) => Subsystem;

@@ -1,4 +1,7 @@
-/** Tells the trace what a committed entry means: tasks and nodes in another state, services come, changed and gone. */
+/**
+ * Emits trace events for a committed entry: state changes of tasks and nodes, and created, updated and removed
+ * services.
+ */
 
 import type { EventId, ObjectRef } from '../../protocol/events.ts';
 import { failedTaskOf } from '../../protocol/update-message.ts';
@@ -7,7 +10,10 @@ import type { Store, StoreEvent } from '../store/store.ts';
 import { taskRefs } from './orchestrator/task.ts';
 import type { Emit } from './subsystem.ts';
 
-/** `causes`: what the writer told of each object. Every change gets the event that tells of it as its `cause`. */
+/**
+ * `causes` has the writer's cause for each object. Each store event gets the trace event that reports it as its
+ * `cause`.
+ */
 export function traceChanges(
   events: readonly StoreEvent[],
   store: Store,

@@ -1,9 +1,12 @@
-/** Stops the world on a broken invariant: a mistake of ours, never something that a network or a user can bring about. */
+/**
+ * Stops the simulation on a broken invariant. That is always a bug, never something that the network or a user can
+ * cause.
+ */
 export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) fail(message);
 }
 
-/** For paths so busy that a message must not be composed before it is needed: `if (broken) fail(...)`. */
+/** For hot paths, where the message must not be built unless it is needed: `if (broken) fail(...)`. */
 export function fail(message: string): never {
   throw new Error(`raft: ${message}`);
 }

@@ -1,5 +1,5 @@
 /**
- * Who belongs to the cluster, as of the last applied membership change or snapshot (Raft 6; thesis 4).
+ * The cluster's members, as of the last applied membership change or snapshot (Raft 6; thesis 4).
  * Source: SwarmKit `manager/state/raft/membership/cluster.go` (members and removed IDs), etcd-io/raft `confchange/`.
  * Invariant: an ID is never both member and removed; a removed one never comes back.
  */
@@ -9,7 +9,7 @@ export interface Configuration {
   /** Member -> its context. */
   members: Map<RaftId, unknown>;
   removed: Set<RaftId>;
-  /** The entry that made it so. */
+  /** Index of the entry that last changed it. */
   index: number;
 }
 
@@ -25,7 +25,7 @@ export function configurationOf(snapshot: Snapshot): Configuration {
   };
 }
 
-/** Returns false if the configuration already stands for this entry (a snapshot overtook it). */
+/** Returns false if the configuration already includes this entry, because a snapshot overtook it. */
 export function applyToConfiguration(configuration: Configuration, entry: ConfEntry): boolean {
   if (entry.index <= configuration.index) return false;
   configuration.index = entry.index;

@@ -1,7 +1,9 @@
 /**
- * Leader election (Raft 5.2, 5.4.1), with the two guards of the thesis: pre-vote (9.6) and disregard of votes while the leader
- * is heard (4.2.3). Source: etcd-io/raft `raft.go` hup, campaign, poll, Step (MsgVote).
- * Invariants: one vote per term, durable before it is sent; no vote for a log that is behind; only answers of the current term count.
+ * Leader election (Raft 5.2, 5.4.1), with the two guards of the thesis: pre-vote (9.6) and ignoring vote requests while
+ * the leader is active (4.2.3). The election timeout is in `tick.ts`. Source: etcd-io/raft `raft.go` hup, campaign,
+ * poll, Step (MsgVote).
+ * Invariants: one vote per term, durable before it is sent; no vote for a log that is behind; only replies of the
+ * current term count.
  */
 
 import { hasUnappliedConfChange, isUpToDate, lastIndex, lastTerm } from './log.ts';
@@ -62,14 +64,14 @@ function askForVotes(raft: RaftContext, force: boolean): void {
   // The own vote is counted once it is durable, see `recordOwnVote`.
 }
 
-/** The vote for itself of this term has reached the disk. */
+/** Counts the member's vote for itself once it is durable. */
 export function recordOwnVote(raft: RaftContext, term: number): void {
   const { state, config } = raft;
   if (state.role !== 'candidate' || state.term !== term || state.votes.has(config.id)) return;
   recordVote(raft, config.id, true);
 }
 
-/** The first answer of a voter stands. Raft 5.2: a majority of the members makes the leader. */
+/** A voter's first reply stands. Raft 5.2: a majority of the members elects the leader. */
 function recordVote(raft: RaftContext, voter: RaftId, granted: boolean): void {
   const { state } = raft;
   if (!state.votes.has(voter)) state.votes.set(voter, granted);
@@ -85,8 +87,9 @@ function recordVote(raft: RaftContext, voter: RaftId, granted: boolean): void {
 }
 
 /**
- * Whether this member, hearing its leader, disregards the request altogether, so that one that lost touch cannot throw out a good
- * leader (thesis 4.2.3; for pre-votes 9.6). A leader that passes its quorum checks counts as hearing itself.
+ * Returns true if this member ignores the request because it has a current leader, so that a member that lost contact
+ * cannot depose a healthy one (thesis 4.2.3; for pre-votes 9.6). A leader that passes its quorum checks is its own
+ * current leader.
  */
 export function isInLease(raft: RaftContext, message: VoteRequest | PreVoteRequest): boolean {
   const { state, config } = raft;
@@ -94,7 +97,7 @@ export function isInLease(raft: RaftContext, message: VoteRequest | PreVoteReque
   return !isExempt && state.leader !== null && state.electionElapsed < config.electionTicks;
 }
 
-/** The term of the message is ours, or, of a pre-vote, at least ours. */
+/** The message's term equals ours, or for a pre-vote is at least ours. */
 export function handleVoteRequest(raft: RaftContext, message: VoteRequest): string | null {
   const { state, config } = raft;
   const reason = voteRejection(raft, message);

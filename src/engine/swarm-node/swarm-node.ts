@@ -64,7 +64,7 @@ export interface SwarmNodeHost {
   removeTaskContainers(): void;
   readonly executor: Executor;
   readonly profile: TimingProfile;
-  /** The switch of `Start.preVote`. */
+  /** The value of `Start.preVote`. */
   readonly preVote: boolean;
 }
 
@@ -426,7 +426,7 @@ export class SwarmNode {
     this.manager?.router.dropped(envelope);
   }
 
-  /** Nobody listened where a message of ours went. */
+  /** Handles a message from this machine that found nobody listening. */
   refused(envelope: Envelope): void {
     const { kind } = envelope;
     this.manager?.router.dropped(envelope);

@@ -1,10 +1,10 @@
 /**
  * Generic resources of nodes (`gpu=4`, or `gpu=UUID1` per item) and the shares that tasks take of them.
- * Source: `swarmkit: api/genericresource/`. Tasks ask for counts; they are given a count, or named items.
+ * Source: `swarmkit: api/genericresource/`. A task requests a count, and is given either a count or named items.
  */
 import type { GenericResource } from '../../store/objects.ts';
 
-/** Are there enough free resources of the kind that is asked for. */
+/** Returns true if enough resources of the requested kind are free. */
 export function hasEnough(free: readonly GenericResource[], wanted: GenericResource): boolean {
   if (typeof wanted.value !== 'number') return false;
   const ofKind = free.filter((resource) => resource.kind === wanted.kind);
@@ -13,7 +13,7 @@ export function hasEnough(free: readonly GenericResource[], wanted: GenericResou
   return wanted.value <= (typeof first.value === 'number' ? first.value : ofKind.length);
 }
 
-/** Is this very resource (or so many of its kind) among those of a node. */
+/** Returns true if the node has this named resource, or this count of its kind. */
 export function hasResource(resources: readonly GenericResource[], taken: GenericResource): boolean {
   for (const { kind, value } of resources) {
     if (kind !== taken.kind) continue;
@@ -24,7 +24,7 @@ export function hasResource(resources: readonly GenericResource[], taken: Generi
   return false;
 }
 
-/** Picks what a task that reserves `reservations` gets of the free resources. */
+/** Picks the free resources that a task with these reservations gets. */
 export function claim(
   free: readonly GenericResource[],
   reservations: readonly GenericResource[],
@@ -38,7 +38,7 @@ export function claim(
   });
 }
 
-/** What is left of the free resources once these were taken. */
+/** Returns the free resources that remain after these are taken. */
 export function consume(
   free: readonly GenericResource[],
   taken: readonly GenericResource[],

@@ -13,7 +13,7 @@ function cluster(l: TestLeader): Cluster {
 
 const keys = (l: TestLeader): readonly NetworkKey[] => cluster(l).networkBootstrapKeys ?? [];
 
-/** Tags of a subsystem's keys counted from where the clock began, oldest first. */
+/** Returns the Lamport times of a subsystem's keys relative to the clock's start, oldest first. */
 const tags = (l: TestLeader, subsystem: NetworkKey['subsystem'], from: number): number[] =>
   keys(l)
     .filter((key) => key.subsystem === subsystem)
@@ -22,7 +22,7 @@ const tags = (l: TestLeader, subsystem: NetworkKey['subsystem'], from: number): 
 const leader = (): TestLeader => new TestLeader({ only: ['keymanager'], agents: false }).run(seconds(1));
 
 describe('the key manager', () => {
-  test('makes three keys for gossip and three for IPsec, of one clock', () => {
+  test('creates three keys for gossip and three for IPsec on one clock', () => {
     const l = leader();
     const start = cluster(l).encryptionKeyLamportClock! - 6;
     expect(tags(l, 'networking:gossip', start)).toEqual([1, 2, 3]);
@@ -31,7 +31,7 @@ describe('the key manager', () => {
     for (const { key } of keys(l)) expect(key).toMatch(/^[0-9a-f]{32}$/);
   });
 
-  test('every twelve hours drops the oldest and makes a new one; the middle one is used to send', () => {
+  test('replaces the oldest key every twelve hours, and sends with the middle one', () => {
     const l = leader();
     const start = cluster(l).encryptionKeyLamportClock! - 6;
     const primary = () => primaryOf(keys(l), 'networking:ipsec')!.lamportTime - start;
@@ -45,7 +45,7 @@ describe('the key manager', () => {
     expect(l.events('keys.rotated')).toHaveLength(2);
   });
 
-  test('a new leader keeps the keys, and its twelve hours begin with it', () => {
+  test('a new leader keeps the keys and restarts the twelve hours', () => {
     const l = leader();
     const before = keys(l);
     l.run(seconds(11 * HOUR))

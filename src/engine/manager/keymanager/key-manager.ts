@@ -1,12 +1,13 @@
 /**
- * The keys of gossip and of encrypted overlays: made by the leader, kept in the cluster object, told to every node with its
- * session. Source: `swarmkit: manager/keymanager/keymanager.go`.
+ * The keys for gossip and encrypted overlays. The leader creates them and stores them in the cluster object, and every
+ * node receives them on its session. Source: `swarmkit: manager/keymanager/keymanager.go`.
  *
- * Three keys per subsystem, ordered by one Lamport clock: the middle one is used to send (`moby: daemon/libnetwork/agent.go
- * getPrimaryKeyTag`), all three to read. Every 12 hours since its leadership began a leader drops the oldest and makes a new one, so
- * that nodes which are one change behind still understand the others and are understood.
+ * Each subsystem has three keys, ordered by one Lamport clock. The middle one encrypts (`moby:
+ * daemon/libnetwork/agent.go getPrimaryKeyTag`) and all three decrypt. Every 12 hours of its leadership, a leader drops
+ * the oldest and adds a new one, so a node that is one rotation behind can still communicate with the others.
  *
- * Simplified: a key is a random number that nothing is encrypted with; who lacks it is treated as one who cannot read.
+ * Simplified: a key is a random number and nothing is encrypted; a node that lacks the key is treated as unable to
+ * decrypt.
  */
 import type { Micros } from '../../../protocol/events.ts';
 import { hexId } from '../../kernel/ids.ts';
@@ -20,12 +21,12 @@ export const KEY_ROTATION_INTERVAL: Micros = seconds(12 * 3600);
 const KEYRING_SIZE = 3;
 const KEY_LENGTH = 16;
 const SUBSYSTEMS: readonly NetworkKey['subsystem'][] = ['networking:gossip', 'networking:ipsec'];
-/** The clock of a new swarm begins somewhere below this. */
+/** A new swarm's Lamport clock starts at a random value below this. */
 const SKEW = 65_536;
 
 export class KeyManager implements Subsystem<object> {
   readonly name = 'keymanager';
-  /** All that it remembers is in the cluster object. */
+  /** The key manager keeps all its state in the cluster object. */
   readonly state = {};
   private readonly context: LeaderContext;
 
@@ -70,7 +71,7 @@ export class KeyManager implements Subsystem<object> {
   }
 }
 
-/** The key that a node sends with: the second oldest. */
+/** Returns the key that a node encrypts with: the second oldest. */
 export function primaryOf(keys: readonly NetworkKey[], subsystem: NetworkKey['subsystem']): NetworkKey | undefined {
   return keys
     .filter((key) => key.subsystem === subsystem)

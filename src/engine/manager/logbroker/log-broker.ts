@@ -1,9 +1,10 @@
 /**
- * The leader's log broker: who wants logs of services and tasks asks here; the nodes that run them are told, and what they hand in is
- * passed on. `swarmkit: manager/logbroker/broker.go, subscription.go`
+ * The leader's log broker. It takes subscriptions to service and task logs, notifies the nodes that run the tasks, and
+ * forwards the lines that they publish. `swarmkit: manager/logbroker/broker.go, subscription.go`
  *
- * Simplified: a node counts as connected while it has a session with the dispatcher, and when its machine has fallen silent: then its logs
- * are waited for until whoever asked gives up. There the two streams break each for itself, and TCP gives up after a quarter of an hour.
+ * Simplified: a node counts as connected while it has a dispatcher session, and also when its machine has stopped
+ * responding; its logs are then awaited until the subscriber gives up. In SwarmKit the two streams break independently,
+ * and TCP gives up after 15 minutes.
  */
 import type { Node, Task } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
@@ -21,7 +22,7 @@ import type { Subsystem } from '../subsystem.ts';
 
 interface Subscription {
   readonly request: SubscribeLogsRequest;
-  /** Nodes that run tasks of it, and whether they have handed in all that they have. */
+  /** The nodes that run its tasks, and whether each has published all its lines. */
   nodes: Record<string, 'waiting' | 'done'>;
   /** Tasks that have no node yet. */
   pending: string[];
@@ -29,7 +30,7 @@ interface Subscription {
 }
 
 interface LogBrokerState {
-  /** By the name that the asker gave. */
+  /** By the id that the subscriber chose. */
   subscriptions: Record<string, Subscription>;
 }
 
@@ -47,7 +48,7 @@ export class LogBroker implements Subsystem<LogBrokerState>, MessageReceiver {
 
   write(): void {}
 
-  /** `broker.go Stop`: whoever listens is told at once. */
+  /** `broker.go Stop`: subscribers are notified at once. */
   stop(): void {
     const error = 'rpc error: code = Canceled desc = context canceled';
     for (const subscription of Object.values(this.state.subscriptions))
@@ -90,7 +91,7 @@ export class LogBroker implements Subsystem<LogBrokerState>, MessageReceiver {
     this.maybeEnd(subscription);
   }
 
-  /** Without following, tasks that have not begun to run are left out. */
+  /** Without `follow`, tasks that have not started are skipped. */
   private wanted({ selector, options }: SubscribeLogsRequest): Task[] {
     const { store } = this.context;
     const tasks = selector.taskIds.flatMap((id) => store.get('task', id) ?? []);
@@ -122,7 +123,7 @@ export class LogBroker implements Subsystem<LogBrokerState>, MessageReceiver {
     this.maybeEnd(subscription);
   }
 
-  /** Who follows hears no end. */
+  /** A subscription with `follow` never ends by itself. */
   private maybeEnd(subscription: Subscription): void {
     const { id, options } = subscription.request;
     if (options.follow || this.state.subscriptions[id] !== subscription) return;
@@ -147,17 +148,17 @@ export class LogBroker implements Subsystem<LogBrokerState>, MessageReceiver {
   // ---- what changes meanwhile
 
   /**
-   * A node that is gone will hand in nothing, nor will one that has a new session: its stream ended with the old one. Of who follows a new
-   * session is told again. `broker.go ListenSubscriptions`
+   * A removed node publishes nothing more. Nor does one with a new session, because its stream ended with the old one;
+   * but subscriptions with `follow` are sent to it again. `broker.go ListenSubscriptions`
    */
   private nodeChanged(subscription: Subscription, node: Node, old: Node | undefined): void {
     const state = subscription.nodes[node.id];
     if (state === undefined || !old) return;
-    // Each registration brings a description of its own; the node need not have been missed.
+    // Every registration brings a new description object, even if the node was never marked down.
     const hasRegistered = node.description !== old.description;
     const isGone = node.status.state === 'down' && old.status.state !== 'down' && !this.context.leftOpen(node.id);
     const { id, options } = subscription.request;
-    // Not before the dispatcher has told the node of its session.
+    // This waits until the dispatcher has sent the node its session.
     if (hasRegistered && options.follow) this.context.schedule(this.name, 0, 'tell', { id, nodeId: node.id });
     else if (state === 'waiting' && (hasRegistered || isGone))
       this.done(subscription, node.id, `node ${node.id} disconnected unexpectedly`);

@@ -18,11 +18,13 @@ import {
 } from '../messages.ts';
 
 export interface LogClientState {
-  /** Machine of the leader that was asked, by token. */
+  /** By token, the leader's machine that holds the subscription. */
   asked: Record<string, string>;
 }
 
-/** How soon it is seen that the leader who was asked leads no more. Simplified: the connection there breaks by itself. */
+/**
+ * How often the client checks that its manager is still the leader. Simplified: the real connection breaks by itself.
+ */
 const LEADER_CHECK: Micros = seconds(2);
 const LEADER_GONE = 'rpc error: code = Canceled desc = context canceled';
 
@@ -38,7 +40,7 @@ export class LogClient {
   private readonly leader: () => string | null;
   private readonly out: {
     line(token: string, message: LogMessage): void;
-    /** No more lines; `error`: why not all. */
+    /** Called after the last line. `error` says why lines are missing. */
     end(token: string, error: string | null): void;
   };
 
@@ -72,7 +74,7 @@ export class LogClient {
     if (leader !== undefined) this.send(leader, 'logs.cancel', { id: token });
   }
 
-  /** Is the leader still the one that was asked? */
+  /** Checks that the subscription's manager is still the leader. */
   timeout(token: string): void {
     const asked = this.state.asked[token];
     if (asked === undefined) return;

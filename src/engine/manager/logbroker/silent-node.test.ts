@@ -1,9 +1,11 @@
-/** Logs of a node that does not hand them in: whether their reader is told depends on how it went. */
+/**
+ * Tests the logs of a node that publishes nothing. Whether the reader gets an error depends on how the node went down.
+ */
 import { expect, test } from 'vitest';
 import { Cluster } from '../../cluster.ts';
 import { seconds } from '../../kernel/time.ts';
 
-/** What the reader of `web`'s logs hears within 30 s, when node2 has been down for long. */
+/** Returns what a reader of `web`'s logs receives within 30 s, when node2 has long been down. */
 function endOfLogs(fault: 'power-off' | 'daemon-stop'): string | null {
   const hosts = [1, 2].map((i) => ({ name: `node${i}`, address: `192.168.99.10${i}` }));
   const services = [{ name: 'web', image: 'nginx:1.27', replicas: 2 }];
@@ -22,6 +24,6 @@ test('a node whose daemon was stopped is not available', () => {
   expect(endOfLogs('daemon-stop')).toMatch(/node \w+ is not available/);
 });
 
-test('a node that lost its power has not ended its connection: its logs are waited for', () => {
+test('a node that lost power never closed its connection, so its logs are awaited', () => {
   expect(endOfLogs('power-off')).toBeNull();
 });

@@ -1,6 +1,6 @@
 /** Equality of specs: plain data, compared by value. Objects of the store are shared, so most comparisons end at `===`. */
 
-/** Are two plain values equal all the way down. A missing key equals an undefined one. */
+/** Returns true if two plain values are deeply equal. A missing key equals an undefined one. */
 export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;

@@ -1,5 +1,5 @@
 /**
- * What the orchestrators know of services: their mode, and what becomes of the tasks of a removed one.
+ * Service functions that all orchestrators share: checking the mode, and removing the tasks of a deleted service.
  * Source: `swarmkit: manager/orchestrator/service.go`, `api/defaults/service.go`.
  */
 import type { EventId } from '../../../protocol/events.ts';
@@ -10,7 +10,9 @@ import type { Transaction } from '../../store/store.ts';
 import type { LeaderContext } from '../subsystem.ts';
 import { setDesiredState } from './task.ts';
 
-/** Changes in one write turn, after which another turn is asked for. `swarmkit: store.MaxChangesPerTransaction` */
+/**
+ * The number of changes after which a write turn ends and requests another. `swarmkit: store.MaxChangesPerTransaction`
+ */
 export const CHANGES_PER_TURN = 200;
 
 export const isReplicated = (service: Service | undefined): boolean => service?.spec.mode.kind === 'replicated';
@@ -18,10 +20,10 @@ export const isGlobal = (service: Service | undefined): boolean => service?.spec
 export const isReplicatedJob = (service: Service | undefined): boolean => service?.spec.mode.kind === 'replicated-job';
 export const isGlobalJob = (service: Service | undefined): boolean => service?.spec.mode.kind === 'global-job';
 export const isJob = (service: Service | undefined): boolean => isReplicatedJob(service) || isGlobalJob(service);
-/** Is a service's slot a node, rather than a number. */
+/** Returns true if the service's slots are nodes rather than numbers. */
 export const isPerNode = (service: Service | undefined): boolean => isGlobal(service) || isGlobalJob(service);
 
-/** Update and rollback configuration of a service that gives none. */
+/** The default update and rollback configuration. */
 export const DEFAULT_UPDATE: UpdateConfig = {
   parallelism: 1,
   delay: 0,

@@ -1,6 +1,7 @@
 /**
- * A slot is the place of one replica: a number of a replicated service, or a node of a global one. Usually it holds one
- * live task; during an update two, and any number of dead ones as history. Source: `swarmkit: manager/orchestrator/slot.go`.
+ * A slot is the position of one replica: a number in a replicated service, or a node in a global one. It usually holds
+ * one live task (two during an update) and any number of finished ones as history. Source: `swarmkit:
+ * manager/orchestrator/slot.go`.
  */
 import type { Service, Task } from '../../store/objects.ts';
 import { isPerNode } from './service.ts';

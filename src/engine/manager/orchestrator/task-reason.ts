@@ -1,4 +1,7 @@
-/** The text of a task's reason, as the `why` of its events has it. Scripts and saved lessons may match it, so it does not change. */
+/**
+ * Formats a task's reason as the `why` of its events. Scripts and saved lessons may match this text, so it must not
+ * change.
+ */
 import type { TaskReason } from '../../../protocol/reasons.ts';
 import type { Task } from '../../store/objects.ts';
 

@@ -1,6 +1,7 @@
 /**
- * What all orchestrators know of tasks: how one is made from a service, when it is out of date, when its node no longer
- * counts. Source: `swarmkit: manager/orchestrator/task.go`. States and desired states only ever rise.
+ * Task functions that all orchestrators share: creating a task from a service, and checking whether it is out of date
+ * or its node is invalid. Source: `swarmkit: manager/orchestrator/task.go`. States and desired states only move
+ * forward.
  */
 
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
@@ -13,10 +14,13 @@ import type { LeaderContext } from '../subsystem.ts';
 import { deepEqual } from './deep-equal.ts';
 import { reasonFields } from './task-reason.ts';
 
-/** What a service without an endpoint spec has. */
+/** The endpoint spec of a service that sets none. */
 export const DEFAULT_ENDPOINT: EndpointSpec = { mode: 'vip', ports: [] };
 
-/** A task of this service as it is now: NEW, meant to run, not yet anywhere (but `nodeId` for global services). */
+/**
+ * Returns a task for the service's current spec: NEW, with desired state RUNNING, and without a node unless `nodeId` is
+ * given (global services).
+ */
 export function newTask(context: LeaderContext, service: Service, slot: number, nodeId: string): Task {
   const { wallClock: now } = context;
   const { spec } = service;
@@ -68,7 +72,7 @@ export function createTask(
   return context.begin('task.created', taskRefs(task), payload, cause);
 }
 
-/** Raises the desired state of a task and traces it; a state it has passed is left as it is. */
+/** Raises a task's desired state and traces the change. Does nothing if the task is already past that state. */
 export function setDesiredState(
   context: LeaderContext,
   transaction: Transaction,
@@ -89,7 +93,7 @@ export function setDesiredState(
   context.begin('task.desired', taskRefs(task), payload, cause);
 }
 
-/** Things that a trace event about a task is about. */
+/** Returns the objects that a trace event about this task refers to. */
 export function taskRefs(task: Task): ObjectRef[] {
   const refs: ObjectRef[] = [`task:${task.id}`];
   if (task.serviceId) refs.push(`service:${task.serviceId}`);
@@ -98,8 +102,9 @@ export function taskRefs(task: Task): ObjectRef[] {
 }
 
 /**
- * Is the task not what its service now asks for. It is not dirty if only placement changed and its node still fits.
- * Simplified: swarmkit also forgives other pull options of a task whose image is there; our specs carry none.
+ * Returns true if the task differs from its service's current spec. It is not dirty if only the placement changed and
+ * its node still satisfies it.
+ * Simplified: SwarmKit also ignores changed pull options once the image is pulled; our specs have none.
  */
 export function isTaskDirty(service: Service, task: Task, node: Node | undefined): boolean {
   if (service.specVersion === task.specVersion) return false;
@@ -111,27 +116,30 @@ export function isTaskDirty(service: Service, task: Task, node: Node | undefined
   );
 }
 
-/** Does the node satisfy the placement constraints of the service as it is now. */
+/** Returns true if the node satisfies the service's current placement constraints. */
 export function fitsNode(service: Service, node: Node): boolean {
   return nodeMatches(acceptedConstraints(service.spec.task.placement.constraints), node);
 }
 
-/** Gone, down, or drained: tasks on it are to be replaced. */
+/** Returns true if the node is removed, down or drained, so that its tasks must be replaced. */
 export function isInvalidNode(node: Node | undefined): boolean {
   return node === undefined || node.status.state === 'down' || node.spec.availability === 'drain';
 }
 
-/** Has it stopped, or will it never start. */
+/** Returns true if the task has stopped or will never start. */
 export function isTerminal(task: Task): boolean {
   return task.status.state > TaskState.running;
 }
 
-/** When it was last heard of: by the clock of the manager that heard it, rather than by that of the task's machine. */
+/**
+ * Returns the time of the task's last status, preferring the clock of the manager that applied it to that of the task's
+ * machine.
+ */
 export function taskTimestamp({ status }: Task): Micros {
   return status.appliedAt ?? status.timestamp;
 }
 
-/** Tasks in order of creation: lists by node come in order of assignment. */
+/** Sorts tasks by creation. The lists by node come in order of assignment. */
 export function inOrderOfCreation(tasks: readonly Task[]): Task[] {
   return tasks.toSorted((a, b) => a.meta.createdAt - b.meta.createdAt || a.slot - b.slot || (a.id < b.id ? -1 : 1));
 }
@@ -142,7 +150,7 @@ function placementAloneChanged(wanted: TaskSpec, actual: TaskSpec): boolean {
   );
 }
 
-/** `present` only says how the client spelled it. */
+/** `present` only records which optional fields the client sent. */
 function sameTaskSpec(a: TaskSpec, b: TaskSpec): boolean {
   return a === b || deepEqual({ ...a, present: [] }, { ...b, present: [] });
 }

@@ -1,7 +1,7 @@
 /**
- * The leader's resource API: a node asks for a place on a network for a container that a user started there, and gives it back.
- * A place is a task of its own, without a service, that belongs to the node from the beginning: the allocator gives it an
- * address, the scheduler only checks the node. Source: `swarmkit: manager/resourceapi/allocator.go`.
+ * The leader's resource API, through which a node attaches a standalone container to a network and detaches it.
+ * An attachment is a task without a service that is assigned to the node from the start: the allocator gives it an
+ * address, and the scheduler only checks the node. Source: `swarmkit: manager/resourceapi/allocator.go`.
  */
 import { type Network, type Task, TaskState } from '../../store/objects.ts';
 import type { StoreReader, Transaction } from '../../store/store.ts';
@@ -15,7 +15,7 @@ type Request =
   | { readonly kind: 'resource.attach'; readonly request: AttachNetworkRequest }
   | { readonly kind: 'resource.detach'; readonly request: DetachNetworkRequest };
 
-/** Answers of turns under way, by token. */
+/** The replies of turns in progress, by token. */
 interface ResourceApiState {
   answers: Record<string, ResourceReply['result']>;
 }

@@ -12,11 +12,11 @@ export interface DecisionTree {
   next: Map<string, DecisionTree> | null;
   /** Leaf: the nodes that can take a task. */
   nodes: NodeInfo[];
-  /** Leaf: were the nodes handed out before, so that they have to be asked again. */
+  /** Leaf: true if the nodes were used before, so that they must be filtered again. */
   used: boolean;
 }
 
-/** Builds the tree from nodes in the given order, which decides between equals. */
+/** Builds the tree. The order of the given nodes breaks ties. */
 export function buildTree(
   nodes: Iterable<NodeInfo>,
   tasksOn: (node: NodeInfo) => number,
@@ -56,7 +56,7 @@ export function orderedNodes(
     .map(({ node }) => node);
 }
 
-/** One of the nodes of lowest level; `choose(n)` picks one of n equals. */
+/** Returns one of the nodes with the lowest level; `choose(n)` breaks a tie between n of them. */
 export function bestNode(
   nodes: readonly NodeInfo[],
   level: (node: NodeInfo) => number,
@@ -87,7 +87,7 @@ export function spread(
   const full = new Set<DecisionTree>();
   let placed = 0;
   let tasksInUsableBranches = tree.tasks;
-  // Ends also when no branch wants more: an uneven tree may leave nothing to even out.
+  // The loop also ends when no branch takes more tasks, which can happen in an uneven tree.
   let converging = true;
   while (placed !== count && full.size !== tree.next.size && converging) {
     const branches = tree.next.size - full.size;

@@ -121,7 +121,7 @@ test.each<[FilterName, string, string]>([
   expect([explainFilter(filter, 1), explainFilter(filter, 3)]).toEqual([one, three]);
 });
 
-test('explanations are sorted by how often they were given, and begin again when a node passes', () => {
+test('explanations are sorted by frequency, and reset when a node passes', () => {
   const pipeline = new Pipeline(task({ placement: { constraints: ['node.labels.disk==ssd'] } }), sources);
   pipeline.process(info({ state: 'down' }));
   pipeline.process(info({}));
@@ -133,7 +133,7 @@ test('explanations are sorted by how often they were given, and begin again when
   expect(pipeline.explain()).toBe('');
 });
 
-test('a task that goes gives everything back', () => {
+test('removing a task releases everything it reserved', () => {
   const service = testService('s', { reservations: { memoryBytes: GB, generic: [{ kind: 'gpu', value: 1 }] } });
   const node = info({
     resources: {

@@ -1,6 +1,7 @@
 /**
- * The filters that a node must pass for a task, and what their refusal means in words.
- * Source: `swarmkit: manager/scheduler/filter.go`. A filter is made for one task; one that does not concern the task is left out.
+ * The filters that a node must pass for a task, and the explanation of each rejection.
+ * Source: `swarmkit: manager/scheduler/filter.go`. A filter is built for one task, and is skipped if it does not apply
+ * to that task.
  */
 import type { Mount, StoreObjects, Task } from '../../store/objects.ts';
 import { nodeMatches, parseConstraints } from '../constraint/constraint.ts';
@@ -19,18 +20,18 @@ export const FILTER_NAMES = [
 ] as const;
 export type FilterName = (typeof FILTER_NAMES)[number];
 
-/** Does this node pass. */
+/** Returns true if the task can be scheduled on this node. */
 export type Check = (node: NodeInfo) => boolean;
 
-/** What a filter needs to know beyond the task. */
+/** The data that filters need besides the task. */
 export interface FilterSources {
   get(kind: 'network', id: string): StoreObjects['network'] | undefined;
 }
 
-/** Makes the check of one filter for a task, or null if the filter does not concern it. */
+/** Builds a filter's check for a task. Returns null if the filter does not apply. */
 export type Filter = (task: Task, sources: FilterSources) => Check | null;
 
-/** In the order in which they are asked; the first refusal counts. */
+/** The filters in evaluation order. Only the first rejection counts. */
 export const FILTERS: Readonly<Record<FilterName, Filter>> = {
   ready: () => (info) => info.node.status.state === 'ready' && info.node.spec.availability === 'active',
 
@@ -78,11 +79,11 @@ export const FILTERS: Readonly<Record<FilterName, Filter>> = {
   'max-replicas': ({ serviceId, spec: { placement } }) =>
     placement.maxReplicas > 0 ? (info) => info.activeOf(serviceId) < placement.maxReplicas : null,
 
-  // Simplified: no CSI plugins exist in the simulated world, so no node can offer a cluster volume.
+  // Simplified: the simulation has no CSI plugins, so no node can offer a cluster volume.
   volumes: ({ spec }) => (spec.container.mounts.some((mount) => mount.type === 'cluster') ? () => false : null),
 };
 
-/** What the refusal of this filter by `nodes` nodes is called. */
+/** Returns the explanation for this filter rejecting `nodes` nodes. */
 export function explainFilter(filter: FilterName, nodes: number): string {
   const count = nodes === 1 ? '1 node' : `${nodes} nodes`;
   switch (filter) {
@@ -128,7 +129,7 @@ function requiredPlugins(task: Task, sources: FilterSources): Plugin[] {
 function hasPlugin({ node }: NodeInfo, { type, name }: Plugin): boolean {
   const plugins = node.description?.plugins ?? [];
   const ofType = plugins.filter((plugin) => plugin.type === type);
-  // An agent that reports no plugin at all (or no log driver at all) is not judged by them.
+  // A node that reports no plugins at all (or no log drivers at all) is not filtered by them.
   if (ofType.length === 0 && (type === 'Log' || plugins.length === 0)) return true;
   return ofType.some((plugin) => plugin.name === name || plugin.name === `${name}:latest`);
 }

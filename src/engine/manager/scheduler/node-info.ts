@@ -6,7 +6,7 @@ import type { GenericResource, Node, PortConfig, Task } from '../../store/object
 import { TaskState } from '../../store/objects.ts';
 import { claim, consume } from '../genericresource/generic-resource.ts';
 
-/** What a node's counts hold of one task. */
+/** One task's contribution to a node's counts. */
 interface CountedTask {
   readonly task: Task;
   active: boolean;
@@ -15,7 +15,7 @@ interface CountedTask {
 
 export class NodeInfo {
   node: Node;
-  /** Tasks that are meant to run (desired state up to COMPLETE), in all and by service. */
+  /** The number of active tasks (desired state up to COMPLETE), in total and by service. */
   activeTasks = 0;
   readonly activeByService = new Map<string, number>();
   freeCpus = 0;
@@ -23,7 +23,7 @@ export class NodeInfo {
   freeGeneric: readonly GenericResource[] = [];
   private readonly tasks = new Map<string, CountedTask>();
   private readonly hostPorts = new Map<string, number>();
-  /** Tasks of each service that are meant to run, on all nodes together. */
+  /** The number of active tasks of each service across all nodes. */
   private readonly totals: Map<string, number>;
 
   constructor(node: Node, totals: Map<string, number>) {
@@ -32,7 +32,7 @@ export class NodeInfo {
     this.setNode(node);
   }
 
-  /** The node has changed: its resources are counted anew. */
+  /** Updates the node and recomputes its free resources. */
   setNode(node: Node): void {
     this.node = node;
     const resources = node.description?.resources;
@@ -42,7 +42,7 @@ export class NodeInfo {
     for (const counted of this.tasks.values()) this.reserve(counted);
   }
 
-  /** Counts a task, or sees that it is meant to run or no longer. */
+  /** Counts a new task, or updates whether a known one is active. */
   addTask(task: Task): void {
     const active = task.desiredState <= TaskState.complete;
     const known = this.tasks.get(task.id);
@@ -70,7 +70,7 @@ export class NodeInfo {
     return true;
   }
 
-  /** The node is no more: its tasks count nowhere. */
+  /** Removes the node's tasks from the totals when the node is deleted. */
   leave(): void {
     for (const [serviceId, tasks] of this.activeByService) count(this.totals, serviceId, -tasks);
   }
@@ -79,7 +79,7 @@ export class NodeInfo {
     return this.activeByService.get(serviceId) ?? 0;
   }
 
-  /** Is the host port of `hostPortKey` in use by a task here. */
+  /** Returns true if a task on this node uses the host port, given as a key such as `tcp/8080`. */
   usesHostPort(key: string): boolean {
     return this.hostPorts.has(key);
   }
@@ -104,14 +104,14 @@ export class NodeInfo {
   }
 }
 
-/** Adds to a count; those at zero are forgotten. */
+/** Adds to a count, and deletes the count when it reaches zero. */
 function count(counts: Map<string, number>, key: string, change: number): void {
   const result = (counts.get(key) ?? 0) + change;
   if (result > 0) counts.set(key, result);
   else counts.delete(key);
 }
 
-/** What people call the node. */
+/** Returns the node's display name. */
 export function hostname({ node }: NodeInfo): string {
   return node.description?.hostname ?? node.id;
 }

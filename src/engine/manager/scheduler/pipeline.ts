@@ -1,6 +1,6 @@
 /**
- * The filters that concern one task, asked in order for node after node. It counts first refusals per filter; the counts
- * begin again whenever a node passes, so that they explain only a search that ended in nothing.
+ * Runs the filters that apply to one task, in order, on one node after another. It counts first rejections per filter,
+ * and resets the counts whenever a node passes, so that they explain only a search that found nothing.
  * Source: `swarmkit: manager/scheduler/pipeline.go`.
  */
 import type { RejectedNode } from '../../../protocol/event-payloads.ts';
@@ -22,7 +22,7 @@ export class Pipeline {
     }
   }
 
-  /** Does the node pass all filters. */
+  /** Returns true if the node passes all filters. */
   process(node: NodeInfo): boolean {
     for (const filter of this.filters) {
       if (filter.check(node)) continue;
@@ -33,7 +33,7 @@ export class Pipeline {
     return true;
   }
 
-  /** The first filter that refuses the node, without counting. */
+  /** Returns the first filter that rejects the node, without counting it. */
   firstRejection(node: NodeInfo): FilterName | null {
     return this.filters.find((filter) => !filter.check(node))?.name ?? null;
   }
@@ -43,7 +43,7 @@ export class Pipeline {
     return this.filters.map(({ name }) => name);
   }
 
-  /** Those of the nodes that are refused, each with the first filter that does, and with those that would, too. */
+  /** Returns the rejected nodes, each with the first filter that rejects it and the others that would. */
   refusals(nodes: Iterable<NodeInfo>, most: number): RejectedNode[] {
     const refused: RejectedNode[] = [];
     for (const node of nodes) {

@@ -1,6 +1,7 @@
 /**
- * The scheduler's refusals in words, for the trace: which filter refused a node first, by which two values, and which others would have refused
- * it too. Swarmkit itself only counts the first ones (`filter.go`, `Explain`).
+ * Describes the scheduler's rejections for the trace: the first filter that rejected a node, the two values it
+ * compared, and the other filters that would have rejected it. SwarmKit only counts the first ones (`filter.go`,
+ * `Explain`).
  */
 import type { NodeRejection, TaskRequirement } from '../../../protocol/reasons.ts';
 import type { Task } from '../../store/objects.ts';

@@ -1,6 +1,6 @@
 /**
- * How long it takes to place tasks on nodes: scheduler, store transaction and its application together. The scale of
- * SwarmKit's own `BenchmarkScheduler*`. `oneByOne` makes each task a service of its own, so that no search serves two.
+ * Measures the time to place tasks on nodes, including the store transaction and applying it, at the scale of
+ * SwarmKit's `BenchmarkScheduler*`. `oneByOne` gives each task its own service, so that no search is shared.
  */
 
 import { testNode, testService, testTask } from '../../../testing/fixtures/manager/test-objects.ts';

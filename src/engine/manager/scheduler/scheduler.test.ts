@@ -41,7 +41,7 @@ test('a task is assigned 50 ms after the last change, with its message', () => {
   ]);
 });
 
-test('a stream of changes puts it off by no more than about a second', () => {
+test('a stream of changes delays scheduling by at most about a second', () => {
   const l = leader().put(testNode('n1')).run(seconds(1));
   const begin = l.now;
   pending(l, 'first', 1);
@@ -51,7 +51,7 @@ test('a stream of changes puts it off by no more than about a second', () => {
 });
 
 describe('the order of nodes', () => {
-  test('fewer tasks of the service, before fewer tasks in all', () => {
+  test('prefers fewer tasks of the service, then fewer tasks in total', () => {
     const l = leader().put(testNode('full'), testNode('empty')).run(seconds(1));
     const other = testService('other');
     const running = { status: { ...testTask('x', other).status, state: TaskState.running } };
@@ -71,7 +71,7 @@ describe('the order of nodes', () => {
     expect(counts(l, 'web')).toEqual({ small: 1, big: 1 });
   });
 
-  test('between equals chance decides, and says so', () => {
+  test('breaks ties at random, and traces that', () => {
     const chosen = new Set<string>();
     for (let seed = 0; seed < 20; seed++) {
       const l = leader(seed).put(testNode('a'), testNode('b'), testNode('c'));
@@ -82,7 +82,7 @@ describe('the order of nodes', () => {
     expect([...chosen].sort()).toEqual(['a', 'b', 'c']);
   });
 
-  test('a first pass fills each node up to the level of the next, later ones go round', () => {
+  test('the first pass fills each node to the level of the next, and later passes go round-robin', () => {
     const l = leader().put(testNode('a')).run(seconds(1));
     pending(l, 'web', 3).run(seconds(1)).put(testNode('b'), testNode('c'));
     pending(l, 'web', 5).run(seconds(1));
@@ -125,7 +125,7 @@ describe('the order of nodes', () => {
 });
 
 describe('filters inside a batch', () => {
-  test('a task that is left over is looked at again, and its explanation then counts all nodes', () => {
+  test('a leftover task is retried, and its explanation then counts all nodes', () => {
     const l = leader()
       .put(testNode('a'), testNode('b'), testNode('c', { availability: 'drain' }))
       .run(seconds(1));
@@ -162,7 +162,7 @@ describe('filters inside a batch', () => {
   });
 });
 
-describe('a task without a fit', () => {
+describe('a task with no suitable node', () => {
   test('stays PENDING with the reasons, and is tried again when a node changes', () => {
     const l = leader().put(testNode('a', { state: 'down' }), testNode('b', { availability: 'pause' }), testNode('c'));
     pending(l, 'web', 1, { placement: { constraints: ['node.id!=c'] } }).run(seconds(1));
@@ -201,7 +201,7 @@ describe('a task without a fit', () => {
     expect(l.tasks('web')[0]!.status).toMatchObject({ state: TaskState.shutdown, err: '' });
   });
 
-  test('of an older spec that is still wanted is tried again', () => {
+  test('of an older spec that should still run is retried', () => {
     const l = pending(leader(), 'web', 1).run(seconds(1));
     l.put({ ...l.service('web'), specVersion: 7 })
       .put(testNode('a'))
@@ -269,7 +269,7 @@ describe('a new leader', () => {
     expect(l.tasks('web').filter(({ nodeId }) => nodeId === '')).toHaveLength(1);
   });
 
-  test('takes up those who wait', () => {
+  test('schedules the pending tasks', () => {
     const l = pending(leader(), 'web', 1).run(seconds(1)).elect().put(testNode('a')).run(seconds(1));
     expect(l.tasks('web')[0]!.nodeId).toBe('a');
   });

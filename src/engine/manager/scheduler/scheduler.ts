@@ -1,11 +1,12 @@
 /**
- * The scheduler: gives PENDING tasks a node. Source: `swarmkit: manager/scheduler/scheduler.go`.
+ * The scheduler assigns PENDING tasks to nodes. Source: `swarmkit: manager/scheduler/scheduler.go`.
  *
- * It runs 50 ms after the last commit that matters to it, at most 1 s after the first: preassigned (global) tasks first,
- * then all others, grouped by service and version of its spec. Nodes that pass all filters are ordered by recent failures,
- * tasks of the service, tasks in all, then chance; what was decided and why is in the trace.
+ * It runs 50 ms after the last relevant commit, and at most 1 s after the first. Preassigned (global) tasks come first,
+ * then all others, grouped by service and spec version. Nodes that pass all filters are ranked (`levelFor`) by recent
+ * failures, then tasks of the service, then total tasks, with ties broken at random. The trace records each decision
+ * and its reasons.
  *
- * Remembered: who waits, and failures. Counts of nodes follow from the store and are built when first needed.
+ * The state holds only the waiting tasks and the failures. Per-node counts are derived from the store on first use.
  */
 
 import type { EventPayloads, RankedNode } from '../../../protocol/event-payloads.ts';
@@ -25,36 +26,39 @@ import { requirementsOf, requirementText } from './rejection.ts';
 
 type Decision = EventPayloads['scheduler.decision'];
 
-/** Quiet time after a commit before scheduling, and the longest it is put off. */
+/** The quiet time after a commit before scheduling, and the longest that scheduling is delayed. */
 const DEBOUNCE: Micros = milliseconds(50);
 const MAX_LATENCY: Micros = seconds(1);
-/** A node with this many failures of a service within the period is preferred less. */
+/** A node with this many failures of a service within the period ranks lower. */
 const MAX_FAILURES = 5;
 const MONITOR_FAILURES: Micros = seconds(5 * 60);
-/** How many nodes of a ranking are traced, and for how many nodes compared in one turn; then decisions are traced briefly. */
+/**
+ * How many nodes of a ranking are traced, and how many node comparisons per turn. Beyond that, decisions are traced
+ * without detail.
+ */
 const TRACED_NODES = 8;
-/** Of the refused ones so many; none for services as large as make a turn long. */
+/** How many rejected nodes are traced. None are for services large enough to make a turn slow. */
 const TRACED_REJECTIONS = 64;
 const TRACED_COMPARISONS = 20_000;
-/** Places of the three things that nodes are compared by in one number: the number of tasks is below this. */
+/** The base that packs the three ranking criteria into one number. Task counts stay below it. */
 const LEVEL = 2 ** 22;
 
 export interface SchedulerState {
-  /** Tasks without a node, with what made them wait; 0 once a search for them has failed. */
+  /** The tasks without a node, each with the cause of its wait, which is 0 once a search has failed. */
   unassigned: Map<string, EventId>;
   /** PENDING tasks of global services: their node is given, but has to be checked. */
   pendingPreassigned: Map<string, EventId>;
-  /** Tasks whose node the scheduler did not choose: their failures are not held against it. */
+  /** Tasks whose node the scheduler did not choose. Their failures do not count against the node. */
   preassigned: Set<string>;
   /** Times of failures per node and `service:version`. */
   failures: Map<string, Map<string, Micros[]>>;
   debounce: { timer: number; since: Micros } | null;
   tickRequired: boolean;
-  /** The last change of nodes, or freed room, that made another search worthwhile. */
+  /** The last node change or release of resources that made another search worthwhile. */
   retryCause: EventId;
 }
 
-/** Tasks of one service and spec version, for which one search serves. */
+/** Tasks of one service and spec version, which share one search. */
 interface Group {
   readonly tasks: Task[];
   readonly pipeline: Pipeline;
@@ -63,7 +67,7 @@ interface Group {
   readonly level: Level;
 }
 
-/** What nodes are compared by, lower is better. */
+/** Scores a node for the ranking. Lower is better. */
 type Level = (info: NodeInfo) => number;
 
 export class Scheduler implements Subsystem<SchedulerState> {
@@ -73,7 +77,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
   private builtNodes: Map<string, NodeInfo> | null = null;
   /** Tasks of each service on all nodes. */
   private readonly totals = new Map<string, number>();
-  /** What is left of this turn's comparisons for the trace. */
+  /** The comparisons that may still be traced in this turn. */
   private tracing = 0;
 
   constructor(context: LeaderContext, state?: SchedulerState) {
@@ -140,7 +144,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
       return;
     }
     if (old?.status.state === TaskState.pending && old.desiredState === task.desiredState) {
-      // Its own explanation makes the scheduler search once more, now without those of the group that have found a node.
+      // Writing the explanation triggers one more search, this time without the group's tasks that found a node.
       if (task.nodeId === '') this.retry();
       return;
     }
@@ -172,7 +176,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     state.pendingPreassigned.set(task.id, this.context.cause);
   }
 
-  /** Takes a task off all lists. Returns whether it had room on a node. */
+  /** Removes a task from all lists. Returns true if it held resources on a node. */
   private forget(task: Task): boolean {
     this.state.unassigned.delete(task.id);
     this.state.preassigned.delete(task.id);
@@ -180,7 +184,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     return this.nodes.get(task.nodeId)?.removeTask(task.id) ?? false;
   }
 
-  /** Something has changed that may help those who wait. */
+  /** Retries the waiting tasks after a change that may help them. */
   private retry(): void {
     const { state } = this;
     if (state.unassigned.size === 0 && state.pendingPreassigned.size === 0) return;
@@ -201,13 +205,13 @@ export class Scheduler implements Subsystem<SchedulerState> {
     state.debounce = { timer: context.schedule(this.name, DEBOUNCE, 'debounce'), since };
   }
 
-  /** Nodes with what is on them, in order of joining. */
+  /** The nodes with their tasks and resources, in join order. */
   private get nodes(): Map<string, NodeInfo> {
     if (this.builtNodes) return this.builtNodes;
     const nodes = new Map<string, NodeInfo>();
     for (const node of this.context.store.all('node')) nodes.set(node.id, new NodeInfo(node, this.totals));
     for (const task of this.context.store.all('task')) {
-      // Those past RUNNING need no room any more; a PENDING one with a node is not confirmed yet.
+      // Tasks past RUNNING hold no resources, and a PENDING task with a node is not confirmed yet.
       const { state } = task.status;
       if (state > TaskState.pending && state <= TaskState.running) nodes.get(task.nodeId)?.addTask(task);
     }
@@ -320,7 +324,10 @@ export class Scheduler implements Subsystem<SchedulerState> {
     }
   }
 
-  /** Fewer recent failures (from five on), then fewer tasks of the service, then fewer tasks in all: as one number. */
+  /**
+   * Ranks nodes by one number: fewer recent failures (counted from five), then fewer tasks of the service, then fewer
+   * tasks in total.
+   */
   private levelFor(task: Task, isFirst: boolean): Level {
     const { serviceId } = task;
     if (this.state.failures.size === 0 && isFirst) return (info) => info.activeTasks;
@@ -333,7 +340,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     };
   }
 
-  /** All nodes in an order of chance, which decides between nodes that are otherwise equal. */
+  /** Returns all nodes in random order, which breaks ties. */
   private shuffledNodes(): NodeInfo[] {
     const rng = this.context.random('scheduler.ties');
     const nodes = [...this.nodes.values()];
@@ -346,15 +353,15 @@ export class Scheduler implements Subsystem<SchedulerState> {
     return nodes;
   }
 
-  /** A single task without preferences: no need to sort. */
+  /** Places a single task without preferences, which needs no sorting. */
   private placeOne(transaction: Transaction, group: Group, nodes: readonly NodeInfo[]): void {
     const best = bestNode(nodes, group.level, (equals) => this.context.random('scheduler.ties').int(equals));
     if (best) this.decide(transaction, group, group.tasks.pop()!, best, nodes);
   }
 
   /**
-   * Puts up to `count` tasks of the group on the nodes of a leaf. The first pass fills each node up to the level of the
-   * next one, later passes give one task to each in turn; filters are asked again before every task.
+   * Places up to `count` tasks of the group on the nodes of a leaf. The first pass fills each node to the level of the
+   * next, and later passes go round-robin. The filters run again before every task.
    */
   private placeOnLeaf(transaction: Transaction, group: Group, leaf: DecisionTree, count: number): number {
     const { pipeline, level } = group;
@@ -387,7 +394,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
       payload.gates = group.pipeline.names;
       payload.requirements = requirementsOf(task);
       payload.demands = payload.requirements.map(requirementText);
-      // A node that the group has just filled up refuses now, and did not before.
+      // A node that this group has just filled is rejected now, although it passed before.
       if (Object.keys(group.refusals).length > 0) {
         const refused = group.pipeline.refusals(this.nodes.values(), TRACED_REJECTIONS);
         this.tracing -= refused.length;
@@ -402,7 +409,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     context.begin('scheduler.decision', decisionRefs(task, info), payload, cause);
   }
 
-  /** The best nodes of those that still pass, the chosen one before its equals, and whether it has any. */
+  /** Returns the best nodes that still pass, with the chosen one ahead of its ties, and whether there was a tie. */
   private ranking(
     { level, pipeline }: Group,
     task: Task,
@@ -421,7 +428,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     };
   }
 
-  /** `[hostname, recent failures, tasks of the service, tasks in all]`: what nodes are compared by. */
+  /** Returns a node's ranking criteria: `[hostname, recent failures, tasks of the service, total tasks]`. */
   private rank(info: NodeInfo, task: Task): RankedNode {
     const failures = this.recentFailures(info.node.id, failureKey(task));
     return [hostname(info), failures, info.activeOf(task.serviceId), info.activeTasks];
@@ -438,7 +445,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     transaction.update(assigned);
   }
 
-  /** Tells those that are left why; they are tried again when nodes or tasks change. */
+  /** Writes the explanation into the tasks that found no node. They are retried when nodes or tasks change. */
   private noSuitableNode(transaction: Transaction, { tasks, pipeline }: Group): void {
     const { state, context } = this;
     const explanation = pipeline.explain();
@@ -451,7 +458,8 @@ export class Scheduler implements Subsystem<SchedulerState> {
         if (service) this.shutDownStale(transaction, task, cause);
         continue;
       }
-      // swarmkit drops waiting tasks of older spec versions here; those that are not dirty would then wait for ever.
+      // SwarmKit drops waiting tasks of older spec versions here, which would leave those that are not dirty waiting
+      // forever.
       state.unassigned.set(task.id, 0);
       this.unfit(
         transaction,
@@ -491,7 +499,7 @@ function decisionRefs(task: Task, info: NodeInfo): ObjectRef[] {
   return taskRefs({ ...task, nodeId: info.node.id });
 }
 
-/** Failures count per service and version of its spec: also what groups tasks. */
+/** Failures are counted per service and spec version. The same key groups tasks. */
 function failureKey(task: Task): string {
   return `${task.serviceId}:${task.specVersion}`;
 }

@@ -16,7 +16,7 @@ function crashing(options: ServiceOptions, historyLimit = 5): TestLeader {
   leader.fate = () => ({ exit: 'failed', after: seconds(0.1) });
   leader.put(testCluster({ spec: { ...testCluster().spec, taskHistoryLimit: historyLimit } }), testNode('n1'));
   leader.put(testService('web', options)).run(seconds(30));
-  // Between two crashes, when the reaper has been there.
+  // Stops between two crashes, after the reaper has run.
   while (leader.now - leader.events('task.created').at(-1)!.at < milliseconds(400)) leader.run(milliseconds(50));
   return leader;
 }

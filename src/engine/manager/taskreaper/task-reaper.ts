@@ -1,9 +1,10 @@
 /**
- * The task reaper: deletes tasks that are to be removed once they have stopped, and the oldest finished tasks of a slot
- * beyond the history limit. Source: `swarmkit: manager/orchestrator/taskreaper/task_reaper.go`.
+ * The task reaper deletes tasks with desired state REMOVE once they have stopped, and the oldest finished tasks of a
+ * slot beyond the history limit. Source: `swarmkit: manager/orchestrator/taskreaper/task_reaper.go`.
  *
- * A slot is looked at when a task is created in it: every 250 ms, or at once with more than 1000 things to look at. The limit
- * counts the running task too; a limited number of restarts overrides it, as history is needed to count them.
+ * A slot is checked after a task is created in it: every 250 ms, or at once if more than 1000 items are waiting. The
+ * limit includes the running task. A limit on restart attempts overrides it, because the history is needed to count
+ * them.
  */
 
 import type { Micros } from '../../../protocol/events.ts';
@@ -20,7 +21,7 @@ import type { LeaderContext, Subsystem } from '../subsystem.ts';
 
 const MAX_DIRTY = 1000;
 const BATCHING_INTERVAL: Micros = milliseconds(250);
-/** `swarmkit: manager.defaultTaskHistoryRetentionLimit`, of a cluster that says nothing. */
+/** `swarmkit: manager.defaultTaskHistoryRetentionLimit`, used if the cluster spec sets none. */
 const DEFAULT_HISTORY_LIMIT = 5;
 
 interface DirtySlot {
@@ -60,7 +61,7 @@ export class TaskReaper implements Subsystem<TaskReaperState> {
       if (action === 'create') {
         const { serviceId, slot, nodeId } = task;
         state.dirty.set(`${serviceId}/${slot}/${nodeId}`, { serviceId, slot, nodeId });
-        // Made by an update and scaled away in one write: it is never updated.
+        // A task that an update creates and a scale-down removes in the same write never gets an update event.
         if (task.desiredState === TaskState.remove) state.cleanup.add(task.id);
       } else if (action === 'update') {
         if (isRemovable(task)) state.cleanup.add(task.id);
@@ -87,7 +88,7 @@ export class TaskReaper implements Subsystem<TaskReaperState> {
       if (this.isFull(transaction)) return;
       state.cleanup.delete(id);
       const task = transaction.get('task', id);
-      // It may have been given to a node since: then it goes when it has stopped there.
+      // It may have been assigned since, in which case it is deleted once it has stopped on its node.
       if (task && isRemovable(task)) this.remove(transaction, task, { code: 'marked-for-removal' });
     }
     const slots: SlotsByService = new Map();
@@ -97,14 +98,14 @@ export class TaskReaper implements Subsystem<TaskReaperState> {
     }
   }
 
-  /** More in another turn. */
+  /** Returns true if the turn is full, and requests another. */
   private isFull(transaction: Transaction): boolean {
     if (transaction.size < CHANGES_PER_TURN) return false;
     this.context.requestWrite(this.name);
     return true;
   }
 
-  /** Returns false if the slot has to be looked at again: several of its tasks still run. */
+  /** Returns false if the slot must be checked again because several of its tasks are still running. */
   private pruneSlot(transaction: Transaction, slot: DirtySlot, slots: SlotsByService): boolean {
     const service = transaction.get('service', slot.serviceId);
     if (!service) return true;
@@ -140,7 +141,7 @@ function historyLimit(reader: StoreReader, service: Service): number {
   return cluster?.spec.taskHistoryLimit ?? DEFAULT_HISTORY_LIMIT;
 }
 
-/** Tasks of each service by slot, sorted out once per turn. */
+/** Each service's tasks by slot, computed once per turn. */
 type SlotsByService = Map<string, ReadonlyMap<string, readonly Task[]>>;
 
 /** The tasks of a slot, oldest report first. Those of jobs are never pruned. */
@@ -152,7 +153,7 @@ function historyOf(reader: StoreReader, service: Service, slot: DirtySlot, slots
   return tasks.toSorted((a, b) => taskTimestamp(a) - taskTimestamp(b));
 }
 
-/** Is it to be deleted, and runs nowhere. */
+/** Returns true if the task is to be deleted and is not running anywhere. */
 function isRemovable({ serviceId, status, desiredState }: Task): boolean {
   // Without a service there is no history to keep.
   if (serviceId === '' && status.state >= TaskState.orphaned) return true;

@@ -93,7 +93,7 @@ describe('the data of a config', () => {
     expect(expandPayload(file('c', text, templated), owner, dependencies)).toEqual({ ok: true, value });
   });
 
-  test('that asks for a secret which the task has not is refused', () => {
+  test('that uses a secret the task does not have is rejected', () => {
     expect(expandPayload(file('c', '{{secret "nope"}}'), owner, dependencies)).toEqual({
       ok: false,
       message:

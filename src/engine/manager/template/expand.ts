@@ -1,6 +1,7 @@
 /**
- * Templates in what a task runs: hostname, environment, mounts; and the data of secrets and configs that are templates.
- * Expanded where the task runs; the control API tries the first kind with made-up values. `swarmkit: template/expand.go`
+ * Expands the templates in a task's hostname, environment and mounts, and in templated secrets and configs.
+ * They are expanded on the task's node; the control API validates the first kind with placeholder values. `swarmkit:
+ * template/expand.go`
  */
 
 import { decodeBase64Text } from '../../../lib/base64.ts';
@@ -80,7 +81,7 @@ export interface Dependencies {
   readonly configs: ReadonlyMap<string, Config>;
 }
 
-/** The data of a secret or config as the task finds it. Its template sees nothing of the node but its id. */
+/** Returns the data of a secret or config as the task sees it. Its template can see only the id of the node. */
 export function expandPayload(file: Secret | Config, task: Task, dependencies: Dependencies): ParseResult<string> {
   const text = decodeBase64Text(file.spec.data);
   const { templating } = file.spec;

@@ -1,5 +1,5 @@
 /**
- * What a template in a service spec, secret or config sees: its service, its task, and the node that it runs on.
+ * The context of templates in a service spec, secret or config: the service, the task, and the node that it runs on.
  * Source: `swarmkit: template/context.go, template.go`.
  */
 
@@ -67,7 +67,7 @@ const context: GoStruct = {
   ],
 };
 
-/** As a template's dot. */
+/** Builds the value of a template's dot. */
 export function templateContext(task: Task, node: TemplateNode): GoValue {
   const { id, name, labels } = { id: task.serviceId, ...task.serviceAnnotations };
   const value = {
@@ -77,13 +77,13 @@ export function templateContext(task: Task, node: TemplateNode): GoValue {
       Hostname: node?.hostname ?? '',
       Platform: { Architecture: node?.platform.architecture ?? '', OS: node?.platform.os ?? '' },
     },
-    // Node-bound tasks have the node's id for a slot.
+    // Node-bound tasks use the node's id as their slot.
     Task: { ID: task.id, Name: taskName(task), Slot: task.slot === 0 ? task.nodeId : String(task.slot) },
   };
   return { type: pointerTo(context), value };
 }
 
-/** A function of one text that may fail. */
+/** Wraps a function of one string that may fail. */
 export function textFunction(call: (argument: string) => ParseResult<string>): TemplateFunctions[string] {
   return {
     parameters: ['string'],
@@ -94,7 +94,7 @@ export function textFunction(call: (argument: string) => ParseResult<string>): T
   };
 }
 
-/** The first argument goes between the others. */
+/** The first argument is the separator. */
 const join: TemplateFunctions[string] = {
   parameters: [],
   variadic: true,
@@ -104,7 +104,7 @@ const join: TemplateFunctions[string] = {
       : unparsable('runtime error: index out of range [0] with length 0'),
 };
 
-/** The text with its actions carried out; errors in Go's words. */
+/** Executes a template. Errors use Go's messages. */
 export function expandTemplate(source: string, dot: GoValue, more: TemplateFunctions = {}): ParseResult<string> {
   if (!source.includes('{{')) return parsed(source);
   const functions: TemplateFunctions = { ...builtins, join, ...more };

@@ -54,7 +54,7 @@ describe('a node that loses a label', () => {
   });
 });
 
-test('a node that has less than its tasks reserve keeps the oldest of them', () => {
+test('a node with fewer resources than its tasks reserve keeps the oldest tasks', () => {
   const leader = started({ replicas: 3, reservations: { memoryBytes: 2e9 } });
   const { description } = leader.store.get('node', 'n1')!;
   change(leader, { description: { ...description!, resources: { ...description!.resources, memoryBytes: 4e9 } } }).run(
@@ -78,7 +78,7 @@ test('generic resources that are gone', () => {
   expect(leader.running('web')[0]!.assignedGeneric).toEqual([generic('b')]);
 });
 
-test('a new leader looks at all nodes', () => {
+test('a new leader checks all nodes', () => {
   const leader = started(ON_SSD);
   leader.subsystems = [];
   unlabel(leader).elect().run(seconds(1));

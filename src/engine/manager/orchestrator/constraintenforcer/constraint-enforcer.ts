@@ -12,7 +12,7 @@ import type { LeaderContext, Subsystem } from '../../subsystem.ts';
 import { inOrderOfCreation, taskRefs } from '../task.ts';
 
 export interface ConstraintEnforcerState {
-  /** Nodes to look at, with the event that asks for it. */
+  /** The nodes to check, each with its cause. */
   nodes: Map<string, EventId>;
 }
 
@@ -60,7 +60,10 @@ export class ConstraintEnforcer implements Subsystem<ConstraintEnforcerState> {
   }
 }
 
-/** The tasks that an active node no longer has the labels or the room for; oldest tasks keep their room first. */
+/**
+ * Returns the tasks for which an active node no longer has the labels or resources. Older tasks keep their reservations
+ * first.
+ */
 function noncompliantTasks(reader: Pick<Transaction, 'get' | 'tasksOfNode'>, node: Node): Task[] {
   if (node.spec.availability !== 'active') return [];
   const resources = node.description?.resources;
@@ -71,7 +74,7 @@ function noncompliantTasks(reader: Pick<Transaction, 'get' | 'tasksOfNode'>, nod
   for (const task of inOrderOfCreation(reader.tasksOfNode(node.id))) {
     if (task.desiredState > TaskState.complete || task.status.state >= TaskState.complete) continue;
     const { reservations } = task.spec;
-    // The service's constraints: if only these changed, the task was kept with its old ones.
+    // Uses the service's constraints: if only they changed, the task was kept and still has the old ones.
     const placement = reader.get('service', task.serviceId)?.spec.task.placement ?? task.spec.placement;
     const fits =
       nodeMatches(acceptedConstraints(placement.constraints), node) &&

@@ -57,7 +57,7 @@ describe('nodes', () => {
     ).toEqual(['n2', 'n3']);
   });
 
-  test('that come while paused, down or drained get none until they are active', () => {
+  test('that join paused, down or drained get no task until they are active', () => {
     const leader = cluster().put(
       testNode('p', { availability: 'pause' }),
       testNode('d', { availability: 'drain' }),
@@ -122,7 +122,7 @@ test('updates go node by node', () => {
   expect(leader.service('agent').updateStatus!.state).toBe('completed');
 });
 
-test('a removed service takes its tasks with it', () => {
+test('removing a service removes its tasks', () => {
   expect(cluster().remove('service', 'agent').run(SETTLED).store.count('task')).toBe(0);
 });
 
@@ -146,7 +146,7 @@ describe('a new leader', () => {
   });
 });
 
-test('through any number of changes of leader and nodes it ends with one task per good node', () => {
+test('converges to one task per eligible node after any number of leader and node changes', () => {
   const leader = cluster();
   for (let i = 0; i < 120; i++) {
     leader.run(seconds(0.41));

@@ -33,7 +33,7 @@ export interface GlobalState {
   initialized: boolean;
   restart: Map<string, EventId>;
   reconcile: Map<string, EventId>;
-  /** Nodes to look at, and those that were removed. */
+  /** The nodes to check, and those that were removed. */
   nodes: Map<string, EventId>;
   removedNodes: Map<string, EventId>;
   removed: Map<string, EventId>;
@@ -108,7 +108,7 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
     if (!done) this.context.requestWrite(this.name);
   }
 
-  /** Works a list off while there is room in the turn. `work` returns false if it needs another turn for the same thing. */
+  /** Processes a list until the turn is full. `work` returns false if its item needs another turn. */
   private each(
     transaction: Transaction,
     list: Map<string, EventId>,
@@ -150,7 +150,7 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
     } else if (!old || affectsPlacement(old as Node, node)) this.state.nodes.set(node.id, this.context.cause);
   }
 
-  /** What events would have brought about under the leader before. */
+  /** Catches up on the task events that the previous leader would have handled. */
   private fixTask(transaction: Transaction, task: Task): void {
     if (task.desiredState > TaskState.running) return;
     if (isInvalidNode(transaction.get('node', task.nodeId)))
@@ -201,7 +201,7 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
       else if (tasks.length === 0) this.addTask(transaction, service, node, { code: 'global-task-missing' }, cause);
       else toUpdate.set(key, tasks);
     }
-    // What is left is on nodes that are down, drained or gone.
+    // The remaining tasks are on nodes that are down, drained or removed.
     for (const tasks of slots.values()) {
       if (transaction.size >= CHANGES_PER_TURN) return false;
       this.shutDown(transaction, tasks, { code: 'node-unavailable' }, cause);
@@ -245,7 +245,7 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
     return true;
   }
 
-  /** No rolling update: a node that comes back gets what it lacks at once. */
+  /** Reconciles one node without a rolling update: a node that returns gets its missing task at once. */
   private reconcileOne(
     transaction: Transaction,
     service: Service,
@@ -271,8 +271,8 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
 }
 
 /**
- * Has the node changed in a way that matters for who may run on it.
- * Simplified: swarmkit looks at the node after every change, also of addresses that its own allocator gave.
+ * Returns true if the node changed in a way that affects which tasks may run on it.
+ * Simplified: SwarmKit checks the node after every change, even to addresses from its own allocator.
  */
 function affectsPlacement(old: Node, node: Node): boolean {
   return (

@@ -16,7 +16,7 @@ const again = (leader: TestLeader): TestLeader =>
 describe('a replicated job', () => {
   const mode = { kind: 'replicated-job', maxConcurrent: 2, totalCompletions: 5 } as const;
 
-  test('runs so many at a time until so many are complete, in slots from 0', () => {
+  test('runs up to its concurrency until enough tasks complete, in slots from 0', () => {
     const leader = job({ mode }).run(seconds(0.8));
     expect(leader.tasks('job').map(({ slot, desiredState }) => [slot, desiredState])).toEqual([
       [0, TaskState.complete],
@@ -32,7 +32,7 @@ describe('a replicated job', () => {
     expect(new Set(states(leader))).toEqual(new Set(['complete complete']));
   });
 
-  test('restarts what fails in the same slot, also with condition any; what completes is not restarted', () => {
+  test('restarts a failed task in its slot, but not a completed one, even with condition any', () => {
     const leader = job({ mode: { ...mode, totalCompletions: 2 }, restart: { delay: seconds(1) } });
     leader.fate = (task) => {
       const tries = leader.tasks('job').filter(({ slot }) => slot === task.slot).length;
@@ -53,7 +53,7 @@ describe('a replicated job', () => {
     expect(states(leader).slice(0, 3)).toEqual(['failed shutdown', 'failed shutdown', 'failed shutdown']);
   });
 
-  test('runs again with a new iteration; what still ran is removed, what had finished stays', () => {
+  test('runs again in a new iteration, removing running tasks and keeping finished ones', () => {
     const leader = again(job({ mode: { ...mode, totalCompletions: 2 } }).run(SETTLED)).run(SETTLED);
     expect(states(leader)).toEqual(Array(4).fill('complete complete'));
     again(leader).run(seconds(1));
@@ -61,7 +61,7 @@ describe('a replicated job', () => {
     expect(states(leader)).toEqual(Array(6).fill('complete complete'));
   });
 
-  test('runs each slot once in a new iteration, also where a task of the old one waited for its restart', () => {
+  test('runs each slot once in a new iteration, even where an old task was waiting for its restart', () => {
     const leader = job({ mode: { ...mode, totalCompletions: 1, maxConcurrent: 1 }, restart: { delay: seconds(20) } });
     leader.fate = () => ({ exit: 'failed', after: seconds(1) });
     leader.run(seconds(5));
@@ -73,12 +73,12 @@ describe('a replicated job', () => {
     expect(wanted).toHaveLength(1);
   });
 
-  test('goes on under a new leader', () => {
+  test('continues under a new leader', () => {
     const leader = job({ mode }).run(seconds(1)).elect().run(seconds(1)).elect().run(SETTLED);
     expect(states(leader)).toEqual(Array(5).fill('complete complete'));
   });
 
-  test('a removed one takes its tasks with it', () => {
+  test('removing it removes its tasks', () => {
     expect(job({ mode }).run(seconds(1)).remove('service', 'job').run(SETTLED).store.count('task')).toBe(0);
   });
 });
@@ -99,7 +99,7 @@ describe('a global job', () => {
     ).toEqual(['n1', 'n2', 'n3']);
   });
 
-  test('only on nodes that are ready, active and fit', () => {
+  test('runs only on nodes that are ready, active and eligible', () => {
     const leader = job({ mode, placement: { constraints: ['node.id!=n2'] } });
     leader.put(testNode('n3', { availability: 'pause' }), testNode('n4', { state: 'down' })).run(SETTLED);
     expect(leader.tasks('job').map(({ nodeId }) => nodeId)).toEqual(['n1']);

@@ -1,7 +1,9 @@
 /**
- * The orchestrator of jobs: tasks that are to complete, so many in all (replicated) or one per node (global).
- * Source: `swarmkit: manager/orchestrator/jobs/`. It looks at a job when its service changes or one of its tasks ends; node
- * events do not matter to it. A changed service is a new iteration, which removes the tasks of the older one.
+ * The orchestrator of jobs, whose tasks run to completion: a total number of them (replicated) or one per node
+ * (global).
+ * Source: `swarmkit: manager/orchestrator/jobs/`. It reconciles a job when its service changes or one of its tasks
+ * ends, and ignores node events. Changing the service starts a new iteration, which removes the previous iteration's
+ * tasks.
  */
 
 import type { EventId } from '../../../../protocol/events.ts';
@@ -93,7 +95,7 @@ export class JobsOrchestrator implements Subsystem<JobsState> {
       this.state.reconcile.set(task.serviceId, this.context.cause);
   }
 
-  /** A global job's task on a lost node stops; what has failed is restarted when the job is looked at. */
+  /** Stops a global job's task on a lost node. Failed tasks are restarted when the job is reconciled. */
   private fixTask(transaction: Transaction, task: Task): void {
     if (task.desiredState > TaskState.complete) return;
     if (!isGlobalJob(transaction.get('service', task.serviceId))) return;
@@ -136,7 +138,10 @@ export class JobsOrchestrator implements Subsystem<JobsState> {
     );
   }
 
-  /** As many new tasks as concurrency and the number still missing allow, each in a slot of its own, from 0. */
+  /**
+   * Creates as many tasks as the concurrency and the remaining completions allow, each in its own slot, numbered from
+   * 0.
+   */
   private addReplicas(
     transaction: Transaction,
     service: Service,
@@ -158,7 +163,7 @@ export class JobsOrchestrator implements Subsystem<JobsState> {
     return true;
   }
 
-  /** One task on every node that is ready, active and fits; those on lost nodes stop. */
+  /** Creates one task on every node that is ready, active and eligible, and stops the tasks on lost nodes. */
   private addPerNode(transaction: Transaction, service: Service, current: readonly Task[], cause: EventId): boolean {
     const byNode = new Map(
       current.filter((task) => task.desiredState <= TaskState.complete).map((task) => [task.nodeId, task]),
@@ -226,7 +231,7 @@ export class JobsOrchestrator implements Subsystem<JobsState> {
   }
 }
 
-/** Occupies one of the places that run at a time: also a failed task that is still to be restarted. */
+/** Returns true if the task counts towards the concurrency limit, as does a failed task that will be restarted. */
 function isUnderWay(task: Task): boolean {
   return task.status.state !== TaskState.complete && task.desiredState <= TaskState.complete;
 }

@@ -47,7 +47,7 @@ describe('scaling', () => {
     ).toHaveLength(4);
   });
 
-  test('down keeps as many as asked for, also when the service is looked at again before the others are gone', () => {
+  test('down keeps the desired number, even if the service is reconciled again before the surplus is gone', () => {
     const leader = cluster({ replicas: 3, restart: { condition: 'none' } });
     for (const name of NODES) leader.dead.add(name);
     leader.scale('web', 1).run(seconds(0.1)).setImage('web', 'nginx:2').run(seconds(1));
@@ -123,7 +123,7 @@ describe('nodes', () => {
     expect([old.status.state, old.desiredState]).toEqual([TaskState.running, TaskState.shutdown]);
   });
 
-  test('down for a moment: that is the reason told, though it is back before the task is replaced', () => {
+  test('down briefly: that is the reported reason, although the node is back before the task is replaced', () => {
     const leader = cluster().setNode('n1', 'down').setNode('n1', 'ready').run(seconds(1));
     expect(leader.events('task.created').at(-1)?.data?.why).toMatch(/node n1 is down$/);
   });
@@ -159,33 +159,33 @@ describe('nodes', () => {
   });
 });
 
-test('a removed service takes its tasks with it', () => {
+test('removing a service removes its tasks', () => {
   const leader = cluster().remove('service', 'web').run(SETTLED);
   expect(leader.store.count('task')).toBe(0);
 });
 
-test('a task that vanishes is made again', () => {
+test('a task that vanishes is recreated', () => {
   const leader = cluster();
   leader.remove('task', leader.tasks('web')[1]!.id).run(SETTLED);
   expect(slots(leader)).toEqual([1, 2, 3]);
 });
 
 describe('a new leader', () => {
-  test('alone restarts no healthy task', () => {
+  test('restarts no healthy task by itself', () => {
     const leader = cluster();
     const before = leader.running('web').map(({ id }) => id);
     for (let i = 0; i < 5; i++) leader.elect().run(seconds(3));
     expect(leader.tasks('web').map(({ id }) => id)).toEqual(before);
   });
 
-  test('goes on with what the old one had begun', () => {
+  test('continues what the previous leader began', () => {
     const leader = cluster({ replicas: 0 }).scale('web', 500);
     for (let i = 0; i < 20; i++) leader.run(7_000).elect();
     expect(new Set(slots(leader.run(SETTLED))).size).toBe(500);
     expect(leader.running('web')).toHaveLength(500);
   });
 
-  test('replaces what was lost while there was none', () => {
+  test('replaces tasks that were lost while there was no leader', () => {
     const leader = new TestLeader({ only: [] }).put(...NODES.map((name) => testNode(name)));
     const service = testService('web', { replicas: 1 });
     const task = testTask('t', service, { nodeId: 'n1' });
@@ -217,7 +217,7 @@ test('each step names its cause, back to what the user did', () => {
   expect([decision!.cause, allocated.cause, created.cause]).toEqual([allocated.id, created.id, input]);
 });
 
-test('copied in the middle of everything, it goes on the same way', () => {
+test('a copy made midway continues identically', () => {
   const run = (copy: boolean): string[] => {
     const leader = new TestLeader({ seed: 3 }).put(...NODES.map((name) => testNode(name)));
     leader.fate = (task) => (task.slot === 2 ? { exit: 'failed', after: seconds(1) } : 'runs');

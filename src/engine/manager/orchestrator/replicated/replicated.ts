@@ -28,9 +28,9 @@ import { initialUpdates, UpdateSupervisor, type UpdateSupervisorState } from '..
 import { slotsToKeepFirst } from './scale-down.ts';
 
 export interface ReplicatedState {
-  /** Have the tasks of the leader before been taken over. */
+  /** True once the previous leader's tasks have been taken over. */
   initialized: boolean;
-  /** Tasks to restart and services to look at, with the event that asks for it. */
+  /** The tasks to restart and the services to reconcile, each with its cause. */
   restart: Map<string, { cause: EventId; why: TaskReason }>;
   reconcile: Map<string, EventId>;
   /** Services that were removed. */
@@ -44,7 +44,7 @@ interface Filling {
   serviceId: string;
   /** Slots that had a task when it began. */
   running: ReadonlyMap<string, unknown>;
-  /** How many are still to be made, and in which slot to look first. */
+  /** How many tasks remain to be created, and the first slot to try. */
   missing: number;
   from: number;
 }
@@ -56,8 +56,8 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
   private readonly restarts: RestartSupervisor;
   private readonly updates: UpdateSupervisor;
   /**
-   * Spares each of a hundred turns the look at all tasks that the first has had. Void as soon as anything has happened that such a look
-   * could find, so that it is no state: without it the same comes of it.
+   * A cache that saves each turn of a large scale-up from rescanning all tasks. It is cleared whenever a rescan could
+   * differ, so it is not state: the result is the same without it.
    */
   private filling: Filling | null = null;
 
@@ -113,8 +113,9 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
   }
 
   /**
-   * A task of an update has failed: whether it is restarted or judged first is chance, as in swarmkit two goroutines race. If the update is then rolled
-   * back, its replacement is of the spec that failed and is replaced in its turn, or else is of the old spec and waits for the restart delay.
+   * When a task of an update fails, a random draw decides whether it is restarted or evaluated first, because two
+   * goroutines race in SwarmKit. If the update then rolls back, the replacement either has the failed spec and is
+   * replaced in turn, or has the old spec and waits for the restart delay.
    */
   private updateAndRestart(transaction: Transaction): boolean {
     const isRestartFirst =
@@ -162,14 +163,14 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
       if (this.mayRestart(task)) this.restartSoon(task);
   }
 
-  /** A task meant to run that has stopped, or whose node is lost, is to be restarted. */
+  /** Queues a restart for a task that should be running but has stopped or lost its node. */
   private checkTask(task: Task): void {
     if (!isTerminal(task) && task.nodeId === '') return;
     if (!this.mayRestart(task)) return;
     if (isTerminal(task) || isInvalidNode(this.context.store.get('node', task.nodeId))) this.restartSoon(task);
   }
 
-  /** The reason is noted now: a node that was lost may be back when the turn comes. */
+  /** Records the reason now, because a lost node may be back by the time of the turn. */
   private restartSoon(task: Task): void {
     const { store, cause } = this.context;
     this.state.restart.set(task.id, { cause, why: whyRestart(task, store.get('node', task.nodeId)) });
@@ -236,13 +237,13 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
       this.addTasks(transaction, service, missing, added, cause) &&
       this.removeSurplus(transaction, surplus, cause) &&
       this.deleteDead(transaction, dead, added);
-    // Slots that are only history are judged anew each time: whether they count depends on the clock, too.
+    // Slots with only finished tasks are evaluated every time, because whether they count also depends on the clock.
     const isLive = ([, [task]]: [string, readonly Task[]]): boolean => task!.desiredState <= TaskState.running;
     if (this.filling && (dead.length > 0 || !ordered.every(isLive))) this.filling = null;
     return done;
   }
 
-  /** New tasks in the lowest slots that are free. */
+  /** Creates tasks in the lowest free slots. */
   private addTasks(
     transaction: Transaction,
     service: Service,
@@ -276,7 +277,7 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
     return true;
   }
 
-  /** History of slots that are used no more; that of a slot used again stays. */
+  /** Deletes the history of unused slots. A reused slot keeps its history. */
   private deleteDead(transaction: Transaction, dead: readonly Task[], added: ReadonlySet<number>): boolean {
     for (const task of dead) {
       if (added.has(task.slot)) continue;
@@ -297,7 +298,7 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
   }
 }
 
-/** Why a task has to be replaced, in words. */
+/** Returns why a task has to be replaced. */
 function whyRestart(task: Task, node: Node | undefined): TaskReason {
   if (isTerminal(task)) return endedReason(task);
   const name = node?.description?.hostname ?? task.nodeId;

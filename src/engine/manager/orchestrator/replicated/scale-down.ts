@@ -1,6 +1,7 @@
 /**
- * Which slots go when a replicated service is scaled down: those on the fullest nodes first, then those that do not run,
- * then the highest slot numbers. Source: `swarmkit: manager/orchestrator/replicated/slot.go`, `services.go`.
+ * Chooses the slots to remove when a replicated service is scaled down: first those on the fullest nodes, then those
+ * that are not running, then the highest slot numbers. Source: `swarmkit: manager/orchestrator/replicated/slot.go`,
+ * `services.go`.
  */
 import type { Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
@@ -8,8 +9,8 @@ import { TaskState } from '../../../store/objects.ts';
 type SlotEntry = readonly [key: string, tasks: readonly Task[]];
 
 /**
- * Slots in the order in which they are kept. In the order "running first, then by number" each slot counts as the n-th of
- * its node; the lower the count the more it is kept. Slots with two tasks, or on no node yet, come last.
+ * Sorts slots by priority to be kept. Ordered running first and then by number, each slot is the n-th on its node, and
+ * a lower n is kept first. Slots with two tasks or without a node come last.
  */
 export function slotsToKeepFirst(slots: readonly SlotEntry[]): SlotEntry[] {
   const runningFirst = slots.toSorted(

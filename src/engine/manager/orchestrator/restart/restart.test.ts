@@ -8,7 +8,7 @@ import { TaskState } from '../../../store/objects.ts';
 const CRASH: Fate = { exit: 'failed', after: seconds(1) };
 const FINISH: Fate = { exit: 'complete', after: seconds(1) };
 
-/** One replica whose every task has this fate. */
+/** Starts a service with one replica, whose tasks all have this fate. */
 function started(restart: Partial<RestartPolicy>, fate: Fate = CRASH): TestLeader {
   const leader = new TestLeader();
   leader.fate = () => fate;
@@ -59,7 +59,7 @@ test('a replacement that fails during its own delay waits for that delay to end'
   expect(leader.tasks('web').filter((task) => task.desiredState <= TaskState.running)).toHaveLength(1);
 });
 
-test('a replacement whose node is lost for a moment during its delay is replaced for that reason, not as one that failed', () => {
+test('a replacement whose node is lost briefly during its delay is replaced because of the node, not as a failure', () => {
   const leader = started({ delay: seconds(10) }).run(seconds(4));
   const { nodeId } = leader.tasks('web').find(({ desiredState }) => desiredState === TaskState.ready)!;
   leader.setNode(nodeId, 'down').run(seconds(1)).setNode(nodeId, 'ready').run(seconds(8));
@@ -67,7 +67,7 @@ test('a replacement whose node is lost for a moment during its delay is replaced
 });
 
 describe('attempts', () => {
-  test('are counted per slot; then the service is left with less', () => {
+  test('are counted per slot, after which the service stays short of replicas', () => {
     const leader = started({ maxAttempts: 2, delay: seconds(1) }).run(SETTLED);
     expect(count(leader)).toBe(3);
     expect(leader.lines('web').map((line) => line.split(' ')[2])).toEqual(['failed', 'failed', 'failed']);
@@ -125,7 +125,7 @@ describe('the old task', () => {
   });
 });
 
-test('never more than one task of a slot is meant to run (swarmkit 1f40cec8e)', () => {
+test('a slot never has more than one task with desired state running (swarmkit 1f40cec8e)', () => {
   const leader = started({ delay: seconds(1) }).put(testNode('n3'));
   for (let i = 0; i < 200; i++) {
     leader.run(seconds(0.37));
@@ -150,7 +150,7 @@ test('a new leader gives a waiting replacement the rest of its delay', () => {
   expect((leader.now - begin) / 1e6).toBeLessThan(22);
 });
 
-test('how long it has waited a new leader counts from when a manager heard of it, not by the clock of its machine', () => {
+test("a new leader measures the wait from when a manager applied the status, not by the task machine's clock", () => {
   const leader = started({ delay: seconds(20) });
   while (leader.tasks('web').length < 2) leader.run(1_000);
   leader.fate = () => 'runs';

@@ -1,10 +1,11 @@
 /**
- * The restart supervisor: replaces a task that has stopped (or whose node is lost), if the policy allows, and starts
- * replacements when their delay is over and the old task is gone. Source: `swarmkit: manager/orchestrator/restart/restart.go`.
+ * The restart supervisor replaces a task that has stopped or lost its node, if the policy allows. It starts the
+ * replacement once the delay is over and the old task is gone. Source: `swarmkit:
+ * manager/orchestrator/restart/restart.go`.
  *
- * A replacement is made at once, in the same slot, desired READY: it is scheduled and its image pulled during the delay.
- * Where swarmkit has a goroutine per delay, a delay here is a record that becomes due by timers and commits (`isDue`), and is
- * carried out in the next write turn of the orchestrator it belongs to.
+ * A replacement is created at once, in the same slot, with desired state READY, so it is scheduled and its image is
+ * pulled during the delay. SwarmKit has a goroutine per delay; here a delay is a record that timers and commits make
+ * due (`isDue`), and the owning orchestrator's next write turn carries it out.
  */
 
 import type { EventId, Micros } from '../../../../protocol/events.ts';
@@ -21,16 +22,16 @@ import { createTask, isTerminal, newTask, setDesiredState, taskRefs, taskTimesta
 /** How long a replacement waits for the old task to stop. */
 const OLD_TASK_TIMEOUT: Micros = seconds(60);
 
-/** A replacement (or updated task) that is not to start yet. */
+/** A replacement (or updated task) that must not start yet. */
 interface DelayedStart {
-  /** Has the restart delay passed. */
+  /** True once the restart delay has passed. */
   delayed: boolean;
   /** The task that has to stop first, and its node. */
   waitsFor: { readonly taskId: string; readonly nodeId: string } | null;
   readonly timers: number[];
-  /** It has failed itself meanwhile, or lost its node: why its own restart follows when this delay is over. */
+  /** Set if the waiting task has itself failed or lost its node: the reason for its own restart after this delay. */
   restartAfter: TaskReason | null;
-  /** What makes it start: the last event that it waited for. */
+  /** The cause of its start: the last event that it waited for. */
   cause: EventId;
 }
 
@@ -38,7 +39,7 @@ interface DelayedStart {
 interface SlotHistory {
   specVersion: number;
   total: number;
-  /** When; kept only if the policy has a window. */
+  /** The restart times, kept only if the policy has a window. */
   restartedAt: Micros[];
 }
 
@@ -96,45 +97,47 @@ export class RestartSupervisor {
     createTask(this.context, transaction, replacement, { code: 'replaces', task: task.id, because: why }, cause);
     this.recordRestart(service, replacement);
     const waitStop = node?.status.state !== 'down' && task.status.state <= TaskState.running;
-    // A drained node's tasks need not wait: they have done nothing wrong.
+    // The tasks of a drained node skip the delay, because they did not fail.
     const wait = node?.spec.availability === 'drain' ? 0 : task.spec.restart.delay;
     this.delayStart(transaction, waitStop ? task : null, replacement.id, wait);
   }
 
-  /** Does the policy of the task allow it to be replaced. */
+  /** Returns true if the task's restart policy allows a replacement. */
   shouldRestart(task: Task, service: Service): boolean {
     const { condition, maxAttempts, window } = task.spec.restart;
     if (condition === 'none') return false;
     const finished = task.status.state === TaskState.complete;
     if (finished && (condition === 'on-failure' || isJob(service))) return false;
-    // A job that is run again has tasks of its own for each slot. swarmkit replaces the old one as well, by one too many.
+    // A job's new iteration has its own task for each slot. SwarmKit also replaces the old task, which makes one too
+    // many.
     if (isJob(service) && task.jobIteration !== service.jobIteration) return false;
     if (maxAttempts === 0) return true;
     const history = this.state.history.get(task.serviceId)?.get(slotKey(service, task));
     if (!history || history.specVersion !== task.specVersion) return true;
     if (window === 0) return history.total < maxAttempts;
-    // Restarts within the window before this failure; those at or after it are not its predecessors.
+    // Counts only the restarts within the window before this failure, not those at or after it.
     const failedAt = taskTimestamp(task);
     history.restartedAt = history.restartedAt.filter((at) => at > failedAt - window);
     return history.restartedAt.filter((at) => at < failedAt).length < maxAttempts;
   }
 
   /**
-   * The tasks of a slot that count: those meant to run, else the newest if it must not be restarted (so that an update can
-   * still replace it). None: the slot is dead. A rollback leaves finished tasks out, so that it ends with running ones.
+   * Returns the tasks of a slot that an update considers: those that should be running, or else the newest if it must
+   * not be restarted (so that an update can still replace it). An empty result means that the slot is dead. A rollback
+   * skips finished tasks, so that it ends with running ones.
    */
   updatableTasks(slot: readonly Task[], service: Service): readonly Task[] {
     const live = slot.filter((task) => task.desiredState <= TaskState.running);
     if (live.length > 0 || slot.length === 0) return live;
     if (service.updateStatus?.state === 'rollback_started') return [];
-    // A slot that is being scaled away is none of those that count; swarmkit counts it if it must not be restarted, and then
-    // scales one of the others away in its place.
+    // A slot that is being scaled away does not count. SwarmKit counts it if it must not be restarted, and then removes
+    // another slot instead.
     if (slot.every((task) => task.desiredState >= TaskState.remove)) return [];
     const newest = slot.reduce((a, b) => (taskTimestamp(a) < taskTimestamp(b) ? b : a));
     return this.shouldRestart(newest, service) ? [] : [newest];
   }
 
-  /** Counts a replacement for its slot; only if attempts are limited. */
+  /** Counts a replacement against its slot if attempts are limited. */
   recordRestart(service: Service, replacement: Task): void {
     const { maxAttempts, window } = replacement.spec.restart;
     if (maxAttempts === 0) return;
@@ -149,7 +152,10 @@ export class RestartSupervisor {
     if (window !== 0) ofSlot.restartedAt.push(replacement.meta.createdAt);
   }
 
-  /** Lets a task wait, desired READY, for a delay and for another task's stop. A wait that it already had is replaced. */
+  /**
+   * Holds a task at desired state READY until a delay has passed and another task has stopped. Replaces any earlier
+   * wait.
+   */
   delayStart(reader: StoreReader, old: Task | null, taskId: string, delay: Micros): void {
     this.cancel(taskId);
     const { context, owner } = this;
@@ -168,12 +174,12 @@ export class RestartSupervisor {
     if (isDue(start)) context.requestWrite(owner);
   }
 
-  /** Is this task still kept waiting. */
+  /** Returns true if the task's start is still delayed. */
   isWaiting(taskId: string): boolean {
     return this.state.delays.has(taskId);
   }
 
-  /** Forgets a wait. */
+  /** Cancels a delayed start. */
   cancel(taskId: string): void {
     const start = this.state.delays.get(taskId);
     if (!start) return;
@@ -187,7 +193,7 @@ export class RestartSupervisor {
 
   // ---- what it follows
 
-  /** Sees which old tasks have stopped. */
+  /** Notes which old tasks have stopped. */
   onCommit(events: readonly StoreEvent[]): void {
     const { delays } = this.state;
     if (delays.size === 0) return;
@@ -204,7 +210,7 @@ export class RestartSupervisor {
         this.stopWaiting(start);
   }
 
-  /** Handles a timer of its owner, if it is one of its own. */
+  /** Handles a timer of the owning orchestrator if this supervisor set it. */
   timer(kind: string, data: unknown): boolean {
     if (kind !== 'restart.delay' && kind !== 'restart.timeout') return false;
     const start = this.state.delays.get((data as TimerData).taskId);
@@ -217,7 +223,7 @@ export class RestartSupervisor {
     return true;
   }
 
-  /** Starts what is due. */
+  /** Starts the tasks that are due. */
   write(transaction: Transaction): void {
     for (const [taskId, start] of this.state.delays) {
       if (!isDue(start)) continue;
@@ -227,11 +233,11 @@ export class RestartSupervisor {
     }
   }
 
-  /** Lets a task that waits, desired READY, start. */
+  /** Starts a task that is waiting at desired state READY. */
   startNow(transaction: Transaction, taskId: string, cause: EventId): void {
     const task = transaction.get('task', taskId);
     if (!task || task.desiredState >= TaskState.running) return;
-    // Removed a moment ago: its tasks are about to follow.
+    // The service was just removed, and its tasks are about to follow.
     if (!transaction.get('service', task.serviceId)) return;
     const wanted = task.jobIteration === null ? TaskState.running : TaskState.complete;
     setDesiredState(this.context, transaction, task, wanted, { code: 'delay-over' }, cause);
@@ -254,7 +260,7 @@ export class RestartSupervisor {
     if (isDue(start)) this.context.requestWrite(this.owner);
   }
 
-  /** Has it stopped, or is nobody there to tell. */
+  /** Returns true if the task has stopped, or if no node is left to report on it. */
   private hasStopped(reader: StoreReader, taskId: string, nodeId: string): boolean {
     const task = reader.get('task', taskId);
     if (!task || isTerminal(task)) return true;

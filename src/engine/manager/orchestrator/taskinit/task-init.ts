@@ -1,6 +1,6 @@
 /**
- * Takes over the tasks that an earlier leader left: deletes those whose service is gone, lets READY ones have the rest of
- * their restart delay, and rebuilds the history of restarts from old tasks.
+ * Takes over the tasks that the previous leader left: deletes those whose service is gone, resumes the restart delay of
+ * READY ones, and rebuilds the restart history from old tasks.
  * Source: `swarmkit: manager/orchestrator/taskinit/init.go`.
  */
 
@@ -13,11 +13,11 @@ import { bySlot } from '../slot.ts';
 import { inOrderOfCreation, taskRefs, taskTimestamp } from '../task.ts';
 import { reasonFields } from '../task-reason.ts';
 
-/** What an orchestrator says of the tasks at its start. */
+/** An orchestrator's hooks for taking over tasks when it starts. */
 export interface InitHandler {
-  /** Is the service of a kind that this orchestrator cares for. */
+  /** Returns true if this orchestrator handles the service's mode. */
   isRelated(service: Service): boolean;
-  /** Does what events of this task would have made it do. */
+  /** Catches up on the events of this task that the orchestrator missed. */
   fixTask(transaction: Transaction, task: Task): void;
 }
 
@@ -46,7 +46,7 @@ export function takeOverTasks(
     for (const slot of bySlot(service, tasks).values()) rebuildHistory(service, slot, restarts);
 }
 
-/** What is left of its delay, counted from its last report; the old task is not waited for any more. */
+/** Resumes the rest of a task's delay, counted from its last status. The old task is no longer awaited. */
 function resumeDelay(context: LeaderContext, transaction: Transaction, task: Task, restarts: RestartSupervisor): void {
   const { delay } = task.spec.restart;
   const left = Math.min(delay, taskTimestamp(task) + delay - transaction.now);

@@ -18,7 +18,7 @@ const status = (leader: TestLeader): string => {
   const { updateStatus } = leader.service('web');
   return updateStatus ? `${updateStatus.state}: ${updateStatus.message.replace(/task \w+/, 'task ID')}` : 'none';
 };
-/** Most tasks of this kind at one time, looked at every 5 ms. */
+/** Returns the highest number of such tasks at any one time, sampled every 5 ms. */
 function most(leader: TestLeader, duration: Micros, counts: (task: Task) => boolean): number {
   let result = 0;
   for (const end = leader.now + duration; leader.now < end; leader.run(5_000))
@@ -28,7 +28,7 @@ function most(leader: TestLeader, duration: Micros, counts: (task: Task) => bool
 const beingReplaced = (task: Task): boolean =>
   isNew(task) && task.desiredState <= TaskState.running && task.status.state < TaskState.running;
 
-test('one after the other, and completed after one more monitor period', () => {
+test('updates one task at a time, and completes after one more monitor period', () => {
   const leader = deployed({}).setImage('web', 'nginx:2');
   expect(most(leader, seconds(2), beingReplaced)).toBe(1);
   expect(status(leader)).toBe('updating: update in progress');
@@ -119,7 +119,7 @@ describe('failure', () => {
     );
   });
 
-  test('is restarted before a rollback or after it, with the spec of that moment', () => {
+  test('is restarted before or after a rollback, with the spec current at that time', () => {
     const ofTheNewSpec = Array.from({ length: 12 }, (_, seed) => {
       const leader = deployed({ update: { failureAction: 'rollback' } }, seed + 1);
       leader.fate = (task) => (isNew(task) ? { exit: 'failed', after: seconds(0.03) } : 'runs');
@@ -139,7 +139,7 @@ describe('failure', () => {
     expect(status(leader)).toBe('rollback_paused: rollback paused due to failure or early termination of task ID');
   });
 
-  test('continue watches nothing', () => {
+  test('continue monitors nothing', () => {
     const leader = failing({ update: { failureAction: 'continue' }, restart: { delay: seconds(1) } });
     expect(status(leader)).toBe('completed: update completed');
     expect(leader.tasks('web').filter((task) => !isNew(task) && task.desiredState === TaskState.running)).toEqual([]);
@@ -214,7 +214,7 @@ describe('what is dirty', () => {
   });
 });
 
-test('a new spec takes the place of a running update', () => {
+test('a new spec supersedes a running update', () => {
   const leader = deployed({ update: { delay: seconds(20) } })
     .setImage('web', 'nginx:2')
     .run(seconds(5));
@@ -223,7 +223,7 @@ test('a new spec takes the place of a running update', () => {
   expect(status(leader)).toBe('completed: update completed');
 });
 
-test('scaled meanwhile, both happen', () => {
+test('scaling during an update applies both', () => {
   const leader = deployed({ update: { delay: seconds(3) } })
     .setImage('web', 'nginx:2')
     .run(seconds(2))
@@ -244,7 +244,7 @@ test('tasks that wait for a node are replaced too (swarmkit 5cb75f858)', () => {
   expect(images(leader)).toHaveLength(4);
 });
 
-test('a new leader goes on with it', () => {
+test('a new leader continues the update', () => {
   const leader = deployed({ update: { delay: seconds(2) } }).setImage('web', 'nginx:2');
   for (let i = 0; i < 8; i++) leader.run(seconds(1.3)).elect();
   leader.run(seconds(60));

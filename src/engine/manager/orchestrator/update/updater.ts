@@ -21,7 +21,7 @@ import { createTask, isTaskDirty, isTerminal, newTask, setDesiredState } from '.
 
 /** A worker that is not idle. */
 type Work =
-  /** The new task is kept waiting, desired READY. `andRun`: then wait for it to run. */
+  /** The new task is held at desired state READY. With `andRun`, the worker then waits for it to run. */
   | { readonly step: 'starting'; readonly slot: string; readonly taskId: string; readonly andRun: boolean }
   /** It is to run; then, with start-first, the old ones are stopped. */
   | { readonly step: 'running'; readonly slot: string; readonly taskId: string }
@@ -29,11 +29,11 @@ type Work =
 
 interface Update {
   readonly serviceId: string;
-  /** The spec that it works towards. */
+  /** The target spec. */
   readonly spec: ServiceSpec;
   readonly rollback: boolean;
   readonly config: UpdateConfig;
-  /** How many slots were dirty at its start: what failures are measured by. */
+  /** The number of dirty slots at the start, which is the denominator of the failure ratio. */
   readonly dirtySlots: number;
   /** Slots that no worker has taken yet. */
   queue: string[];
@@ -42,7 +42,7 @@ interface Update {
   phase: 'slots' | 'draining' | 'monitoring' | 'monitored' | 'stopping';
   /** Tasks made by this update, with the time they were first seen running (or past it); null before. */
   updatedTasks: Map<string, Micros | null>;
-  /** Those that failed while watched, and those whose failure is still to be judged. */
+  /** The tasks that failed while monitored, and those whose failure has not been evaluated yet. */
   failed: Set<string>;
   unevaluated: string[];
   timers: number[];
@@ -52,7 +52,7 @@ interface Update {
 export interface UpdateSupervisorState {
   /** By service. */
   updates: Map<string, Update>;
-  /** Updates with something to move on. */
+  /** The updates that can make progress. */
   awake: Set<string>;
 }
 
@@ -79,8 +79,8 @@ export class UpdateSupervisor {
   }
 
   /**
-   * Starts an update of these slots towards the service's spec, unless one is under way towards the same; another one is
-   * given up. `slots` maps the key of a slot to its tasks that count.
+   * Starts updating these slots to the service's spec. Does nothing if an update to that spec is running, and cancels
+   * an update to another. `slots` maps each slot's key to its updatable tasks.
    */
   update(
     transaction: Transaction,
@@ -128,7 +128,7 @@ export class UpdateSupervisor {
     this.wake(service.id);
   }
 
-  /** Gives an update up at once. What it has started goes on. */
+  /** Cancels an update at once. Tasks that it has started keep running. */
   cancel(serviceId: string): void {
     const update = this.state.updates.get(serviceId);
     if (!update) return;
@@ -149,7 +149,7 @@ export class UpdateSupervisor {
     }
   }
 
-  /** Handles a timer of its owner, if it is one of its own. */
+  /** Handles a timer of the owning orchestrator if this supervisor set it. */
   timer(kind: string, data: unknown): boolean {
     if (kind !== 'update.delay' && kind !== 'update.monitor') return false;
     const { serviceId, worker } = data as TimerData;
@@ -162,12 +162,12 @@ export class UpdateSupervisor {
     return true;
   }
 
-  /** Has a task of an update failed that is still to be judged. */
+  /** Returns true if an update has a task failure that is not evaluated yet. */
   hasFailures(): boolean {
     return [...this.state.updates.values()].some(({ unevaluated: unjudged }) => unjudged.length > 0);
   }
 
-  /** Moves updates on. Returns false if a turn was not enough. */
+  /** Advances the updates. Returns false if one turn was not enough. */
   write(transaction: Transaction): boolean {
     for (const [serviceId, update] of this.state.updates) {
       const waits = update.workers.some((work) => work?.step === 'starting' && !this.restarts.isWaiting(work.taskId));
@@ -209,9 +209,9 @@ export class UpdateSupervisor {
       this.cancel(update.serviceId);
       return;
     }
-    // The spec has changed again: the orchestrator is about to start another update in its place.
+    // The spec has changed again, so the orchestrator is about to start another update instead.
     if (!deepEqual(service.spec, update.spec)) return;
-    // The last workers are waited for before failures are judged again.
+    // The last workers finish before failures are evaluated again.
     if (update.phase !== 'draining') this.evaluateFailures(transaction, update);
     for (let worker = 0; worker < update.workers.length; worker++)
       this.advanceWorker(transaction, service, update, worker);
@@ -233,7 +233,7 @@ export class UpdateSupervisor {
     update.timers.push(this.context.schedule(this.owner, this.monitorPeriod(update), 'update.monitor', data));
   }
 
-  /** With a delay as long as the period, tasks are watched until after it. */
+  /** If the delay is at least as long as the monitor period, tasks are monitored until after the delay. */
   private monitorPeriod({ config, phase }: Update): Micros {
     const last = phase === 'draining' || phase === 'monitoring';
     return last && config.delay >= config.monitor ? config.delay + seconds(1) : config.monitor;
@@ -251,7 +251,7 @@ export class UpdateSupervisor {
     }
   }
 
-  /** Moves a busy worker on by one step, or lets it wait. */
+  /** Advances a busy worker by one step, or leaves it waiting. */
   private step(
     transaction: Transaction,
     service: Service,
@@ -270,7 +270,7 @@ export class UpdateSupervisor {
     if (task && task.status.state < TaskState.running) return 'wait';
     if (task?.status.state === TaskState.running && update.config.order === 'start-first') {
       const others = this.tasksInSlot(transaction, service, work.slot).filter(({ id }) => id !== task.id);
-      // Its node was drained as it started: what is to take its place stays.
+      // Its node was drained as it started, so its replacement is kept.
       const isReplaced = task.desiredState > TaskState.running;
       const old = isReplaced ? others.filter((other) => this.isDirty(transaction, service, other)) : others;
       this.stopOld(transaction, old, { code: 'successor-running', task: task.id }, update.cause);
@@ -302,7 +302,7 @@ export class UpdateSupervisor {
       : this.replace(transaction, service, update, slot, tasks);
   }
 
-  /** The slot has a task of the new spec already: the others go. */
+  /** Keeps a task that already has the new spec, and shuts down the slot's others. */
   private keepExisting(
     transaction: Transaction,
     update: Update,
@@ -331,7 +331,7 @@ export class UpdateSupervisor {
     createTask(this.context, transaction, { ...made, desiredState: TaskState.ready }, why, update.cause);
     update.updatedTasks.set(made.id, null);
     const startFirst = update.config.order === 'start-first';
-    // Of several (an update given up halfway) only one stays until the new task runs; swarmkit keeps them all.
+    // If an interrupted update left several tasks, only one stays until the new task runs. SwarmKit keeps them all.
     const kept = startFirst ? (tasks.find((task) => task.status.state === TaskState.running) ?? first) : undefined;
     const others = tasks.filter((task) => task !== kept);
     const stopped = this.stopOld(
@@ -344,7 +344,7 @@ export class UpdateSupervisor {
     return { step: 'starting', slot, taskId: made.id, andRun: true };
   }
 
-  /** Shuts tasks down that are meant to run; returns the last of them. */
+  /** Shuts down the tasks that should be running, and returns the last of them. */
   private stopOld(transaction: Transaction, tasks: readonly Task[], why: TaskReason, cause: EventId): Task | null {
     let stopped: Task | null = null;
     for (const task of tasks) {
@@ -361,7 +361,7 @@ export class UpdateSupervisor {
     for (const taskId of update.unevaluated.splice(0)) {
       if (update.phase === 'stopping' || update.failed.has(taskId)) continue;
       update.failed.add(taskId);
-      // As swarmkit compares: in single precision.
+      // SwarmKit compares in single precision.
       const ratio = Math.fround(update.failed.size / update.dirtySlots);
       if (ratio > Math.fround(update.config.maxFailureRatio)) this.takeAction(transaction, update, taskId);
     }
@@ -411,7 +411,7 @@ export class UpdateSupervisor {
     });
   }
 
-  /** Changes the update status; null leaves it: the spec was changed meanwhile, which has reset it. */
+  /** Changes the update status, unless it is null because a spec change has reset it in the meantime. */
   private setStatus(
     transaction: Transaction,
     serviceId: string,
@@ -443,7 +443,7 @@ export class UpdateSupervisor {
     return isTaskDirty(service, task, task.nodeId ? reader.get('node', task.nodeId) : undefined);
   }
 
-  /** Slots are updated in an order of chance, as the map of slots that swarmkit walks has none. */
+  /** Slots are updated in random order, because SwarmKit iterates over an unordered map. */
   private shuffled(slots: string[], service: string): string[] {
     const rng = this.context.random('updater.order', service);
     for (let i = slots.length - 1; i > 0; i--) {
