@@ -1,11 +1,11 @@
-/** A picture is built out of the one before; it must say what one built from nothing says. */
+/** Each snapshot is built from the previous one, and must equal one built from scratch. */
 import { expect, test } from 'vitest';
 import { startNamed } from '../content/scenarios/scenarios.ts';
 import type { Fault } from '../protocol/faults.ts';
 import { Cluster } from './cluster.ts';
 import { seconds } from './kernel/time.ts';
 
-test('containers and gossip are shown as they are, whatever has happened since the last picture', () => {
+test('containers and gossip are up to date, whatever has happened since the last snapshot', () => {
   const world = Cluster.create(startNamed('first-swarm')!);
   const says = (cluster: Cluster): unknown => {
     const { machines, network } = cluster.snapshot();
@@ -42,7 +42,7 @@ test('containers and gossip are shown as they are, whatever has happened since t
   }
 });
 
-test('of a node that misses heartbeats the picture says how long it still has', () => {
+test('the snapshot shows how long a node that misses heartbeats has left', () => {
   const world = Cluster.create(startNamed('first-swarm')!);
   const nodeOf = (machine: string) => world.snapshot().nodes.find((one) => one.machine === machine)!;
   world.advance(world.now + seconds(12));

@@ -1,9 +1,9 @@
 /**
- * Builds the picture that the page sees, out of what machines, managers and runtimes hold. Rows that did not change are the
- * same objects as before, so that whoever compares pictures need not look inside.
+ * Builds the snapshot that the page draws from the state of machines, managers and runtimes. Unchanged rows are the
+ * same objects as before, so snapshots can be compared by identity.
  *
- * What the cluster "is" (nodes, services, tasks) is told by the store of the leader, or, while there is none, of the running
- * manager that has applied most.
+ * Nodes, services and tasks come from the leader's store or, while there is no leader, from the store of the most
+ * advanced running manager.
  */
 
 import type { EventId, TraceEvent } from '../protocol/events.ts';
@@ -52,10 +52,10 @@ import {
 } from './store/objects.ts';
 import type { Store } from './store/store.ts';
 
-/** Newest log entries in the picture of a manager. */
+/** How many of a manager's newest log entries the snapshot includes. */
 const ENTRIES_SHOWN = 12;
 
-/** The world as the builder sees it. */
+/** The parts of the simulation that the builder reads. */
 interface SnapshotSource {
   readonly epochMs: number;
   readonly kernel: Kernel;
@@ -77,7 +77,7 @@ const NO_NETWORKS: readonly SwarmNetworkView[] = [];
 export class SnapshotBuilder {
   private readonly source: SnapshotSource;
   private readonly machines = new Rows<MachineView>();
-  /** Without those that were taken away. */
+  /** The machines that have not been removed. */
   private machinesThere: readonly Machine[] = [];
   private readonly nodes = new Rows<NodeView>();
   private readonly services = new Rows<ServiceView>();
@@ -85,9 +85,9 @@ export class SnapshotBuilder {
     string,
     { task: Task; machine: string | null; successor: string | null; lastEvent: EventId; view: TaskView }
   >();
-  /** Rows of each machine's containers, and up to what has happened there. */
+  /** Each machine's container rows, with the activity count at which they were built. */
   private readonly containers = new Map<string, { activity: number; views: ContainerView[] }>();
-  /** Rows that follow from the store alone, and which state of which store they are of. */
+  /** The rows derived from the store alone, with the store and version they were built from. */
   private fromStore: (StoreRows & { store: Store; version: number }) | null = null;
   private readonly notes = new WeakMap<Entry, string>();
   private readonly lastEvents = new Map<string, EventId>();
@@ -99,7 +99,7 @@ export class SnapshotBuilder {
     this.source = source;
   }
 
-  /** Remembers which event last concerned which task. */
+  /** Records the latest event about each task. */
   noteEvent(event: TraceEvent): void {
     if (event.kind !== 'task.state' && event.kind !== 'task.created') return;
     for (const object of event.objects) if (object.startsWith('task:')) this.lastEvents.set(object.slice(5), event.id);
@@ -145,7 +145,7 @@ export class SnapshotBuilder {
     return this.links;
   }
 
-  /** What follows from the store alone, made anew only when an entry has been applied since. */
+  /** Returns the rows derived from the store alone. They are rebuilt only after an entry has been applied. */
   private rowsOf(store: Store): StoreRows {
     const { version } = store.state;
     if (this.fromStore?.store !== store || this.fromStore.version !== version) {
@@ -184,7 +184,7 @@ export class SnapshotBuilder {
     };
   }
 
-  /** Troubles of a machine that has some. */
+  /** Returns the faults in effect on a machine, if it has any. */
   private activeFaults({ name, hardwareState: { disk, clock } }: Machine): Pick<MachineView, 'troubles'> {
     const ahead = clock.rate === 1 ? wallTime(clock, this.source.kernel.now) - this.source.kernel.now : 0;
     const troubles: NonNullable<MachineView['troubles']> = {
@@ -270,7 +270,7 @@ export class SnapshotBuilder {
     };
   }
 
-  /** Entries never change, so what one says is found out once. */
+  /** Entries are immutable, so each one's description is computed once. */
   private noteOf(entry: Entry): string {
     let note = this.notes.get(entry);
     if (note === undefined) {
@@ -304,7 +304,7 @@ export class SnapshotBuilder {
         manager: member
           ? {
               leader: member.leader,
-              // Only the leader hears from all; what another manager last heard says nothing of them.
+              // Only the leader hears from every member, so another manager's last contact says nothing about them.
               reachability: !manager.isLeading ? 'unknown' : member.reachable ? 'reachable' : 'unreachable',
               address: member.address,
             }
@@ -316,7 +316,7 @@ export class SnapshotBuilder {
   private *serviceViews(store: Store): Generator<ServiceView> {
     for (const service of store.all('service')) {
       const job = isJob(service);
-      // An earlier run of a job counts no more.
+      // Tasks of a job's earlier iterations do not count.
       const tasks = store
         .tasksOfService(service.id)
         .filter((task) => !job || task.jobIteration === service.jobIteration);
@@ -369,7 +369,7 @@ export class SnapshotBuilder {
     for (const node of store.all('node')) hosts.set(node.id, this.hostOf(node));
     const views: TaskView[] = [];
     for (const task of store.all('task')) {
-      // What holds a place on a network for a container is seen as that container.
+      // The attachment task of a standalone container is shown as that container.
       if (task.spec.attachment) continue;
       const machine = hosts.get(task.nodeId) ?? null;
       const latest = newest.get(slotKey(task));
@@ -430,13 +430,13 @@ export class SnapshotBuilder {
     };
   }
 
-  /** Could other machines reach this one's manager at all. */
+  /** Returns true if other machines could reach this machine's manager at all. */
   private isUp(name: string): boolean {
     const machine = this.machinesThere.find((candidate) => candidate.name === name);
     return machine ? machine.answers && machine.hardwareState.cable && machine.swarm.manager !== null : false;
   }
 
-  /** A link of which one direction is cut is of no use to Raft: questions and answers both need it. */
+  /** Raft needs both directions of a link, for requests and replies. */
   private hasWayBetween(a: string, b: string): boolean {
     const { hardware } = this.source;
     return !hardware.link(a, b).cut && !hardware.link(b, a).cut;
@@ -483,7 +483,7 @@ function clusterView(store: Store): ClusterView | null {
   };
 }
 
-/** Leaders before others, newer terms before older, then whoever has applied most. */
+/** Identifies a task's slot across services: by number, or by node for global services. */
 function slotKey(task: Task): string {
   return task.slot > 0 || task.jobIteration !== null
     ? `${task.serviceId}.${task.slot}`
@@ -501,8 +501,8 @@ function newestOfSlots(store: Store): Map<string, Task> {
 }
 
 /**
- * Slots in which a task has ended by itself and none is to follow. Whoever is allowed to restart a task replaces it in the same turn, so
- * that these are the ones for which the policy says no.
+ * Returns the slots whose task ended by itself and has no successor. A permitted restart replaces the task in the same
+ * turn, so these are the slots whose restart policy forbids one.
  */
 function slotsLeft(tasks: readonly Task[]): number {
   const ended = new Set<string>();
@@ -561,14 +561,14 @@ function containerView(container: Container): ContainerView {
   };
 }
 
-/** By the labels that Docker Compose gives; a container of `docker compose run` goes by its own name. */
+/** Reads the labels that Docker Compose sets. A container of `docker compose run` uses its own name. */
 function composeOf(labels: Readonly<Record<string, string>>): Pick<ContainerView, 'compose'> {
   const service = labels['com.docker.compose.service'];
   if (service === undefined || labels['com.docker.compose.oneoff'] === 'True') return {};
   return { compose: { service, number: Number(labels['com.docker.compose.container-number'] ?? 1) } };
 }
 
-/** Does the row still say what the container is. */
+/** Returns true if the row still matches the container. */
 function describes(view: ContainerView, container: Container): boolean {
   return (
     view.id === container.id &&
@@ -581,7 +581,7 @@ function describes(view: ContainerView, container: Container): boolean {
   );
 }
 
-/** What the check says; nothing of a container that has none. */
+/** Returns the container's health status, if it has a health check. */
 function healthOf({ health: { status } }: Container): Pick<ContainerView, 'health'> {
   return status === 'none' ? {} : { health: status };
 }
@@ -601,7 +601,7 @@ export function messageView(envelope: Envelope): MessageView {
   };
 }
 
-/** What lies on a machine's disk for its containers; absent where there is nothing. */
+/** Returns the data that a machine stores for its containers. Fields are absent when empty. */
 function diskViews(machine: Machine): Pick<MachineView, 'volumes' | 'secrets' | 'configs'> {
   const { volumes, containers } = machine.runtime.state;
   const { secrets = {}, configs = {} } = machine.swarm.state.agent ?? {};
@@ -634,7 +634,7 @@ function isEmpty(record: Readonly<Record<string, unknown>>): boolean {
   return true;
 }
 
-/** Keeps the row that was there as long as the new one says the same. */
+/** Reuses the previous row object as long as the new row equals it. */
 class Rows<Row> {
   private rows = new Map<string, Row>();
 

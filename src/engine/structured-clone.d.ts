@@ -1,2 +1,5 @@
-/** The one platform function that the engine uses: a deep copy of plain data, there in browsers, workers and Node.js alike. */
+/**
+ * The only platform function that the engine uses: a deep copy of plain data. Browsers, workers and Node.js all provide
+ * it.
+ */
 declare function structuredClone<T>(value: T): T;

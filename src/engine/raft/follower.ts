@@ -12,7 +12,7 @@ export function handleAppend(raft: RaftContext, message: AppendRequest): string 
   const { log } = raft.state;
   const { prevIndex, prevTerm, entries } = message;
   if (prevIndex < log.commit) {
-    // The committed prefix is the same everywhere; say how far it goes.
+    // The committed prefix is the same everywhere, so the reply reports how far it goes.
     acknowledge(raft, message.from, log.commit);
     return null;
   }
@@ -33,7 +33,10 @@ function acknowledge(raft: RaftContext, to: RaftId, index: number): void {
   send(raft, { type: 'append-reply', from: config.id, to, term, ok: true, index, hintIndex: 0, hintTerm: 0 });
 }
 
-/** Raft 5.3, end: names the last place that can agree, so that the leader need not walk back entry by entry. */
+/**
+ * Raft 5.3, end: the rejection names the last index that can match, so that the leader need not walk back entry by
+ * entry.
+ */
 function reject(raft: RaftContext, message: AppendRequest): void {
   const { config, state } = raft;
   const { prevIndex, prevTerm } = message;
@@ -59,14 +62,14 @@ function reject(raft: RaftContext, message: AppendRequest): void {
 export function handleHeartbeat(raft: RaftContext, message: Heartbeat): string | null {
   const { config, state } = raft;
   const last = lastIndex(state.log);
-  // Only a member that lost its disk gets here. Silence makes the leader count it as unreachable.
+  // Only a member that lost its disk gets here. It does not reply, so the leader counts it as unreachable.
   if (message.commit > last) return `commit ${message.commit} beyond the last entry ${last}: entries were lost here`;
   commitTo(state.log, message.commit);
   send(raft, { type: 'heartbeat-reply', from: config.id, to: message.from, term: state.term });
   return null;
 }
 
-/** Raft figure 13. A snapshot that brings nothing new is answered with what is committed here. */
+/** Raft figure 13. A snapshot that contains nothing new is answered with this member's commit index. */
 export function handleSnapshot(raft: RaftContext, message: InstallSnapshot): string | null {
   const { state } = raft;
   const { log } = state;

@@ -1,7 +1,8 @@
 /**
- * The way out when the majority is gone for good: the disk of one member is rewritten so that it wakes up as the only one.
+ * Recovers from the permanent loss of a majority by rewriting one member's disk, so that it restarts as the only
+ * member.
  * Source: SwarmKit `manager/state/raft/storage.go` loadAndStart, createConfChangeEnts.
- * It breaks Raft's promises on purpose: what others may have committed meanwhile is lost.
+ * This deliberately breaks Raft's guarantees: anything that others have committed in the meantime is lost.
  */
 import { applyToConfiguration, type Configuration, configurationOf, createConfiguration } from './configuration.ts';
 import { type Durable, entriesThatFollow } from './state.ts';

@@ -8,12 +8,14 @@ import { assert, fail } from './assert.ts';
 import type { Entry, Snapshot } from './types.ts';
 
 export interface RaftLog {
-  /** The place just before the first entry kept. Its term is known, so that an append right after it can be checked. */
+  /**
+   * The index just before the first retained entry. Its term is known, so that an append right after it can be checked.
+   */
   offset: number;
   offsetTerm: number;
   /** `entries[i].index === offset + 1 + i`. */
   entries: Entry[];
-  /** All up to here is durable; the rest goes out with the next `Ready`. */
+  /** Entries up to here are durable; the rest go out with the next `Ready`. */
   stable: number;
   commit: number;
   applied: number;
@@ -52,8 +54,8 @@ export function firstIndex(log: RaftLog): number {
 }
 
 /**
- * The term of the entry at `index`; undefined if it is compacted or not there yet. Never 0 for a missing one: an empty probe
- * carries (0,0), and a compacted place must not be taken for the start of the log.
+ * Returns the term of the entry at `index`, or undefined if it is compacted or does not exist yet. It is never 0 for a
+ * missing entry: an empty probe carries (0,0), and a compacted index must not be mistaken for the start of the log.
  */
 export function termAt(log: RaftLog, index: number): number | undefined {
   if (index === log.offset) return log.offsetTerm;
@@ -89,8 +91,8 @@ export function appendOwn(log: RaftLog, entry: Entry): void {
 }
 
 /**
- * Raft 5.3, AppendEntries steps 3 and 4: entries that are there already stay, and what follows them too; only a real conflict
- * (same index, other term) cuts the log. A delayed or repeated append therefore removes nothing.
+ * Raft 5.3, AppendEntries steps 3 and 4: existing entries stay, and so do those after them. Only a real conflict (same
+ * index, different term) truncates the log, so a delayed or repeated append removes nothing.
  */
 export function appendFollowing(log: RaftLog, entries: readonly Entry[]): void {
   let known = 0;
@@ -116,8 +118,8 @@ export function commitTo(log: RaftLog, index: number): boolean {
 }
 
 /**
- * The highest index <= `index` whose term is <= `term`: where two logs may still agree. Lets the search for the match skip whole
- * terms (Raft 5.3, end). Returns with term 0 what lies before the entries kept.
+ * Returns the highest index <= `index` whose term is <= `term`, where two logs may still match. This lets the search
+ * skip whole terms (Raft 5.3, end). An index before the retained entries is returned with term 0.
  */
 export function findConflictByTerm(log: RaftLog, index: number, term: number): { index: number; term: number } {
   let candidate = Math.min(index, lastIndex(log));
@@ -129,7 +131,7 @@ export function findConflictByTerm(log: RaftLog, index: number, term: number): {
   return { index: 0, term: 0 };
 }
 
-/** The entries up to (index, term) have reached the disk, unless the log has changed there meanwhile. */
+/** Marks the entries up to (index, term) as durable, unless the log has changed there in the meantime. */
 export function stableTo(log: RaftLog, index: number, term: number): void {
   if (index > log.stable && matchesTerm(log, index, term)) log.stable = index;
 }
@@ -145,7 +147,7 @@ export function restoreLog(log: RaftLog, snapshot: Snapshot): void {
   log.pendingSnapshot = snapshot;
 }
 
-/** Keeps `snapshot` for slow members, and drops the entries that it stands for except the last `keepEntries`. */
+/** Keeps `snapshot` for slow members, and drops the entries that it covers except the last `keepEntries`. */
 export function compactLog(log: RaftLog, snapshot: Snapshot, keepEntries: number): void {
   assert(snapshot.index <= log.applied, `snapshot ${snapshot.index} of more than was applied (${log.applied})`);
   if (log.snapshot !== null && snapshot.index <= log.snapshot.index) return;

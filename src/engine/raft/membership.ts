@@ -1,12 +1,13 @@
 /**
- * Membership changes, one at a time (Raft 6; thesis 4.1). Source: etcd-io/raft `raft.go` stepLeader (ConfChange), applyConfChange;
- * SwarmKit `manager/state/raft/raft.go`.
+ * Membership changes, one at a time (Raft 6; thesis 4.1). Source: etcd-io/raft `raft.go` stepLeader (ConfChange),
+ * applyConfChange; SwarmKit `manager/state/raft/raft.go`.
  *
- * As in etcd, and so in Swarm, a change takes effect when its entry is *applied*, not when it is appended as in the thesis. It is
- * safe because a change is proposed only after the one before it was applied: whoever holds an entry of a change was told with it
- * that the one before is committed, and does not campaign before applying that. So members that could elect or commit at the same
- * time are at most one change apart, and their majorities overlap. Besides, a leader first commits an entry of its own term
- * (the bug of 2015, raft-dev "bug in single-server membership changes").
+ * As in etcd, and so in Swarm, a change takes effect when its entry is *applied*, not when it is appended as in the
+ * thesis. This is safe because a change is proposed only after the previous one was applied: a member that holds a
+ * change's entry learned with it that the previous one is committed, and does not campaign before applying that. So
+ * members that could elect or commit at the same time are at most one change apart, and their majorities overlap. In
+ * addition, a leader first commits an entry of its own term (the bug of 2015, raft-dev "bug in single-server membership
+ * changes").
  */
 import { applyToConfiguration } from './configuration.ts';
 import { entryAt, lastIndex, termAt } from './log.ts';
@@ -25,7 +26,7 @@ export function proposeConfChange(raft: RaftContext, change: ConfChange): Propos
   return proposed;
 }
 
-/** Why no membership change at all is possible now. */
+/** Returns why no membership change is possible at this time. */
 function timingError(raft: RaftContext): RaftError | null {
   const { log, term, pendingConfIndex, leadTransferee } = raft.state;
   if (leadTransferee !== null) return error('transferring', `leadership is being handed to ${leadTransferee}`);
@@ -51,7 +52,7 @@ function error(kind: RaftErrorKind, message: string): RaftError {
   return { kind, message };
 }
 
-/** The host has applied the entry: from now on other majorities count. */
+/** Called when the host has applied the entry. Majorities are counted in the new configuration from now on. */
 export function applyConfChange(raft: RaftContext, entry: ConfEntry): void {
   const { state, config } = raft;
   if (!applyToConfiguration(state.configuration, entry)) return;
@@ -68,7 +69,7 @@ export function applyConfChange(raft: RaftContext, entry: ConfEntry): void {
 function startReplicatingTo(raft: RaftContext, id: RaftId): void {
   const { progress, log } = raft.state;
   if (progress.has(id) || !raft.state.configuration.members.has(id)) return;
-  // Taken as active until the next check: a newcomer must not cost the leader its quorum.
+  // A new member counts as active until the next check, so that it cannot cost the leader its quorum.
   const added = createProgress(lastIndex(log) + 1, true);
   progress.set(id, added);
   sendAppend(raft, id, added, true);

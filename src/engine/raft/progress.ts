@@ -1,24 +1,24 @@
 /**
- * What a leader knows of one member's log (Raft 5.3: nextIndex, matchIndex), and how it sends to it.
+ * The leader's view of one member's log (Raft 5.3: nextIndex, matchIndex), and how it sends to that member.
  * Source: etcd-io/raft `tracker/progress.go`, `tracker/inflights.go`.
- * Invariant: match < next; match never goes back while the leader leads.
+ * Invariant: match < next; match never decreases while the leader leads.
  *
- *   probe      the match is not known: one append at a time, the next after an answer or a heartbeat's answer
- *   replicate  the match is known: appends follow each other unanswered, up to a limit
- *   snapshot   the entries that it needs are gone: a snapshot is under way, no appends
+ *   probe      the match is unknown: one append at a time, the next after a reply or a heartbeat reply
+ *   replicate  the match is known: appends are pipelined, up to a limit
+ *   snapshot   the entries that it needs are compacted: a snapshot is in transit, and no appends are sent
  */
 import type { ProgressState } from './types.ts';
 
 export interface Progress {
   state: ProgressState;
-  /** Known to be durable at the member and equal to ours. */
+  /** The highest index known to be durable on the member and to match the leader's log. */
   match: number;
   /** The next entry to send. */
   next: number;
   recentActive: boolean;
   /** In `probe`: an append is unanswered. */
   probeSent: boolean;
-  /** In `snapshot`: the index of the one under way. */
+  /** In `snapshot`: the index of the snapshot in transit. */
   pendingSnapshot: number;
   /** In `snapshot`: election timeouts that have passed since it was sent. */
   snapshotPeriods: number;
@@ -40,7 +40,7 @@ export function createProgress(next: number, recentActive: boolean): Progress {
 }
 
 export function becomeProbe(progress: Progress): void {
-  // After a snapshot that was reported as delivered, the entries right behind it are the best guess.
+  // After a snapshot that was reported as delivered, the entries right after it are the best guess.
   const afterSnapshot = progress.state === 'snapshot' ? progress.pendingSnapshot + 1 : 0;
   enter(progress, 'probe');
   progress.next = Math.max(progress.match + 1, afterSnapshot);
@@ -76,7 +76,7 @@ export function isPaused(progress: Progress, maxInflight: number): boolean {
   }
 }
 
-/** An append that ends at `last` goes out; in `replicate` we count on its arrival. */
+/** Records that an append ending at `last` was sent. In `replicate` it is assumed to arrive. */
 export function recordAppendSent(progress: Progress, count: number, last: number): void {
   if (progress.state === 'probe') progress.probeSent = true;
   else if (count > 0) {
@@ -85,7 +85,7 @@ export function recordAppendSent(progress: Progress, count: number, last: number
   }
 }
 
-/** The member holds everything up to `index`. Returns whether that is news. */
+/** Records that the member holds everything up to `index`. Returns true if that is new. */
 export function recordMatch(progress: Progress, index: number): boolean {
   const news = index > progress.match;
   if (news) {
@@ -103,8 +103,8 @@ export function freeInflight(progress: Progress, index: number): void {
 }
 
 /**
- * The member refused an append after `rejected`; the logs may agree at `hint`. Returns false if the refusal is an old one,
- * overtaken by what is known since.
+ * Records that the member rejected an append after `rejected`; the logs may match at `hint`. Returns false if the
+ * rejection is stale.
  */
 export function recordRejection(progress: Progress, rejected: number, hint: number): boolean {
   switch (progress.state) {

@@ -21,7 +21,7 @@ export function quorumMatch(progress: ReadonlyMap<RaftId, Progress>): number {
 
 export type VoteResult = 'won' | 'lost' | 'pending';
 
-/** Only members' votes count, whoever sent one. */
+/** Tallies the votes of members. Votes from anyone else are ignored. */
 export function tallyVotes(
   members: ReadonlyMap<RaftId, unknown>,
   votes: ReadonlyMap<RaftId, boolean>,
@@ -38,7 +38,7 @@ export function tallyVotes(
   return { granted, refused, result };
 }
 
-/** Whether a majority, the leader included, was heard since the last check. */
+/** Returns true if a majority, including the leader, has been active since the last check. */
 export function quorumActive(progress: ReadonlyMap<RaftId, Progress>, self: RaftId): boolean {
   let active = 0;
   for (const [id, { recentActive }] of progress) if (id === self || recentActive) active++;

@@ -421,7 +421,7 @@ describe('5.3 log replication', () => {
     { told: 2, entries: 2, commit: 2 },
     { told: 9, entries: 0, commit: 1 },
   ])(
-    '5.3: told of commit $told with $entries entries after the first, a follower commits $commit, not what was not compared',
+    '5.3: given commit $told with $entries entries after the first, a follower commits $commit, and nothing unverified',
     (row) => {
       const node = memberWith({ log: [1, 1, 1, 1], commit: 0 });
       const entries = [entry(2, 1), entry(3, 1)].slice(0, row.entries);
@@ -529,7 +529,7 @@ describe('5.3 log replication', () => {
     expect(termsOf(node.raft).slice(0, before.length)).toEqual(before);
   });
 
-  // Figure 7: what may be found when the leader for term 8 comes to power.
+  // Figure 7: the logs that the leader of term 8 may find when it is elected.
   const FIGURE_7_LEADER = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
   const FIGURE_7: [string, number[]][] = [
     ['a, entries missing', [1, 1, 1, 4, 4, 5, 5, 6, 6]],
@@ -567,7 +567,7 @@ describe('5.3 log replication', () => {
     expect(termsOf(network.raft('n2'))).toEqual(termsOf(network.raft('n1')));
   });
 
-  test('5.3: a new leader takes the next index of all others to be just behind its own log', () => {
+  test('5.3: a new leader sets the next index of all others to just after its own log', () => {
     const node = memberWith({ log: [1, 1, 1], term: 1 });
     node.raft.campaign();
     node.workAll();
@@ -620,7 +620,7 @@ describe('5.4 safety', () => {
     expect(answer(node, from('n2', 7).voteRequest(2, 6))).toHaveProperty('reason', 'log behind: (6,2) < (6,3)');
   });
 
-  test('5.4.1: who lacks a committed entry cannot win', () => {
+  test('5.4.1: a candidate that lacks a committed entry cannot win', () => {
     const network = new TestNetwork(FIVE, { checkQuorum: false }).elect('n1');
     network.isolate('n4', 'n5').propose('n1', 'committed').heal();
     for (const behind of ['n4', 'n5']) {
@@ -630,7 +630,7 @@ describe('5.4 safety', () => {
     }
   });
 
-  test('5.4.2: an entry of an older term is not committed by counting, only by one of the own term behind it', () => {
+  test('5.4.2: an entry of an older term is not committed by counting, only by a later entry of the current term', () => {
     const node = leader({ log: [1, 2], term: 3 });
     expect(termsOf(node.raft)).toEqual([1, 2, 4]);
     answers(node, from('n2', 4).ack(2));
@@ -736,7 +736,7 @@ describe('5.5 follower and candidate crashes', () => {
     const open = node.raft.ready();
     expect(open).toMatchObject({ entries: [{ index: 1 }], hardState: { term: 2 }, mustSync: true });
     expect(open.messages).toMatchObject([{ type: 'append-reply', ok: true, index: 1 }]);
-    // What comes while the disk works waits for the next round.
+    // Messages that arrive while the disk is syncing wait for the next round.
     node.raft.step(from('n2', 2).append(1, 2, [entry(2, 2)]));
     expect(node.raft.hasReady()).toBe(false);
     node.raft.advance(open);
@@ -827,7 +827,7 @@ describe('6 cluster membership changes', () => {
     expect(network.raft('n2').campaign()).toMatchObject({ ok: false, error: { kind: 'not-promotable' } });
   });
 
-  test('6: one that does not know itself a member yet still votes, or its cluster could be stuck', () => {
+  test('6: a server that does not yet know it is a member still votes, or its cluster could be stuck', () => {
     const node = memberWith({ members: [] });
     expect(answer(node, from('n2', 3).voteRequest(5, 2))).toMatchObject({ granted: true });
   });
@@ -900,7 +900,7 @@ describe('6 cluster membership changes', () => {
     expect(network.raft('n1').state.role).toBe('follower');
   });
 
-  test('6: the removal of a member can commit what waited for its copy', () => {
+  test('6: removing a member can commit entries that were waiting for its copy', () => {
     const network = new TestNetwork(['n1', 'n2', 'n3', 'n4'], { checkQuorum: false }).elect('n1');
     network.raft('n1').proposeConfChange({ type: 'remove', raftId: 'n4', context: null });
     network.settle().crash('n3', 'n4').propose('n1', 'x');
@@ -927,7 +927,7 @@ describe('6 cluster membership changes', () => {
     expect(network.raft('n2').state).toMatchObject({ term, leader: 'n1' });
   });
 
-  test('6: a removed server is told so even by whom it takes for another', () => {
+  test('6: a removed server is notified even by a server that it mistakes for another', () => {
     const node = memberWith({ term: 3 });
     node.raft.state.configuration.removed.add('gone');
     const [told] = answers(node, { ...from('gone', 9).voteRequest(5, 5), to: 'an old member' });
@@ -986,7 +986,7 @@ describe('7 log compaction', () => {
     return network;
   }
 
-  test('7: an older snapshot changes nothing, also where the log no longer tells', () => {
+  test('7: an older snapshot changes nothing, even where the log is compacted', () => {
     const node = memberWith({ term: 1 });
     answers(node, from('n2', 1).snapshot(9, 1));
     expect(answers(node, from('n2', 1).snapshot(5, 1))).toMatchObject([{ type: 'append-reply', ok: true, index: 9 }]);
@@ -1017,7 +1017,7 @@ describe('7 log compaction', () => {
     expect(network.node('n3').applied).toEqual(['a', 'b', 'c']);
   });
 
-  test('7: a follower that needs discarded entries gets the snapshot, then the entries behind it', () => {
+  test('7: a follower that needs discarded entries gets the snapshot, then the entries after it', () => {
     const network = withLaggard().propose('n1', 'd').restart('n3').tick(3);
     expect(network.sentOf('snapshot')).toHaveLength(1);
     expect(network.node('n3').applied).toEqual(['a', 'b', 'c', 'd']);
@@ -1025,7 +1025,7 @@ describe('7 log compaction', () => {
     expect(network.node('n3').disk.snapshot?.data).toEqual(['a', 'b', 'c']);
   });
 
-  test('7: also a new server, which learns the members from it', () => {
+  test('7: a new server gets the snapshot too, and learns the members from it', () => {
     const network = withLaggard();
     network.addNode('n4');
     network.change('n1', 'add', 'n4').tick(3);
@@ -1042,7 +1042,7 @@ describe('7 log compaction', () => {
     expect(network.node('n3').applied).toEqual(['a', 'b', 'c']);
   });
 
-  test('7: and so is one of which the host never reports anything', () => {
+  test('7: a snapshot whose outcome the host never reports is sent again', () => {
     const node = settledLeader();
     node.raft.propose('x');
     node.workAll();
@@ -1091,7 +1091,7 @@ describe('7 log compaction', () => {
     expect(termsOf(node.raft)).toEqual([1, 1, 1]);
   });
 
-  test('7: a snapshot is a sign of life of the leader', () => {
+  test('7: a snapshot counts as contact with the leader', () => {
     const node = memberWith({ term: 2 });
     for (let i = 0; i < 9; i++) node.raft.tick();
     node.raft.step(from('n2', 2).snapshot(5, 2));
@@ -1108,7 +1108,7 @@ describe('7 log compaction', () => {
     expect(node.raft.campaign()).toEqual({ ok: true });
   });
 
-  test('7: an old probe at the start of the log is not taken for one at a discarded place', () => {
+  test('7: an old probe at the start of the log is not mistaken for one at a compacted index', () => {
     const node = memberWith({ term: 2 });
     answers(node, from('n2', 2).snapshot(5, 2));
     expect(answer(node, from('n2', 2).append(0, 0, [entry(1, 1)], 9))).toMatchObject({ ok: true, index: 5 });

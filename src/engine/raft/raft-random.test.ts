@@ -1,4 +1,4 @@
-/** Many short random lives of small clusters; the seed in a failing test's name brings the same life back. */
+/** Runs many short random simulations of small clusters. The seed in a failing test's name reproduces the run. */
 import { describe, expect, test } from 'vitest';
 import { type SimulationResult, simulateRaft } from '../../testing/fixtures/raft/random-simulation.ts';
 
@@ -13,7 +13,7 @@ describe('five safety properties hold under loss, reordering, duplication and cr
     for (const key of Object.keys(total) as (keyof SimulationResult)[]) total[key] += result[key];
   });
 
-  test('and the lives were eventful', () => {
+  test('the runs were eventful', () => {
     expect(total.elections).toBeGreaterThan(SEEDS * 3);
     expect(total.committed).toBeGreaterThan(SEEDS * 10);
     expect(total.crashes).toBeGreaterThan(SEEDS);
@@ -21,7 +21,7 @@ describe('five safety properties hold under loss, reordering, duplication and cr
     expect(total.snapshotsInstalled).toBeGreaterThan(SEEDS / 10);
   });
 
-  test('the same seed lives the same life', () => {
+  test('the same seed gives the same run', () => {
     expect(simulateRaft(7, STEPS)).toEqual(simulateRaft(7, STEPS));
   });
 });

@@ -1,6 +1,6 @@
 /**
- * What goes beyond the paper: leadership transfer, check of the quorum, pre-vote. Sections of Ongaro's thesis ("Consensus: Bridging
- * Theory and Practice"); the cases are those on which etcd's `raft_test.go` found bugs.
+ * Tests the features beyond the paper: leadership transfer, CheckQuorum and pre-vote. Sections refer to Ongaro's thesis
+ * ("Consensus: Bridging Theory and Practice"); the cases are those in which etcd's `raft_test.go` found bugs.
  */
 import { describe, expect, test } from 'vitest';
 import { createRng, memberWith, TestNetwork, termsOf } from '../../testing/fixtures/raft/test-network.ts';
@@ -17,7 +17,7 @@ describe('thesis 3.10: leadership transfer', () => {
     expect(network.raft('n2').state.term).toBe(3);
   });
 
-  test('it overrides the lease of those who hear the old leader', () => {
+  test('it overrides the lease of members that still follow the old leader', () => {
     const network = new TestNetwork(THREE).elect('n1').tick(3).forget();
     network.raft('n1').transferLeadership('n2');
     network.settle();
@@ -33,7 +33,7 @@ describe('thesis 3.10: leadership transfer', () => {
     expect(network.node('n3').applied).toEqual(['a', 'b']);
   });
 
-  test('also by a snapshot', () => {
+  test('a lagging member can catch up by a snapshot', () => {
     const network = new TestNetwork(THREE, { keepEntries: 0 }).elect('n1').crash('n3').propose('n1', 'a', 'b');
     network.node('n1').snapshot();
     network.restart('n3');
@@ -71,7 +71,7 @@ describe('thesis 3.10: leadership transfer', () => {
     expect(network.leader()).toBe('n2');
   });
 
-  test('not to a stranger, nor to a member removed or being removed', () => {
+  test('not to a non-member, nor to a member removed or being removed', () => {
     const network = new TestNetwork([...THREE, 'n4']).elect('n1').change('n1', 'remove', 'n4');
     const { raft } = network.node('n1');
     const kindFor = (to: string) => {
@@ -85,14 +85,14 @@ describe('thesis 3.10: leadership transfer', () => {
     expect(network.raft('n2').transferLeadership('n3')).toMatchObject({ ok: false, error: { kind: 'not-leader' } });
   });
 
-  test('the order to campaign is ignored by one who may not lead', () => {
+  test('a member that may not lead ignores the order to campaign', () => {
     const node = memberWith({ members: ['n2', 'n3'], term: 2 });
     expect(node.raft.step({ type: 'timeout-now', from: 'n2', to: 'n1', term: 2 })).toBe('is not a member');
     expect(node.raft.state.role).toBe('follower');
   });
 });
 
-describe('thesis 6.2: check of the quorum', () => {
+describe('thesis 6.2: CheckQuorum', () => {
   test('a leader cut off from the majority steps down within two election timeouts, in its term', () => {
     const network = new TestNetwork(FIVE).elect('n1').tick(3).isolate('n1', 'n2');
     const { term } = network.raft('n1').state;
@@ -106,13 +106,13 @@ describe('thesis 6.2: check of the quorum', () => {
     expect(network.raft('n1').state).toMatchObject({ role: 'follower', term, vote: 'n1', leader: null });
   });
 
-  test('without it the old leader leads on alone, in vain', () => {
+  test('without it, an isolated leader stays leader but commits nothing', () => {
     const network = new TestNetwork(THREE, { checkQuorum: false }).elect('n1').isolate('n1').tick(60);
     expect(network.raft('n1').state.role).toBe('leader');
     expect([network.raft('n2').state.role, network.raft('n3').state.role]).toContain('leader');
   });
 
-  test('a newcomer counts as active until the next check, so that a join does not cost the leader its place', () => {
+  test('a new member counts as active until the next check, so that a join does not depose the leader', () => {
     const network = new TestNetwork(['n1', 'n2']).elect('n1').tick(9);
     network.addNode('n3');
     network.crash('n3').change('n1', 'add', 'n3');
@@ -120,7 +120,7 @@ describe('thesis 6.2: check of the quorum', () => {
     expect(network.leader()).toBe('n1');
   });
 
-  test('a member that returns with a higher term throws out a good leader (no pre-vote: as in Swarm)', () => {
+  test('a member that returns with a higher term deposes a healthy leader (no pre-vote, as in Swarm)', () => {
     const network = new TestNetwork(THREE).elect('n1').isolate('n3').tick(60);
     const leader = network.leader()!;
     const { term } = network.raft(leader).state;
@@ -179,7 +179,7 @@ describe('thesis 9.6: pre-vote', () => {
     expect(network.leader()).toBe('n2');
   });
 
-  test('a grant from an earlier question does not count', () => {
+  test('a grant from an earlier pre-vote does not count', () => {
     const node = memberWith({ term: 4 }, { preVote: true });
     node.raft.campaign();
     node.workAll();

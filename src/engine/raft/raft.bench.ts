@@ -1,4 +1,4 @@
-/** What a proposal costs through three members in memory, disk and network free; and a tick in the steady state. */
+/** Measures a proposal through three in-memory members with a free disk and network, and a tick in the steady state. */
 import { bench, describe } from 'vitest';
 import { TestNetwork } from '../../testing/fixtures/raft/test-network.ts';
 

@@ -1,9 +1,11 @@
 /**
- * One member of a Raft cluster as a pure state machine: messages, ticks and proposals go in, `Ready` comes out; no I/O, no clock.
+ * One member of a Raft cluster as a pure state machine: messages, ticks and proposals go in, `Ready` comes out; no I/O,
+ * no clock.
  * Source: etcd-io/raft `rawnode.go`, `raft.go`; the Raft paper and thesis for the rules. SwarmKit runs the same module.
  *
- * Where the rules are: terms `step.ts`, time `tick.ts`, roles `roles.ts`, votes `elections.ts`, the leader's side of the log
- * `replication.ts`, the follower's `following.ts`, members `membership.ts`, handing over `transfer.ts`, disk and network `ready.ts`.
+ * Where the rules are: terms `step.ts`, timeouts `tick.ts`, roles `roles.ts`, votes `elections.ts`, the leader's side
+ * of the log `replication.ts`, the follower's `follower.ts`, members `membership.ts`, leadership transfer
+ * `transfer.ts`, disk and network `ready.ts`.
  */
 import { assert } from './assert.ts';
 import { startElection } from './elections.ts';
@@ -30,7 +32,10 @@ import type {
   Status,
 } from './types.ts';
 
-/** What SwarmKit sets (`manager/state/raft/raft.go` DefaultNodeConfig, DefaultRaftConfig); it needs an id and dice. */
+/**
+ * SwarmKit's settings (`manager/state/raft/raft.go` DefaultNodeConfig, DefaultRaftConfig). The caller adds an id and a
+ * random source.
+ */
 export const SWARMKIT_RAFT_DEFAULTS: Omit<RaftConfig, 'id' | 'random'> = {
   electionTicks: 10,
   heartbeatTicks: 1,
@@ -44,7 +49,7 @@ export const SWARMKIT_RAFT_DEFAULTS: Omit<RaftConfig, 'id' | 'random'> = {
 
 export class Raft {
   readonly config: RaftConfig;
-  /** All that changes. Plain data: the host may clone it, and build a `Raft` around the clone. */
+  /** All mutable state. It is plain data: the host may clone it and build a `Raft` around the clone. */
   readonly state: RaftState;
 
   constructor(config: RaftConfig, state: RaftState) {
@@ -54,17 +59,17 @@ export class Raft {
     if (state.randomizedElectionTimeout === 0) drawElectionTimeout(this);
   }
 
-  /** One unit of time has passed. */
+  /** Advances the logical clock by one tick. */
   tick(): void {
     tick(this);
   }
 
-  /** Takes a message. Returns null, or in words why it had no effect. */
+  /** Handles a message. Returns null, or the reason why it had no effect. */
   step(message: Message): string | null {
     return step(this, message);
   }
 
-  /** Appends a command to the leader's log; anyone but a leader refuses (SwarmKit drops forwarded proposals). */
+  /** Appends a command to the leader's log. Any other role rejects it (SwarmKit drops forwarded proposals). */
   propose(data: unknown): ProposalResult {
     const { state } = this;
     const refusal = this.#leaderError();
@@ -89,7 +94,7 @@ export class Raft {
     return startElection(this, false);
   }
 
-  /** Hands leadership to a member once it has caught up; given up after an election timeout. */
+  /** Transfers leadership to a member once it has caught up. The transfer is abandoned after an election timeout. */
   transferLeadership(to: RaftId): RequestResult {
     const refusal = this.#leaderError();
     return refusal === null ? transferLeadership(this, to) : { ok: false, error: refusal };
@@ -104,22 +109,25 @@ export class Raft {
     return role === 'leader' && termAt(log, log.applied) === term;
   }
 
-  /** Whether `ready` would have something to say. False while the last `Ready` is not advanced. */
+  /** Returns true if there is a `Ready` to handle. False until the last `Ready` is advanced. */
   hasReady(): boolean {
     return hasReady(this);
   }
 
-  /** What to write, send and apply now, in the order told at `Ready`. */
+  /** Returns what to write, send and apply now, in the order documented at `Ready`. */
   ready(): Ready {
     return ready(this);
   }
 
-  /** The host has made everything in `ready` durable, sent and applied it. */
+  /** Called once the host has persisted, sent and applied everything in `ready`. */
   advance(ready: Ready): void {
     advance(this, ready);
   }
 
-  /** A snapshot of exactly the applied prefix. To be called when no `Ready` is open, so that `data` stands for it. */
+  /**
+   * Creates a snapshot of exactly the applied prefix. Call it when no `Ready` is open, so that `data` matches that
+   * prefix.
+   */
   createSnapshot(data: unknown): Snapshot {
     const { log, configuration, readyOpen } = this.state;
     assert(log.applied > 0, 'nothing is applied yet');
@@ -141,17 +149,17 @@ export class Raft {
     compactLog(this.state.log, snapshot, keepEntries);
   }
 
-  /** The last message to the member could not be delivered. */
+  /** Reports that the last message to the member could not be delivered. */
   reportUnreachable(id: RaftId): void {
     reportUnreachable(this, id);
   }
 
-  /** A snapshot message to the member was delivered, or failed. */
+  /** Reports whether a snapshot was delivered to the member. */
   reportSnapshot(id: RaftId, ok: boolean): void {
     reportSnapshot(this, id, ok);
   }
 
-  /** A picture for display and for checkers; it allocates, unlike the rest. */
+  /** Returns a copy of the state for display and for checkers. Unlike the other methods, it allocates. */
   status(): Status {
     return statusOf(this);
   }

@@ -1,4 +1,7 @@
-/** The contract with the host: what a `Ready` holds, when there is one, what a crash or a clone of the world in between does. */
+/**
+ * Tests the contract with the host: what a `Ready` holds, when there is one, and the effect of a crash or a clone while
+ * it is open.
+ */
 import { describe, expect, test } from 'vitest';
 import { emptyDisk, logOf, memberWith, TestNetwork, writeReady } from '../../testing/fixtures/raft/test-network.ts';
 import { forceNewCluster } from './force-new-cluster.ts';
@@ -6,7 +9,7 @@ import { Raft } from './raft.ts';
 import { initialState, restoredState } from './state.ts';
 import type { Member } from './types.ts';
 
-// Node.js has it; the engine's library does not name it.
+// Node.js provides this, but the engine's type library does not declare it.
 declare function structuredClone<T>(value: T): T;
 
 const THREE = ['n1', 'n2', 'n3'];
@@ -48,7 +51,7 @@ describe('hasReady', () => {
     expect(network.raft('n2').hasReady()).toBe(false);
   });
 
-  test('a new role or leader is told once', () => {
+  test('a new role or leader is reported once', () => {
     const network = new TestNetwork(THREE);
     const { raft } = network.node('n1');
     raft.campaign();
@@ -80,7 +83,7 @@ describe('while a Ready is open', () => {
     expect(() => node.raft.advance(ready)).toThrow('no Ready is open');
   });
 
-  test('a log cut meanwhile is not taken for written', () => {
+  test('a log truncated in the meantime is not marked as written', () => {
     const node = memberWith({ log: [1] });
     const append = (term: number) =>
       node.raft.step({
@@ -120,7 +123,7 @@ describe('while a Ready is open', () => {
     expect(node.raft.status()).toMatchObject({ applied: 9, commit: 9, stable: 9 });
   });
 
-  test('the world can be cloned, and the clone goes on like the original', () => {
+  test('the state can be cloned, and the clone continues like the original', () => {
     const network = new TestNetwork(THREE, { random: () => 4 }).elect('n1').propose('n1', 'a');
     const { raft } = network.node('n1');
     raft.propose('b');
@@ -202,7 +205,7 @@ describe('restoredState', () => {
     expect(raft.state.configuration.removed).toEqual(new Set(['old']));
   });
 
-  test('a gap between snapshot and log is our mistake', () => {
+  test('a gap between snapshot and log fails an assertion', () => {
     const entries = logOf([1, 1, 2, 2, 4, 4]).slice(4);
     expect(() => restoredState({ hardState, entries, snapshot })).toThrow('gap');
   });
@@ -214,7 +217,7 @@ describe('restoredState', () => {
   });
 });
 
-test('of entries whose last is replaced while they are written the others are durable: the log can be cut off behind them', () => {
+test('if the last entry is replaced during a write, the earlier ones are still durable and can be compacted', () => {
   const raft = new TestNetwork(THREE).elect('n1').raft('n2');
   const { term, log } = raft.state;
   const last = log.stable;

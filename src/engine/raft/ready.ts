@@ -1,5 +1,6 @@
 /**
- * The door between the rules and the world: what is to be written, sent and applied, and the news that it was.
+ * The interface between the Raft rules and the host: what to write, send and apply, and the confirmation that it was
+ * done.
  * Source: etcd-io/raft `rawnode.go`, `node.go`. One `Ready` is open at a time.
  * Invariant: a message leaves in the same `Ready` as the state it promises, or in a later one.
  */
@@ -43,14 +44,17 @@ export function ready({ state }: RaftContext): Ready {
     hardState,
     entries,
     snapshot: log.pendingSnapshot,
-    // After a snapshot has been applied come the entries behind it, not before.
+    // The entries after a snapshot are delivered only once the snapshot has been applied.
     committed: log.pendingSnapshot === null ? entriesBetween(log, log.applied + 1, log.commit) : NO_ENTRIES,
     messages,
     mustSync: entries.length > 0 || voteOrTerm || log.pendingSnapshot !== null,
   };
 }
 
-/** All of `done` is durable, sent and applied. What was waiting for the disk happens now: the own vote, the own copy. */
+/**
+ * Called once all of `done` is durable, sent and applied. The member's own vote and own copy of entries count from now
+ * on.
+ */
 export function advance(raft: RaftContext, done: Ready): void {
   const { state } = raft;
   assert(state.readyOpen, 'no Ready is open');
@@ -65,10 +69,11 @@ export function advance(raft: RaftContext, done: Ready): void {
 }
 
 function advanceLog(log: RaftLog, done: Ready): void {
-  // Not only the last: a newer leader may have replaced that meanwhile, and those before it are applied and may be cut off.
+  // Marks every entry, not only the last: a newer leader may have replaced that one, while the earlier ones are applied
+  // and may be compacted.
   for (const { index, term } of done.entries) stableTo(log, index, term);
   if (done.snapshot !== null) {
-    // Identified by place: the Ready may have been cloned with the world.
+    // Compares by position, not identity, because the Ready may have been cloned with the simulation.
     if (log.pendingSnapshot?.index === done.snapshot.index) log.pendingSnapshot = null;
     log.applied = Math.max(log.applied, done.snapshot.index);
   }

@@ -1,7 +1,8 @@
 /**
- * The leader's side of log replication: appends, heartbeats, snapshots out; answers in; the commit rule (Raft 5.3, 5.4.2, 7).
+ * The leader's side of log replication: appends, heartbeats and snapshots out, replies in, and the commit rule (Raft
+ * 5.3, 5.4.2, 7).
  * Source: etcd-io/raft `raft.go` maybeSendAppend, stepLeader, maybeCommit.
- * Invariant: an entry is committed only by a majority's copies of an entry of the leader's own term at or behind it.
+ * Invariant: an entry is committed only when a majority holds an entry of the leader's own term at or after it.
  */
 import { assert, fail } from './assert.ts';
 import { commitTo, entriesBetween, findConflictByTerm, firstIndex, lastIndex, NO_ENTRIES, termAt } from './log.ts';
@@ -31,7 +32,7 @@ export function broadcastHeartbeat(raft: RaftContext): void {
   const { state, config } = raft;
   for (const [id, progress] of state.progress) {
     if (id === config.id) continue;
-    // Never more than the follower is known to hold: what lies behind its match may conflict with ours.
+    // Never sends a commit index beyond the follower's match, because its later entries may conflict with ours.
     const commit = Math.min(progress.match, state.log.commit);
     send(raft, { type: 'heartbeat', from: config.id, to: id, term: state.term, commit });
   }
@@ -55,7 +56,7 @@ export function sendAppend(raft: RaftContext, to: RaftId, progress: Progress, ev
   return true;
 }
 
-/** Raft 7: the entries are gone, so the state they led to is sent. To a silent member it would be wasted. */
+/** Raft 7: the entries are compacted, so the snapshot is sent instead. It is not wasted on an inactive member. */
 function sendSnapshot(raft: RaftContext, to: RaftId, progress: Progress): boolean {
   const { state, config } = raft;
   const { snapshot } = state.log;
@@ -89,7 +90,7 @@ export function handleAppendReply(raft: RaftContext, message: AppendReply): stri
   return null;
 }
 
-/** The state after an acknowledgement up to `index`. */
+/** Updates a member's progress state after an acknowledgement up to `index`. */
 function followUp(raft: RaftContext, progress: Progress, index: number): void {
   switch (progress.state) {
     case 'probe':
@@ -99,7 +100,7 @@ function followUp(raft: RaftContext, progress: Progress, index: number): void {
       freeInflight(progress, index);
       break;
     case 'snapshot':
-      // From here on the log has what it needs, whichever way the member got so far.
+      // The log has every entry that the member needs from here on, however it got this far.
       if (progress.match + 1 >= firstIndex(raft.state.log)) becomeReplicate(progress);
   }
 }
@@ -119,7 +120,7 @@ export function handleHeartbeatReply(raft: RaftContext, message: HeartbeatReply)
   if (progress === undefined) return `${message.from} is not a member`;
   progress.recentActive = true;
   progress.probeSent = false;
-  // A lost append is found here: one place is freed, and what is sent next will be refused with a hint.
+  // This recovers from a lost append: one inflight slot is freed, and the next append is rejected with a hint.
   if (progress.inflight.length >= config.maxInflight) progress.inflight.shift();
   if (progress.match < lastIndex(state.log) || progress.state === 'probe') {
     sendAppend(raft, message.from, progress, true);
@@ -144,13 +145,13 @@ export function maybeFinishTransfer(raft: RaftContext, to: RaftId, progress: Pro
   send(raft, { type: 'timeout-now', from: config.id, to, term: state.term });
 }
 
-/** The host could not deliver a message: do not count on appends sent ahead. */
+/** Called when the host could not deliver a message, so pipelined appends may be lost. */
 export function reportUnreachable(raft: RaftContext, id: RaftId): void {
   const progress = raft.state.progress.get(id);
   if (progress?.state === 'replicate') becomeProbe(progress);
 }
 
-/** A delivered snapshot is followed by the entries behind it; a failed one is sent again after the next heartbeat. */
+/** A delivered snapshot is followed by the entries after it; a failed one is sent again after the next heartbeat. */
 export function reportSnapshot(raft: RaftContext, id: RaftId, ok: boolean): void {
   const progress = raft.state.progress.get(id);
   if (progress?.state !== 'snapshot') return;
@@ -160,8 +161,8 @@ export function reportSnapshot(raft: RaftContext, id: RaftId, ok: boolean): void
 }
 
 /**
- * Once per election timeout. A snapshot whose fate the host never reports would leave its member waiting for ever; etcd trusts
- * the report, we send it again after two full timeouts (a second copy does no harm).
+ * Runs once per election timeout. If the host never reported a snapshot's outcome, its member would wait forever. etcd
+ * relies on the report; this sends the snapshot again after two full timeouts (a second copy does no harm).
  */
 export function retrySnapshots(raft: RaftContext): void {
   for (const [id, progress] of raft.state.progress) {

@@ -8,7 +8,7 @@ import { createProgress } from './progress.ts';
 import type { RaftState } from './state.ts';
 import type { ConfEntry, Message, NormalEntry, Proposed, RaftConfig, RaftId } from './types.ts';
 
-/** What every rule works on: the fixed part and the changing part of one member. */
+/** One member's configuration and mutable state, which every rule operates on. */
 export interface RaftContext {
   readonly config: RaftConfig;
   readonly state: RaftState;
@@ -50,7 +50,7 @@ export function becomeLeader(raft: RaftContext): void {
   state.leader = config.id;
   const last = lastIndex(state.log);
   for (const id of state.configuration.members.keys()) state.progress.set(id, createProgress(last + 1, false));
-  // Any entry taken over may be a membership change: none is accepted until all of them are applied.
+  // Any inherited entry may be a membership change, so no new change is accepted until all of them are applied.
   state.pendingConfIndex = last;
   appendAsLeader(raft, { type: 'normal', data: null });
   recordOwnMatch(raft);
@@ -73,13 +73,13 @@ function reset(raft: RaftContext, term: number): void {
   drawElectionTimeout(raft);
 }
 
-/** Raft 5.2: each member waits another while, so that split votes are rare: electionTicks..2*electionTicks-1. */
+/** Raft 5.2: draws a random election timeout in electionTicks..2*electionTicks-1, so that split votes are rare. */
 export function drawElectionTimeout(raft: RaftContext): void {
   const { electionTicks } = raft.config;
   raft.state.randomizedElectionTimeout = electionTicks + raft.config.random(electionTicks);
 }
 
-/** Leader append-only (Raft 5.3): the only way in which a leader's log changes. The entry bears the term of this moment. */
+/** Leader append-only (Raft 5.3): the only way in which a leader's log changes. The entry gets the current term. */
 export function appendAsLeader(raft: RaftContext, content: EntryContent): Proposed {
   const { log, term } = raft.state;
   const index = lastIndex(log) + 1;
@@ -100,7 +100,7 @@ export function recordOwnMatch(raft: RaftContext): void {
   own.next = lastIndex(raft.state.log) + 1;
 }
 
-/** May campaign: a member, as far as it knows, with a state machine in place. */
+/** Returns true if the member may campaign: it is in its own configuration, and its state machine is in place. */
 export function isPromotable(raft: RaftContext): boolean {
   const { state, config } = raft;
   return state.configuration.members.has(config.id) && state.log.pendingSnapshot === null && !state.notifiedRemoved;

@@ -1,5 +1,5 @@
 /**
- * The whole mutable state of one member: plain data, so that a world holding it can be structured-cloned at any moment.
+ * The whole mutable state of one member. It is plain data, so it can be structured-cloned at any time.
  * Only term, vote, log, commit index and snapshot survive a crash (Raft figure 2), as far as the host has written them.
  */
 import { assert } from './assert.ts';
@@ -17,7 +17,7 @@ export interface RaftState {
   leader: RaftId | null;
   log: RaftLog;
   configuration: Configuration;
-  /** Others have told that this member was removed. */
+  /** True once another member has reported that this one was removed. */
   notifiedRemoved: boolean;
 
   electionElapsed: number;
@@ -41,7 +41,7 @@ export interface RaftState {
   writtenHardState: HardState;
 }
 
-/** What a disk has kept of a member. Host and Raft agree on it through `Ready`. */
+/** A member's state on disk. The host keeps it up to date from each `Ready`. */
 export interface Durable {
   readonly hardState: HardState;
   readonly entries: readonly Entry[];
@@ -72,8 +72,8 @@ export function initialState(founders: readonly Member[] = []): RaftState {
 }
 
 /**
- * A member that comes back with what its disk has kept. `applied` starts at the snapshot: the host restores its state machine
- * from there, and the committed entries behind it come out of the first `Ready` again.
+ * The state of a member that restarts from disk. `applied` starts at the snapshot: the host restores its state machine
+ * from it, and the first `Ready` delivers the committed entries after it again.
  */
 export function restoredState(durable: Durable): RaftState {
   const state = emptyState();
@@ -84,7 +84,7 @@ export function restoredState(durable: Durable): RaftState {
   }
   loadLog(state.log, entriesThatFollow(durable.entries, snapshot), snapshot);
   state.log.commit = Math.max(state.log.applied, Math.min(hardState.commit, lastIndex(state.log)));
-  // A torn write may have kept entries of a term without the term itself; no answer was given in it.
+  // A torn write may have kept a term's entries without the term itself. No reply was sent in that term.
   const torn = lastTerm(state.log) > hardState.term;
   state.term = torn ? lastTerm(state.log) : hardState.term;
   state.vote = torn ? null : hardState.vote;
@@ -92,7 +92,10 @@ export function restoredState(durable: Durable): RaftState {
   return state;
 }
 
-/** Raft 7: entries are kept if they contain the snapshot's last entry or start right behind it, else they are from before it. */
+/**
+ * Raft 7: entries are kept if they contain the snapshot's last entry or start right after it. Otherwise they predate
+ * it.
+ */
 export function entriesThatFollow(entries: readonly Entry[], snapshot: Snapshot | null): readonly Entry[] {
   if (snapshot === null || entries.length === 0) return entries;
   const first = entries[0]!.index;
@@ -112,7 +115,8 @@ function loadLog(log: RaftLog, entries: readonly Entry[], snapshot: Snapshot | n
   } else if (first.index === 1) {
     log.entries = [...entries];
   } else {
-    // Kept behind the snapshot: the first one only lends its index and term to the place before the log.
+    // These entries were retained from before the snapshot. The first only supplies the index and term of the log's
+    // offset.
     assert(first.index <= base, `the log starts at ${first.index} without a snapshot`);
     log.offset = first.index;
     log.offsetTerm = first.term;

@@ -1,4 +1,4 @@
-/** A picture of one member for display and for checkers: copies, so that it stays as it was. */
+/** Copies one member's state for display and for checkers, so that later changes do not affect it. */
 import { firstIndex, lastIndex } from './log.ts';
 import type { RaftContext } from './roles.ts';
 import type { ProgressStatus, RaftId, Status } from './types.ts';

@@ -1,5 +1,5 @@
 /**
- * What a message does: first the rules about terms that hold for all (Raft 5.1), then the handler of its kind.
+ * Handles a message: first the rules about terms that apply to all (Raft 5.1), then the handler of its type.
  * Source: etcd-io/raft `raft.go` Step, stepLeader, stepCandidate, stepFollower.
  */
 
@@ -17,10 +17,10 @@ import { handleTimeoutNow } from './transfer.ts';
 import type { AppendRequest, Heartbeat, InstallSnapshot, Message } from './types.ts';
 import { rejectionFields } from './vote-rejection.ts';
 
-/** Returns null, or in words why the message had no effect. */
+/** Returns null, or the reason why the message had no effect. */
 export function step(raft: RaftContext, message: Message): string | null {
   const { state } = raft;
-  // A removed member is told so by anyone whom it reaches, even if it takes that one for another.
+  // Any member that a removed one reaches notifies it, even if the message was addressed to another ID.
   if (state.configuration.removed.has(message.from)) return refuseRemoved(raft, message);
   if (message.to !== raft.config.id) return `it is for ${message.to}`;
   if (message.type === 'member-removed') return handleMemberRemoved(raft);
@@ -32,14 +32,14 @@ export function step(raft: RaftContext, message: Message): string | null {
   return handle(raft, message);
 }
 
-/** Raft 5.1: whoever sees a higher term moves to it as a follower. Returns why not. */
+/** Raft 5.1: a member that sees a higher term adopts it as a follower. Returns the reason if it does not. */
 function adoptTerm(raft: RaftContext, message: Message): string | null {
   switch (message.type) {
     case 'vote-request':
       if (isInLease(raft, message)) return leaseReason(raft);
       break;
     case 'pre-vote-request':
-      // Only a question about a term that nobody is in yet.
+      // A pre-vote only asks about a term that nobody is in yet.
       return isInLease(raft, message) ? leaseReason(raft) : null;
     case 'pre-vote-reply':
       if (message.granted) return null;
@@ -95,7 +95,10 @@ function handleFromLeader(raft: RaftContext, message: AppendRequest | Heartbeat 
   }
 }
 
-/** Raft 5.1: requests of an older term are refused, so that their sender learns of the newer one; old answers mean nothing. */
+/**
+ * Raft 5.1: requests of an older term are rejected, so that their sender learns the newer one. Stale replies are
+ * ignored.
+ */
 function refuseStale(raft: RaftContext, message: Message): string | null {
   const { state, config } = raft;
   const { reason, reasonCode } = rejectionFields({ code: 'stale-term', term: message.term, current: state.term });
@@ -112,7 +115,7 @@ function refuseStale(raft: RaftContext, message: Message): string | null {
       break;
     case 'append':
     case 'snapshot':
-      // Index 0 says nothing about any log, should its receiver lead our term by then.
+      // Index 0 claims nothing about any log, in case the receiver leads our term by the time it arrives.
       send(raft, { ...base, type: 'append-reply', ok: false, index: 0, hintIndex: 0, hintTerm: 0, reason });
   }
   return reason;

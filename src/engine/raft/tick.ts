@@ -1,6 +1,8 @@
 /**
- * What time does: a follower's patience runs out (Raft 5.2); a leader sends heartbeats, and checks that a majority still hears it.
- * Source: etcd-io/raft `raft.go` tickElection, tickHeartbeat, MsgCheckQuorum. In the steady state nothing but heartbeats is made.
+ * Handles ticks. A follower campaigns when its election timeout expires (Raft 5.2); a leader sends heartbeats and
+ * checks that a majority is still active.
+ * Source: etcd-io/raft `raft.go` tickElection, tickHeartbeat, MsgCheckQuorum. The steady state produces nothing but
+ * heartbeats.
  */
 import { startElection } from './elections.ts';
 import { quorumActive } from './quorum.ts';
@@ -37,7 +39,7 @@ function electionTimeoutPassed(raft: RaftContext): void {
     becomeFollower(raft, state.term, null);
     return;
   }
-  // The target did not take over in time: the leader goes on (thesis 3.10).
+  // The target did not take over in time, so the transfer is abandoned (thesis 3.10).
   state.leadTransferee = null;
   retrySnapshots(raft);
 }

@@ -5,10 +5,10 @@
  */
 import type { VoteRejection } from './vote-rejection.ts';
 
-/** Identifies one membership. Opaque, drawn anew for each join, never used again after a removal. */
+/** Identifies one membership. It is opaque, drawn for each join, and never reused after a removal. */
 export type RaftId = string;
 
-/** What every log entry has: its place and the term of the leader that first wrote it (Raft 5.3). */
+/** The fields of every log entry: its index and the term of the leader that created it (Raft 5.3). */
 export interface EntryBase {
   readonly index: number;
   readonly term: number;
@@ -28,15 +28,17 @@ export interface ConfEntry extends EntryBase {
 
 export type Entry = NormalEntry | ConfEntry;
 
-/** One member more, one less, or a new context (such as the address) for one. */
+/** Adds a member, removes one, or updates one's context (such as its address). */
 export interface ConfChange {
   readonly type: 'add' | 'remove' | 'update';
   readonly raftId: RaftId;
-  /** What the host wants to remember of the member, for instance its address. Opaque to Raft. */
+  /** The host's data about the member, such as its address. Opaque to Raft. */
   readonly context: unknown;
 }
 
-/** What must be on disk before any message that depends on it leaves (Raft 5.1, figure 2: persistent state). */
+/**
+ * The state that must be on disk before any message that depends on it is sent (Raft 5.1, figure 2: persistent state).
+ */
 export interface HardState {
   readonly term: number;
   readonly vote: RaftId | null;
@@ -46,7 +48,7 @@ export interface HardState {
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** What is lost in a crash without harm, yet the host wants to see change. */
+/** Volatile state that the host wants to observe. Losing it in a crash is harmless. */
 export interface SoftState {
   readonly role: Role;
   readonly leader: RaftId | null;
@@ -57,7 +59,10 @@ export interface Member {
   readonly context: unknown;
 }
 
-/** Stands for the applied prefix of the log up to `index`: state machine, members and removed members as of that entry (Raft 7). */
+/**
+ * Replaces the applied prefix of the log up to `index`: the state machine, members and removed members as of that entry
+ * (Raft 7).
+ */
 export interface Snapshot {
   readonly index: number;
   readonly term: number;
@@ -79,14 +84,16 @@ export interface VoteRequest extends MessageBase {
   readonly type: 'vote-request';
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** Set by a leadership transfer: to be answered although the voter still hears its leader (thesis 3.10). */
+  /** Set by a leadership transfer: the voter must answer even if it has a current leader (thesis 3.10). */
   readonly force: boolean;
 }
 
 export interface VoteReply extends MessageBase {
   readonly type: 'vote-reply';
   readonly granted: boolean;
-  /** Why not, in words, such as `already voted for X in term 7` or `log behind: (6,41) < (6,44)` (term, index). */
+  /**
+   * The reason for a rejection, such as `already voted for X in term 7` or `log behind: (6,41) < (6,44)` (term, index).
+   */
   readonly reason?: string;
   readonly reasonCode?: VoteRejection;
 }
@@ -106,7 +113,7 @@ export interface PreVoteReply extends MessageBase {
   readonly reasonCode?: VoteRejection;
 }
 
-/** AppendEntries (Raft 5.3). With no entries it probes for the match or tells a new commit index. */
+/** AppendEntries (Raft 5.3). Without entries it probes for the match or announces a new commit index. */
 export interface AppendRequest extends MessageBase {
   readonly type: 'append';
   readonly prevIndex: number;
@@ -166,9 +173,9 @@ export type Message =
   | MemberRemoved;
 
 /**
- * What the host has to do next, in this order:
- * 1. write `snapshot` (it replaces the whole log), `entries` (first dropping every stored entry from `entries[0].index` on) and
- *    `hardState`, all or nothing; wait until they are durable if `mustSync`;
+ * The work that the host must do next, in this order:
+ * 1. write `snapshot` (it replaces the whole log), `entries` (first dropping every stored entry from
+ *    `entries[0].index` on) and `hardState`, all or nothing; wait until they are durable if `mustSync`;
  * 2. send `messages`;
  * 3. apply `snapshot`, then `committed`, to the state machine;
  * 4. call `Raft.advance(ready)`.
@@ -194,13 +201,13 @@ export interface RaftConfig {
   readonly checkQuorum: boolean;
   /** Ask before raising the term (thesis 9.6). SwarmKit: off. */
   readonly preVote: boolean;
-  /** At most so many entries in one append. */
+  /** The most entries in one append. */
   readonly maxEntriesPerAppend: number;
-  /** At most so many unanswered appends to one member. SwarmKit: 256. */
+  /** The most unanswered appends to one member. SwarmKit: 256. */
   readonly maxInflight: number;
   /** Entries kept behind a snapshot for slow followers. SwarmKit: 500. */
   readonly keepEntries: number;
-  /** An integer 0..n-1. The only source of chance. */
+  /** Returns an integer 0..n-1. This is the only source of randomness. */
   random(n: number): number;
 }
 
@@ -220,7 +227,9 @@ export interface RaftError {
   readonly message: string;
 }
 
-/** Where the proposal stands in the log; it is certain only once an entry of this index *and term* is committed. */
+/**
+ * The proposal's position in the log. It has taken effect only once an entry with this index *and term* is committed.
+ */
 export interface Proposed {
   readonly ok: true;
   readonly index: number;
@@ -236,12 +245,12 @@ export interface ProgressStatus {
   readonly match: number;
   readonly next: number;
   readonly state: ProgressState;
-  /** Whether the member was heard since the last quorum check. */
+  /** True if the member has responded since the last quorum check. */
   readonly recentActive: boolean;
   readonly inflight: number;
 }
 
-/** A picture of one member, for display and for checkers. */
+/** A copy of one member's state, for display and for checkers. */
 export interface Status {
   readonly id: RaftId;
   readonly role: Role;
@@ -263,6 +272,6 @@ export interface Status {
   /** This member has learnt that it was removed. */
   readonly removed: boolean;
   readonly leadTransferee: RaftId | null;
-  /** A leader's book-keeping, itself included; empty otherwise. */
+  /** On a leader, the progress of every member including itself. Otherwise empty. */
   readonly progress: ReadonlyMap<RaftId, ProgressStatus>;
 }

@@ -1,11 +1,14 @@
 /**
- * The objects that the managers replicate: what is wanted (specs) and what is (objects).
+ * The objects that the managers replicate: desired state (specs) and actual state (objects).
  * Vocabulary and shapes: `swarmkit: api/specs.proto`, `api/objects.proto`, `api/types.proto`. Objects are immutable: a
- * change makes a new object, so that whoever holds the old one sees what was. Times are virtual microseconds, durations too.
+ * change creates a new object, and the old one stays valid. Times and durations are virtual microseconds.
  */
 import type { Micros } from '../../protocol/events.ts';
 
-/** Task states in swarmkit's order and numbers; only ever rising. `swarmkit: api/types.proto TaskState` */
+/**
+ * Task states with SwarmKit's order and numbers. A task's state only moves forward. `swarmkit: api/types.proto
+ * TaskState`
+ */
 export const TaskState = {
   new: 0,
   pending: 64,
@@ -59,10 +62,13 @@ export type NodeState = 'unknown' | 'down' | 'ready' | 'disconnected';
 
 export interface NodeSpec {
   readonly annotations: Annotations;
-  /** Role that is wanted; `Node.role` is what the certificate says. */
+  /** The desired role. `Node.role` is the role in the certificate. */
   readonly desiredRole: NodeRole;
   readonly availability: Availability;
-  /** Docker's API knows no membership: a spec that came by it says `pending` to the filter. Absent: `accepted`. */
+  /**
+   * Docker's API has no membership field, so a spec sent through it matches the filter as `pending`. Absent means
+   * `accepted`.
+   */
   readonly membership?: 'pending';
 }
 
@@ -78,7 +84,7 @@ export interface Resources {
   readonly generic: readonly GenericResource[];
 }
 
-/** What an agent tells of its machine. */
+/** An agent's description of its machine. */
 export interface NodeDescription {
   readonly hostname: string;
   readonly platform: { readonly architecture: string; readonly os: string };
@@ -86,7 +92,7 @@ export interface NodeDescription {
   readonly engineVersion: string;
   readonly engineLabels: Labels;
   readonly plugins: readonly { readonly type: string; readonly name: string }[];
-  /** What the node trusts, and who has signed its certificate. Absent: it has not told. */
+  /** The node's trusted root and the issuer of its certificate. Absent until the node reports them. */
   readonly tls?: TlsInfo;
 }
 
@@ -102,13 +108,13 @@ export interface TlsInfo {
   readonly issuer: Issuer;
 }
 
-/** What the store has of a node's certificate. */
+/** The store's record of a node's certificate. */
 export interface NodeCertificate {
   readonly role: NodeRole;
   readonly issuedAt: Micros;
   readonly expiresAt: Micros;
   /**
-   * `pending`: asked for and not signed yet; `rotate`: the node is asked to get a new one. `swarmkit: api/types.proto IssuanceStatus`
+   * `pending`: requested but not signed yet; `rotate`: the node must renew. `swarmkit: api/types.proto IssuanceStatus`
    */
   readonly state: 'pending' | 'issued' | 'rotate';
 }
@@ -154,7 +160,7 @@ export interface FileReference {
   readonly uid: string;
   readonly gid: string;
   readonly mode: number;
-  /** No file was asked for: a config is for the runtime then (a credential spec). */
+  /** True if no file target was requested. The config is then for the runtime (a credential spec). */
   readonly isNoFile?: boolean;
 }
 
@@ -193,7 +199,7 @@ export interface RestartPolicy {
   readonly delay: Micros;
   /** 0: no limit. */
   readonly maxAttempts: number;
-  /** 0: all time. */
+  /** 0: unbounded. */
   readonly window: Micros;
 }
 
@@ -211,7 +217,7 @@ export interface NetworkAttachmentConfig {
   readonly target: string;
   readonly aliases: readonly string[];
   readonly driverOptions: Labels;
-  /** Asked for by a container outside services (`--ip`). */
+  /** The addresses that a standalone container requested (`--ip`). */
   readonly addresses?: readonly string[];
 }
 
@@ -223,12 +229,15 @@ export interface TaskSpec {
   readonly restart: RestartPolicy;
   readonly placement: Placement;
   readonly networks: readonly NetworkAttachmentConfig[];
-  /** Counts up with `--force`: makes tasks dirty. */
+  /** Incremented by `--force`, which makes the tasks dirty. */
   readonly forceUpdate: number;
   readonly logDriver: { readonly name: string; readonly options: Labels } | null;
-  /** As the client sent it, so that an answer can leave out what was not set: keys of optional groups that were present. */
+  /** The keys of the optional groups that the client sent, so that a response can omit those that were not set. */
   readonly present: readonly string[];
-  /** Runs nothing: it holds an address for a container that a user started on the task's node (`NetworkAttachmentSpec`). */
+  /**
+   * Set on a task that runs nothing and only holds an address for a standalone container on its node
+   * (`NetworkAttachmentSpec`).
+   */
   readonly attachment?: { readonly containerId: string };
 }
 
@@ -299,7 +308,7 @@ export interface Service extends ObjectBase {
   readonly specVersion: number;
   readonly previousSpec: ServiceSpec | null;
   readonly previousSpecVersion: number | null;
-  /** What the allocator has given; null until then. */
+  /** The allocated ports and VIPs. Null until the allocator has run. */
   readonly endpoint: Endpoint | null;
   readonly updateStatus: UpdateStatus | null;
   /** Jobs: which run of the job this is. */
@@ -317,7 +326,7 @@ export interface NetworkAttachment {
 }
 
 export interface TaskStatus {
-  /** By the clock of who says so: of the task's machine, if its agent does. */
+  /** By the reporter's clock, which is that of the task's machine if its agent reported. */
   readonly timestamp: Micros;
   readonly state: TaskStateValue;
   readonly message: string;
@@ -348,7 +357,7 @@ export interface Task extends ObjectBase {
   readonly endpoint: Endpoint | null;
   readonly logDriver: { readonly name: string; readonly options: Labels } | null;
   readonly assignedGeneric: readonly GenericResource[];
-  /** Jobs: which run it belongs to; null for services that are no jobs. */
+  /** The job iteration that it belongs to. Null if the service is not a job. */
   readonly jobIteration: number | null;
 }
 
@@ -374,7 +383,7 @@ export interface NetworkSpec {
 export interface Network extends ObjectBase {
   readonly kind: 'network';
   readonly spec: NetworkSpec;
-  /** What the allocator has given; null until then. `vni` only for overlays. */
+  /** The allocated subnets, and `vni` for overlays. Null until the allocator has run. */
   readonly allocated: { readonly configs: readonly IpamConfig[]; readonly vni: number | null } | null;
   /** `bridge` and `host`: predefined, node-local. */
   readonly predefined: boolean;
@@ -392,16 +401,16 @@ export interface ClusterSpec {
   };
   readonly dispatcherHeartbeat: Micros;
   readonly certExpiry: Micros;
-  /** Counts up to have the root certificate made anew. */
+  /** Incremented to force a root certificate rotation. */
   readonly forceRotate: number;
-  /** Root certificate and key that were asked for, as PEM; empty: the swarm makes its own. The key is never told. */
+  /** The requested root certificate and key, as PEM. If empty, the swarm creates its own. The key is never returned. */
   readonly signingCaCert: string;
   readonly signingCaKey: string;
   readonly externalCas: readonly ExternalCa[];
   readonly autoLock: boolean;
 }
 
-/** An authority outside the swarm that signs for it. */
+/** An external CA that signs certificates for the swarm. */
 export interface ExternalCa {
   readonly protocol: string;
   readonly url: string;
@@ -409,7 +418,7 @@ export interface ExternalCa {
   readonly caCert: string;
 }
 
-/** A root certificate, and what it is known by. */
+/** A root certificate with its identifying fields. */
 export interface RootCertificate extends Issuer {
   /** PEM. */
   readonly certificate: string;
@@ -417,16 +426,16 @@ export interface RootCertificate extends Issuer {
   readonly digest: string;
 }
 
-/** The root certificate is being replaced: new certificates are signed by the new one, whose key the old one vouches for. */
+/** A root rotation in progress. New certificates are signed by the new root, which the old one has cross-signed. */
 export interface RootRotation {
   readonly to: RootCertificate;
   readonly crossSigned: string;
 }
 
-/** A key of the network, as nodes are told of it. `swarmkit: api/types.proto EncryptionKey` */
+/** A network encryption key, as nodes receive it. `swarmkit: api/types.proto EncryptionKey` */
 export interface NetworkKey {
   readonly subsystem: 'networking:gossip' | 'networking:ipsec';
-  /** Says which keys are older; also the name by which a key is known. */
+  /** Orders the keys by age, and identifies this one. */
   readonly lamportTime: number;
   readonly key: string;
 }
@@ -481,5 +490,5 @@ export interface StoreObjects {
 export type ObjectKind = keyof StoreObjects;
 export type StoreObject = StoreObjects[ObjectKind];
 
-/** Id and hostname of the cluster object's name. */
+/** The name of the cluster object. */
 export const CLUSTER_NAME = 'default';

@@ -1,11 +1,12 @@
 /**
- * The replicated object store of one manager. `swarmkit: manager/state/store/memory.go`
+ * One manager's replicated object store. `swarmkit: manager/state/store/memory.go`
  *
- * Reads see what has been applied. A write is a transaction over an overlay (`Transaction`) that yields the list of its
- * changes; the manager proposes that list as one raft entry, and every member applies it (`apply`) when it is committed.
- * One write transaction is under way at a time, so a transaction always starts from the newest applied state.
+ * Reads see the applied state. A write is a transaction over an overlay (`Transaction`) that yields a list of changes.
+ * The manager proposes that list as one Raft entry, and every member applies it (`apply`) once it is committed. Only
+ * one write transaction is in progress at a time, so each starts from the latest applied state.
  *
- * Tables, and the index of tasks by service, by node and by slot, are rebuilt from objects; objects are immutable and shared.
+ * The tables and the task indexes (by service, node and slot) are rebuilt from the objects, which are immutable and
+ * shared.
  */
 import type { Micros } from '../../protocol/events.ts';
 import type { Meta, ObjectKind, Service, StoreObject, StoreObjects, Task } from './objects.ts';
@@ -15,7 +16,7 @@ export type StoreChange =
   | { readonly action: 'create' | 'update'; readonly object: StoreObject }
   | { readonly action: 'remove'; readonly kind: ObjectKind; readonly id: string };
 
-/** A change as seen by those who watch: with what was before. */
+/** A change as watchers see it, including the previous object. */
 export interface StoreEvent {
   readonly action: 'create' | 'update' | 'remove';
   readonly kind: ObjectKind;
@@ -23,16 +24,16 @@ export interface StoreEvent {
   /** The new object; on removal the last one. */
   readonly object: StoreObject;
   readonly old: StoreObject | undefined;
-  /** Trace event that tells of this change; set on the leader before watchers hear of it. */
+  /** The trace event that reports this change. The leader sets it before watchers are notified. */
   cause?: number;
 }
 
 type Tables = { [K in ObjectKind]: Map<string, StoreObjects[K]> };
 
-/** Plain data: what a snapshot of the store holds. */
+/** The contents of a store snapshot. Plain data. */
 export interface StoreState {
   tables: Tables;
-  /** Raft index of the last applied entry: version of what is written next. */
+  /** Raft index of the last applied entry, which becomes the version of the next write. */
   version: number;
 }
 
@@ -51,7 +52,7 @@ export function initialStore(): StoreState {
   };
 }
 
-/** What both the store and a transaction offer to readers. Lists are in order of creation. */
+/** The read interface of both the store and a transaction. Lists are in order of creation. */
 export interface StoreReader {
   get<K extends ObjectKind>(kind: K, id: string): StoreObjects[K] | undefined;
   all<K extends ObjectKind>(kind: K): Iterable<StoreObjects[K]>;
@@ -108,12 +109,15 @@ export class Store implements StoreReader {
     return this.tasksOfService(serviceId).filter((task) => task.slot === slot);
   }
 
-  /** Hears the changes of each applied entry, once all of them are in the tables (`EventCommit`). */
+  /** Subscribes to the changes of each applied entry, delivered once all of them are in the tables (`EventCommit`). */
   onCommit(listener: (events: readonly StoreEvent[]) => void): void {
     this.listeners.push(listener);
   }
 
-  /** Applies a committed entry at raft index `index` and returns what changed. Removing or updating what is not there is a mistake of ours. */
+  /**
+   * Applies a committed entry at Raft index `index` and returns the resulting events. Removing or updating a missing
+   * object is a bug.
+   */
   apply(changes: readonly StoreChange[], index: number): readonly StoreEvent[] {
     const events: StoreEvent[] = [];
     for (const change of changes) events.push(this.applyOne(change));
@@ -122,7 +126,7 @@ export class Store implements StoreReader {
     return events;
   }
 
-  /** Replaces everything by a snapshot's state. Watchers are not told: who restores also restarts them. */
+  /** Replaces all contents with a snapshot's state. Watchers are not notified; the caller restarts them. */
   restore(state: StoreState): void {
     this.state.tables = cloneTables(state.tables);
     this.state.version = state.version;
@@ -150,7 +154,7 @@ export class Store implements StoreReader {
       throw new Error(`store: ${change.action} of ${object.kind} ${object.id}`);
     table.set(object.id, object);
     if (object.kind === 'task') {
-      // Its service's list keeps its order: the same as after a restore.
+      // The service's list keeps its order, so that it is the same as after a restore.
       if (old && (old as Task).nodeId !== object.nodeId) this.byNode.get((old as Task).nodeId)?.delete(old.id);
       this.index(object);
     }
@@ -175,12 +179,12 @@ export class Store implements StoreReader {
 }
 
 /**
- * A write transaction: reads see its own writes. `changes()` is what it did, at most one change per object.
- * Objects given to `create` and `update` get their `meta` from here: whatever meta they carry is replaced.
+ * A write transaction, whose reads see its own writes. `changes()` returns at most one change per object.
+ * `create` and `update` replace the `meta` of the objects given to them.
  */
 export class Transaction implements StoreReader {
   private readonly base: Store;
-  /** By the wall clock of the leader's machine: what is written down is read by other machines. */
+  /** The leader's wall time, because other machines read what is written. */
   readonly now: Micros;
   private readonly overlay = new Map<string, StoreChange>();
   private readonly newIds: { [K in ObjectKind]?: string[] } = {};
@@ -243,7 +247,7 @@ export class Transaction implements StoreReader {
     (this.newIds[object.kind] ??= []).push(object.id);
   }
 
-  /** Replaces an object that is there. */
+  /** Replaces an existing object. */
   update(object: StoreObject): void {
     const old = this.get(object.kind, object.id);
     if (!old) throw new Error(`store: ${object.kind} ${object.id} is not there`);
@@ -252,7 +256,7 @@ export class Transaction implements StoreReader {
     this.overlay.set(object.id, { action: fresh ? 'create' : 'update', object: withMeta(object, meta) });
   }
 
-  /** Removes an object that is there. */
+  /** Removes an existing object. */
   remove(kind: ObjectKind, id: string): void {
     if (!this.get(kind, id)) throw new Error(`store: ${kind} ${id} is not there`);
     if (this.base.get(kind, id)) this.overlay.set(id, { action: 'remove', kind, id });
@@ -264,7 +268,7 @@ export class Transaction implements StoreReader {
     return this.overlay.size;
   }
 
-  /** What it did, in the order of first touch. */
+  /** Returns the changes, in the order in which their objects were first touched. */
   changes(): StoreChange[] {
     return [...this.overlay.values()];
   }
@@ -286,7 +290,10 @@ export class Transaction implements StoreReader {
   }
 }
 
-/** Tasks are most of what is written, and are read everywhere: made field by field they all have one hidden class, and no copy has. */
+/**
+ * Tasks are most of what is written and are read everywhere. Built field by field, they share one hidden class, which
+ * spread copies do not.
+ */
 function withMeta(object: StoreObject, meta: Meta): StoreObject {
   if (object.kind !== 'task') return { ...object, meta };
   return {

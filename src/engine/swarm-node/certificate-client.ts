@@ -19,7 +19,7 @@ const JOIN_TRIES = 5;
 const JOIN_RETRY: Micros = seconds(2);
 /** `swarmkit: ca/renewer.go RenewTLSExponentialBackoff` */
 const RENEWAL_BACKOFF = { base: seconds(5), factor: seconds(5), max: seconds(3600) };
-/** `swarmkit: node/node.go`: before a new certificate is asked for. */
+/** `swarmkit: node/node.go`: the pause before a new certificate is requested. */
 const RENEWAL_PAUSE: Micros = milliseconds(500);
 
 /** The swarm node, as its certificate client sees it. */
@@ -75,7 +75,7 @@ export class CertificateClient {
     this.io.schedule(REQUEST_TIMEOUT, 'swarm.certificate-timeout', { attempt });
   }
 
-  /** Whom to ask for a new certificate: the manager on this machine, else one of the others. */
+  /** Chooses the manager to ask for a new certificate: the local one, or else one of the others. */
   private authority(): { name: string } | undefined {
     const { identity } = this.state;
     if (!identity) return undefined;
@@ -100,7 +100,10 @@ export class CertificateClient {
     else if (this.state.renewing) this.renewed(reply);
   }
 
-  /** Simplified: an answer does not say which request it is to; a real one would have ended with the connection of an earlier attempt. */
+  /**
+   * Simplified: a reply does not identify its request. A real reply to an earlier attempt would have ended with that
+   * attempt's connection.
+   */
   private admitted(reply: CertificateReply): void {
     const { joining } = this.state;
     if (!joining) return;
@@ -129,15 +132,15 @@ export class CertificateClient {
     this.node.admitted(identity);
   }
 
-  /** Asks again some times before it gives up. */
+  /** Retries a rejected join a few times before giving up. */
   private joinRefused(message: string): void {
     if (++this.state.joining!.refusals >= JOIN_TRIES) this.io.schedule(JOIN_RETRY, 'swarm.join-refused', { message });
     else this.io.schedule(JOIN_RETRY, 'swarm.certificate', {});
   }
 
   /**
-   * The node's object says which role its certificate should have, and whether a new one is wanted. News of that ends the wait after a renewal that
-   * has failed, which may be long. `swarmkit: ca/renewer.go Renew`
+   * Starts a renewal if the node's object has a different role or asks for a rotation. That also ends the backoff after
+   * a failed renewal, which may be long. `swarmkit: ca/renewer.go Renew`
    */
   nodeChanged(node: Node): void {
     const { identity, renewing, failedRenewal, certificateAttempt, reportedRole } = this.state;
@@ -150,7 +153,7 @@ export class CertificateClient {
     this.io.schedule(RENEWAL_PAUSE, 'swarm.certificate', {});
   }
 
-  /** A certificate is renewed at a random moment between half and four fifths of its life. */
+  /** Schedules the renewal at a random time between half and four fifths of the certificate's lifetime. */
   scheduleRenewal(): void {
     const { certificate } = this.state.identity!;
     const delay = renewalDelay(
@@ -161,7 +164,7 @@ export class CertificateClient {
     this.io.schedule(delay, 'swarm.certificate', { renews: certificate.issuedAt });
   }
 
-  /** The time to renew has come, unless there is a newer certificate already. */
+  /** Renews the certificate, unless there is already a newer one. */
   renewalDue(issuedAt: Micros): void {
     const { identity, renewing } = this.state;
     if (!identity || renewing || identity.certificate.issuedAt !== issuedAt) return;
@@ -175,7 +178,7 @@ export class CertificateClient {
   private renewed(reply: CertificateReply): void {
     const { identity } = this.state;
     if (!identity) return;
-    // One that cannot be written is not used. `swarmkit: ca/certificates.go RequestAndSaveNewCertificates`
+    // A certificate that cannot be saved is not used. `swarmkit: ca/certificates.go RequestAndSaveNewCertificates`
     if (!reply.ok || this.io.isDiskFull) {
       const rng = this.kernel.random(`renewals.${this.machine}`);
       const attempt = (this.state.failedRenewal = this.state.certificateAttempt);

@@ -1,5 +1,5 @@
 /**
- * A node's own certificate: what its disk has of it, and when it is renewed.
+ * A node's own certificate: the fields stored on its disk, and when it is renewed.
  * `swarmkit: ca/renewer.go TLSRenewer`, `ca/config.go calculateRandomExpiry`
  */
 import type { Micros } from '../../protocol/events.ts';
@@ -14,7 +14,10 @@ export interface OwnCertificate {
   readonly issuer: Issuer;
 }
 
-/** Parts of its life between which a certificate is renewed: not all nodes at once. `CertLowerRotationRange`, `CertUpperRotationRange` */
+/**
+ * A certificate is renewed between these fractions of its lifetime, so that nodes do not all renew at once.
+ * `CertLowerRotationRange`, `CertUpperRotationRange`
+ */
 const EARLIEST = 0.5;
 const LATEST = 0.8;
 const MINUTE: Micros = seconds(60);
@@ -28,7 +31,10 @@ export function certificateOf({
   return { issuedAt, expiresAt, issuer };
 }
 
-/** How long from now until the certificate should be renewed; whole minutes after it was issued, as there. */
+/**
+ * Returns the time until the certificate should be renewed. As in SwarmKit, that is a whole number of minutes after it
+ * was issued.
+ */
 export function renewalDelay({ issuedAt, expiresAt }: OwnCertificate, now: Micros, rng: Random): Micros {
   const minutes = (expiresAt - issuedAt) / MINUTE;
   const [least, most] = [Math.trunc(minutes * EARLIEST), Math.trunc(minutes * LATEST)];

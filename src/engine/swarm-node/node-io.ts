@@ -42,7 +42,7 @@ export class NodeIo {
     return this.hardware.machine(this.machine).disk.full;
   }
 
-  /** The first thing that a new node writes is the root certificate. As recorded. */
+  /** Returns the recorded error of a full disk. The first file that a new node writes is the root certificate. */
   noSpaceText(): string {
     const file = `.tmp-swarm-root-ca.crt${this.kernel.random('temporary-files').int(1e9)}`;
     return `write /var/lib/docker/swarm/certificates/${file}: no space left on device`;
@@ -58,7 +58,7 @@ export class NodeIo {
     return address === null ? undefined : this.hardware.machineAt(hostOf(address));
   }
 
-  /** Asks a manager for something, on a connection of its own. */
+  /** Sends a request to a manager on a new connection. */
   dial<K extends 'ca.request' | 'raft.join'>(
     to: string,
     kind: K,

@@ -43,11 +43,11 @@ export class RaftJoiner {
     this.node = node;
   }
 
-  /** Asks the managers to be made a member of the raft group. */
+  /** Asks a manager to add this node to the Raft group. */
   join(): void {
     const { identity } = this.state;
     if (identity?.role !== 'manager' || (this.node.manager() && !this.isForgotten())) return;
-    // A node that cannot even write its manager's certificate does not get so far as to ask.
+    // A node that cannot write its manager certificate never gets as far as asking.
     if (this.io.isDiskFull) return this.io.schedule(RETRY, 'swarm.join-raft', {});
     const known = this.state.agent?.managers.length ? this.state.agent.managers : identity.managers;
     const others = known.filter((manager) => manager.nodeId !== identity.nodeId);
@@ -63,7 +63,7 @@ export class RaftJoiner {
     this.io.schedule(REQUEST_TIMEOUT, 'swarm.raft-timeout', { attempt });
   }
 
-  /** Its manager runs, and has not learnt that it is a member of the raft group. */
+  /** Returns true if the manager runs but has not learned that it is a Raft member. */
   private isForgotten(): boolean {
     const { raftId = '' } = this.state.identity ?? {};
     return this.node.manager()?.raftNode.raft.state.configuration.members.has(raftId) === false;
@@ -72,7 +72,8 @@ export class RaftJoiner {
   handleReply(reply: RaftJoinReply): void {
     const { identity } = this.state;
     if (!identity || (this.node.manager() && !this.isForgotten()) || identity.role !== 'manager') return;
-    // An answer on its way for long may make the node a member that has been removed since. SwarmKit's ends with its call.
+    // A long-delayed reply could make the node a member that has since been removed. In SwarmKit the reply ends with
+    // its call.
     if (reply.incarnation !== this.state.joinIncarnation) return;
     this.state.attempt++;
     if (!reply.ok) return this.io.schedule(RETRY, 'swarm.join-raft', {});
@@ -94,7 +95,7 @@ export class RaftJoiner {
     );
   }
 
-  /** A manager that waits to be made a member is there already. `swarmkit: manager/manager.go Run` */
+  /** A manager that is waiting to become a member already answers health checks. `swarmkit: manager/manager.go Run` */
   answerHealth({ from, payload }: Envelope): void {
     this.hardware.send(HEALTH_ANSWERS, {
       from: this.machine,

@@ -1,11 +1,11 @@
-/** What a host knows of its part in a swarm: on its disk, and while its daemon runs. */
+/** A host's swarm state: the identity on its disk, and what its daemon holds in memory. */
 import type { AgentState } from '../agent/agent.ts';
 import type { ManagerState } from '../manager/manager-state.ts';
 import type { RemoteManager } from '../manager/messages.ts';
 import type { Availability, NodeRole, RootCertificate } from '../store/objects.ts';
 import type { OwnCertificate } from './node-certificate.ts';
 
-/** What a node keeps on its disk. */
+/** The identity that a node stores on its disk. */
 export interface Identity {
   readonly nodeId: string;
   readonly role: NodeRole;
@@ -17,7 +17,7 @@ export interface Identity {
   /** The root certificate that the node trusts. */
   readonly rootCa: RootCertificate;
   readonly certificate: OwnCertificate;
-  /** What the disk is locked with; empty: it is not. Only managers' disks are. */
+  /** The key that locks the disk, or empty if it is not locked. Only managers' disks are ever locked. */
   readonly unlockKey: string;
 }
 
@@ -35,26 +35,26 @@ export interface SwarmNodeState {
     token: string;
     availability: Availability;
     advertise: string;
-    /** How often it was refused. */
+    /** How often the request was rejected. */
     refusals: number;
   } | null;
   renewing: boolean;
-  /** The role that the managers last said it has. */
+  /** The role that the managers last reported for this node. */
   reportedRole: NodeRole | null;
   /** Renewals that have failed in a row. */
   renewalFailures: number;
-  /** The manager's control API: not there, being set up, answering. */
+  /** The state of the manager's control API. */
   control: 'absent' | 'starting' | 'ready';
   attempt: number;
-  /** As `attempt`, of requests for a certificate. */
+  /** Like `attempt`, for certificate requests. */
   certificateAttempt: number;
-  /** The attempt after which a renewal that has failed waits before it is tried again. */
+  /** The attempt whose failure the renewal is currently backing off from. */
   failedRenewal: number;
-  /** Tells the requests to join the raft group of one life of the node from those of another. */
+  /** Distinguishes the Raft join requests of one incarnation of the node from those of another. */
   joinIncarnation: string;
 }
 
-/** In no swarm. */
+/** Returns the state of a host that is in no swarm. */
 export function initialSwarmNode(): SwarmNodeState {
   return {
     identity: null,

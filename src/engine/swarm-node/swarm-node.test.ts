@@ -1,4 +1,4 @@
-/** What a host's life in a swarm takes, seen from outside. */
+/** Black-box tests of a host joining and leaving a swarm. */
 import { expect, test, vi } from 'vitest';
 import { Cluster } from '../cluster.ts';
 import { seconds } from '../kernel/time.ts';
@@ -14,7 +14,7 @@ function swarmOf(managers: number, workers: number): Cluster {
 
 const threeManagers = (): Cluster => swarmOf(3, 0);
 
-/** Seconds until the daemon has answered that the node has left by force. */
+/** Returns the seconds that a forced leave takes. */
 function timeToLeave(world: Cluster, host: string): number {
   const asked = world.now;
   const id = world.request(host, { method: 'POST', path: '/swarm/leave', query: { force: '1' } });
@@ -24,14 +24,14 @@ function timeToLeave(world: Cluster, host: string): number {
   }
 }
 
-test('a manager that leaves ends its connections, and waits 8 s for those with managers that have fallen silent', () => {
+test('a leaving manager closes its connections, and waits 8 s for those to unresponsive managers', () => {
   expect(timeToLeave(threeManagers(), 'node1')).toBeLessThan(2);
   const world = threeManagers();
   world.fault({ kind: 'power-off', machine: 'node3' });
   expect(timeToLeave(world, 'node2')).toBeGreaterThan(8);
 });
 
-test('it waits as long for a worker that died while it had its session here, and not for one that was stopped in good order', () => {
+test('it also waits for a worker that died during its session here, but not for one that stopped cleanly', () => {
   const timeAfter = (kind: 'power-off' | 'daemon-stop'): number => {
     const world = swarmOf(1, 1);
     world.advance(world.now + seconds(10));
@@ -43,13 +43,13 @@ test('it waits as long for a worker that died while it had its session here, and
   expect(timeAfter('daemon-stop')).toBeLessThan(2);
 });
 
-/** Runs the world until this holds, for a minute at most. */
+/** Runs the cluster until the condition holds, for at most a minute. */
 function until(world: Cluster, holds: () => boolean): void {
   for (const end = world.now + seconds(60); !holds(); world.advance(world.now + seconds(0.001)))
     if (world.now > end) throw new Error('it has not come to pass');
 }
 
-/** Asks for another role of the last host. */
+/** Sets the desired role of the last host. */
 function giveRole(world: Cluster, role: 'manager' | 'worker'): void {
   const { nodeId } = world.machines.at(-1)!.swarm.state.identity!;
   const { meta } = world.machines[0]!.swarm.manager!.store.get('node', nodeId)!;
@@ -58,7 +58,7 @@ function giveRole(world: Cluster, role: 'manager' | 'worker'): void {
   world.request('node1', { method: 'POST', path: `/nodes/${nodeId}/update`, query, body });
 }
 
-test('an answer to an earlier wish to join the raft group comes late: the node does not become again the member that it was', () => {
+test('a late reply to an earlier Raft join request does not make the node its former member again', () => {
   const world = threeManagers();
   const { swarm } = world.machines.at(-1)!;
   const received = vi.spyOn(swarm, 'receive');

@@ -1,9 +1,10 @@
 /**
- * A host's life in a swarm: init, join, leave, promotion and demotion; it owns the agent and, on managers, the manager.
+ * A host's swarm lifecycle: init, join, leave, promotion and demotion. It owns the agent and, on managers, the manager.
+ * `certificate-client.ts` gets its certificates and `raft-joiner.ts` joins the Raft group.
  * `swarmkit: node/node.go`, `moby: daemon/cluster/noderunner.go`
  *
- * What survives a power cut is the identity on the disk (node id, role by certificate, raft id) and what agent and raft keep
- * there themselves. A node whose role changes waits half a second, renews its certificate, and starts or stops its manager.
+ * A power cut leaves only the identity on disk (node id, certificate role, Raft id) and what the agent and Raft have
+ * stored there. A node whose role changes waits half a second, renews its certificate, and starts or stops its manager.
  */
 
 import type { Micros } from '../../protocol/events.ts';
@@ -49,18 +50,18 @@ import { type Identity, initialSwarmNode, type SwarmNodeState } from './swarm-no
 
 export interface SwarmNodeHost {
   describe(): NodeDescription;
-  /** An init, join or leave has ended. */
+  /** Called when an init, join or leave has finished. */
   swarmDone(token: string, outcome: Outcome): void;
   controlDone(token: string, result: ControlResult): void;
-  /** The node has become part of a swarm, or left it. */
+  /** Called when the node has joined or left a swarm. */
   membershipChanged(member: boolean): void;
-  /** The session has told (again) of this node and of the networks that it takes part in. */
+  /** Called when the session delivers this node's object and networks. */
   sessionChanged(): void;
-  /** This host's manager has applied changes. */
+  /** Called when this host's manager has applied changes. */
   storeChanged(events: readonly StoreEvent[]): void;
-  /** The resource API has answered the machine's agent. */
+  /** Called with the resource API's reply to this machine's agent. */
   resourceDone(token: string, result: ResourceReply['result']): void;
-  /** Containers of tasks go when the node leaves. */
+  /** Removes the task containers when the node leaves. */
   removeTaskContainers(): void;
   readonly executor: Executor;
   readonly profile: TimingProfile;
@@ -72,11 +73,14 @@ export interface SwarmNodeHost {
 const JOIN_TIMEOUT: Micros = seconds(20);
 /** How long a node whose manager has stopped waits for another role. `swarmkit: node/node.go roleChangeTimeout` */
 const ROLE_CHANGE_TIMEOUT: Micros = seconds(16);
-/** What stopping agent and manager takes. */
+/** The time to stop the agent and the manager. */
 const LEAVE_TIME: Micros = milliseconds(800);
-/** A manager that stops waits so long for connections to end. `swarmkit: manager/manager.go stopTimeout` */
+/** A stopping manager waits this long for connections to close. `swarmkit: manager/manager.go stopTimeout` */
 const STOP_TIMEOUT: Micros = seconds(8);
-/** From a manager that knows the cluster to a control API that answers. Measured: joins of managers take 0.6 s. */
+/**
+ * The time from a manager having the cluster object until its control API responds. Measured: a manager's join takes
+ * 0.6 s.
+ */
 const CONTROL_START = { least: milliseconds(550), most: milliseconds(800) };
 
 const JOIN_TIMEOUT_TEXT =
@@ -162,8 +166,10 @@ export class SwarmNode {
   }
 
   /**
-   * The majority is gone for good: this manager goes on alone, with what it has. `moby: daemon/cluster/swarm.go Init`
-   * Simplified: an address pool given with the command is ignored; a real manager uses it without writing it into the cluster.
+   * Restarts this manager as the only member, with the data it has, after the majority is lost for good. `moby:
+   * daemon/cluster/swarm.go Init`
+   * Simplified: an address pool given with the command is ignored; a real manager uses it without writing it into the
+   * cluster.
    */
   private forceNewCluster(token: string, advertise: string): void {
     const { identity } = this.state;
@@ -185,8 +191,9 @@ export class SwarmNode {
   }
 
   /**
-   * The node is stopped to begin anew, and nobody gives it the key to its own disk.
-   * Simplified: it is locked at once; a real one says that it is in no swarm until its daemon is restarted, and is locked then.
+   * Locks an autolocked node that was stopped to force a new cluster, because it restarts without its unlock key.
+   * Simplified: it is locked at once. A real node reports that it is in no swarm until its daemon restarts, and is
+   * locked then.
    */
   private lockOut(token: string): void {
     this.agent?.saveNow();
@@ -221,12 +228,14 @@ export class SwarmNode {
     this.io.schedule(stopTime, 'swarm.left', { token });
   }
 
-  /** What stopping agent and manager takes: connections with managers that have fallen silent do not end by themselves. */
+  /**
+   * Returns the time to stop the agent and the manager. Connections to unresponsive peers do not close by themselves.
+   */
   private stopTime(): Micros {
     return LEAVE_TIME + (this.manager?.hasSilentPeer ? STOP_TIMEOUT : 0);
   }
 
-  /** Starts with this key what the disk has locked away. `moby: daemon/cluster/swarm.go UnlockSwarm` */
+  /** Unlocks the disk with this key and starts the node. `moby: daemon/cluster/swarm.go UnlockSwarm` */
   unlock(token: string, key: string): void {
     const identity = this.state.identity!;
     if (key !== identity.unlockKey)
@@ -241,7 +250,7 @@ export class SwarmNode {
     this.startFromDisk(identity);
   }
 
-  /** Drops everything of the swarm, on disk too. */
+  /** Discards all swarm state, including what is on disk. */
   private forget(): void {
     this.stopManager();
     this.stopAgent();
@@ -254,7 +263,7 @@ export class SwarmNode {
 
   // ---- power
 
-  /** The daemon starts: takes up what the disk has. */
+  /** Resumes from the identity on disk when the daemon starts. */
   resume(): void {
     const identity = this.io.loadIdentity();
     Object.assign(this.state, initialSwarmNode());
@@ -266,12 +275,12 @@ export class SwarmNode {
       this.kernel.begin('swarm.locked', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {});
       return;
     }
-    // Until its agent has a session: `docker info` says so.
+    // `docker info` reports `pending` until the agent has a session.
     this.state.localState = 'pending';
     this.startFromDisk(identity);
   }
 
-  /** The disk can be read: manager and agent go on from what it has. */
+  /** Starts the manager and the agent from the unlocked disk. */
   private startFromDisk(identity: Identity): void {
     this.state.error = '';
     if (identity.certificate.expiresAt <= this.hardware.wallClock(this.machine)) return this.expired(identity);
@@ -280,7 +289,7 @@ export class SwarmNode {
     this.startAgent(identity);
   }
 
-  /** The manager of a node that has the role goes on from what the disk has; without a log it joins the raft group anew. */
+  /** Starts the manager from disk if the node has that role. Without a log, it joins the Raft group again. */
   private startManagerFromDisk(): void {
     const { identity } = this.state;
     if (identity?.role !== 'manager' || this.manager) return;
@@ -296,7 +305,10 @@ export class SwarmNode {
     this.startManager(initialManager(state, initialStore(), null), snapshot?.data as StoreState | undefined);
   }
 
-  /** The certificate has run out while the node was away: it cannot take part any more. `moby: daemon/cluster/errors.go` */
+  /**
+   * Handles a certificate that expired while the node was off, which keeps it out of the swarm. `moby:
+   * daemon/cluster/errors.go`
+   */
   private expired(identity: Identity): void {
     const { pending } = this.state;
     this.state.localState = 'error';
@@ -307,7 +319,7 @@ export class SwarmNode {
     if (pending) this.host.swarmDone(pending.token, { ok: false, status: 500, message });
   }
 
-  /** The power is gone, or the daemon stops: nothing of this runs any more. */
+  /** Stops everything, because the power is off or the daemon has stopped. */
   halt(): void {
     this.manager = null;
     this.agent = null;
@@ -331,7 +343,7 @@ export class SwarmNode {
 
   // ---- role changes
 
-  /** The key of the cluster object locks this manager's disk. `swarmkit: manager/manager.go updateKEK` */
+  /** Locks this manager's disk with the key in the cluster object. `swarmkit: manager/manager.go updateKEK` */
   private persistUnlockKey(): void {
     const { identity } = this.state;
     const cluster = this.manager?.cluster;
@@ -348,7 +360,7 @@ export class SwarmNode {
       role: reply.role,
     });
     this.state.joinIncarnation = '';
-    // First, so that the log is gone for good when the new role is on the disk.
+    // This comes first, so that the log is deleted by the time the new role is on disk.
     if (reply.role === 'worker') this.stopManager();
     this.io.saveIdentity({
       ...identity,
@@ -362,10 +374,10 @@ export class SwarmNode {
   }
 
   /**
-   * This member was taken out of the raft group: its manager stops; the certificate follows.
+   * Stops the manager after its removal from the Raft group. The certificate changes later.
    *
-   * Simplified: one that was demoted while it was cut off is Ready only with the session that follows. A real one is Ready as soon as it
-   * can be reached, and may be Down once more before that session.
+   * Simplified: a node that was demoted while partitioned becomes Ready only with its next session. A real one is Ready
+   * as soon as it is reachable, and may go Down once more before that session.
    */
   removedFromRaft(): void {
     if (!this.manager || !this.state.identity) return;
@@ -377,8 +389,8 @@ export class SwarmNode {
   }
 
   /**
-   * Out of the raft group for long, and the certificate is still a manager's: a new one is asked for. If that is a manager's too, the
-   * node has been promoted again, and joins the group anew. `swarmkit: node/node.go superviseManager`
+   * Renews a certificate that is still a manager's long after the node left the Raft group. If the new one is a
+   * manager's too, the node was promoted again and rejoins the group. `swarmkit: node/node.go superviseManager`
    */
   private forceRenewal(): void {
     const { identity, renewing } = this.state;
@@ -390,7 +402,7 @@ export class SwarmNode {
     this.io.schedule(ROLE_CHANGE_TIMEOUT, 'swarm.start-manager', {});
   }
 
-  /** The disk takes no more: the manager is gone until it is tried again. `swarmkit: manager/manager.go Run, node/node.go` */
+  /** Stops the manager because the disk is full, and retries later. `swarmkit: manager/manager.go Run, node/node.go` */
   private raftFailed(error: string): void {
     if (!this.manager) return;
     this.kernel.begin('manager.failed', this.machine, [`machine:${this.machine}`], { error });
@@ -415,12 +427,12 @@ export class SwarmNode {
     else this.manager.receive(envelope);
   }
 
-  /** Who joins names a port; all others know the swarm's. */
+  /** A joining node uses the port that the user gave; all others use the swarm's standard port. */
   private listensOn(port: number): boolean {
     return port === MANAGER_PORT || port === portOf(this.state.identity?.advertise ?? '');
   }
 
-  /** A message of ours is lost for good: the connection that it was part of is broken. */
+  /** Handles a lost message from this machine, which breaks its connection. */
   dropped(envelope: Envelope): void {
     this.agent?.dropped(envelope);
     this.manager?.router.dropped(envelope);
@@ -438,7 +450,7 @@ export class SwarmNode {
     else this.manager?.calls.refused(envelope);
   }
 
-  /** A timer of this module. */
+  /** Handles a `swarm.*` timer. */
   event(kind: string, data: { token?: string; attempt?: number; renews?: Micros; message?: string }): void {
     switch (kind) {
       case 'swarm.certificate':
@@ -473,7 +485,7 @@ export class SwarmNode {
     }
   }
 
-  /** What the node trusts and by whom it is vouched for, as its agent tells the managers. */
+  /** Returns the node's trusted root and certificate issuer, which its agent reports to the managers. */
   tls(): TlsInfo | undefined {
     const { identity } = this.state;
     return identity ? { trustRoot: identity.rootCa.certificate, issuer: identity.certificate.issuer } : undefined;
@@ -499,7 +511,7 @@ export class SwarmNode {
     if (identity?.role === 'manager') this.maybeJoined();
   }
 
-  /** An init, a join or an unlocking has ended when the session is open and, for managers, the raft group has told its state. */
+  /** Completes an init, join or unlock once the session is open and, on a manager, the control API is available. */
   private maybeJoined(): void {
     const { pending, identity, localState } = this.state;
     if (localState !== 'pending' || !identity || !this.agent?.sessionWith) return;
@@ -519,7 +531,10 @@ export class SwarmNode {
     this.manager.start();
   }
 
-  /** The manager stops for good: what it kept on the disk goes, too. Also where none runs: a power cut may have spared some of it. */
+  /**
+   * Stops the manager for good and deletes its Raft data. It does so even if no manager runs, because a power cut may
+   * have left some data.
+   */
   private stopManager(): void {
     if (this.manager) this.endManager();
     forgetRaft(this.hardware, this.machine);
@@ -581,7 +596,9 @@ export class SwarmNode {
   }
 }
 
-/** The founder's own certificate: it signs it before there is a cluster object, whatever life that will ask for. */
+/**
+ * The first node signs its own certificate before the cluster object exists, so it always gets the default lifetime.
+ */
 function foundersCertificate({ subject, publicKey }: RootCertificate, now: Micros): OwnCertificate {
   return { issuedAt: now, expiresAt: now + DEFAULT_CLUSTER_SPEC.certExpiry, issuer: { subject, publicKey } };
 }
