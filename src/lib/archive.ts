@@ -1,6 +1,7 @@
 /**
- * A tar archive as data: what `docker cp`, `docker export` and `docker build` send and get. On the wire the server makes bytes of it; between
- * programs here it travels as it is. Source: `moby: api/swagger.yaml` (`/containers/{id}/archive`, `/build`).
+ * A tar archive as data, as used by `docker cp`, `docker export` and `docker build`. The HTTP server converts it to
+ * bytes, and inside the simulation it stays an object. Source: `moby: api/swagger.yaml` (`/containers/{id}/archive`,
+ * `/build`).
  */
 
 /** Content type of bodies that are archives. */
@@ -17,10 +18,9 @@ export interface Archive {
   entries: ArchiveEntry[];
 }
 
-/** Files of a host by the path that a container binds: `HostFiles` of `POST /containers/create`, which real daemons pass over. */
+/** Host files by bind mount source. This is `HostFiles` in `POST /containers/create`, which real daemons ignore. */
 export type HostFiles = Record<string, ArchiveEntry[]>;
 
-/** Is a body an archive? */
 export function isArchive(body: unknown): body is Archive {
   if (typeof body !== 'object' || body === null || !('entries' in body) || !Array.isArray(body.entries)) return false;
   return body.entries.every(isEntry);
@@ -31,10 +31,10 @@ function isEntry(entry: unknown): entry is ArchiveEntry {
   return typeof path === 'string' && (text === null || typeof text === 'string') && typeof mode === 'number';
 }
 
-/** Header with which the daemon describes what a path in a container is: JSON in base64. */
+/** The header in which the daemon describes a container path, as base64-encoded JSON. */
 export const PATH_STAT_HEADER = 'X-Docker-Container-Path-Stat';
 
-/** What stands in it. `mode` is Go's: the highest bit marks a folder. */
+/** The content of that header. `mode` is Go's file mode, whose highest bit marks a directory. */
 export interface PathStat {
   name: string;
   size: number;

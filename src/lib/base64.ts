@@ -1,8 +1,11 @@
-/** Text as the Engine API carries bytes: base64 of its UTF-8. Source: RFC 4648, 4; Go `encoding/json` (`[]byte`). */
+/**
+ * The Engine API carries bytes as base64, and text as base64 of its UTF-8. Source: RFC 4648, 4; Go `encoding/json`
+ * (`[]byte`).
+ */
 
 const digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
-/** The UTF-8 of a text. A surrogate without its partner becomes U+FFFD. */
+/** Encodes a string as UTF-8. A lone surrogate becomes U+FFFD. */
 export function utf8Bytes(text: string): number[] {
   const bytes: number[] = [];
   for (const character of text) {
@@ -34,12 +37,12 @@ export function encodeBase64(bytes: readonly number[]): string {
   return text;
 }
 
-/** The text whose UTF-8 is encoded; bytes that are no UTF-8 become U+FFFD. */
+/** Decodes base64 as UTF-8 text. Invalid bytes become U+FFFD. */
 export function decodeBase64Text(base64: string): string {
   return utf8Text(decodeBase64(base64));
 }
 
-/** The bytes of a base64 text; what is no digit of it is skipped. */
+/** Decodes base64 to bytes, skipping characters outside the alphabet. */
 export function decodeBase64(base64: string): number[] {
   const bytes: number[] = [];
   let [bits, count] = [0, 0];

@@ -1,13 +1,13 @@
 /**
- * A tar archive as the text of a file: what `docker save` and `docker export` write in a shell whose files are texts. As UTF-8 it is a real archive.
- * Source: POSIX `ustar`. Simplified: names of more than 100 bytes are in GNU's long form.
+ * Encodes a tar archive as a string, for `docker save` and `docker export` in a shell whose files are strings. Its
+ * UTF-8 bytes are a valid archive.
+ * Source: POSIX `ustar`. Simplified: names of more than 100 bytes use GNU's long form.
  */
 import type { Archive, ArchiveEntry } from './archive.ts';
 import { decodeBase64Text, encodeBase64, utf8Bytes } from './base64.ts';
 
 const BLOCK = 512;
 
-/** The archive as text. */
 export function tarText({ entries }: Archive): string {
   return `${entries.map(entryText).join('')}${'\0'.repeat(2 * BLOCK)}`;
 }
@@ -18,7 +18,7 @@ function entryText({ path, text, mode }: ArchiveEntry): string {
   return long + header(name, mode, text ?? '', text === null ? '5' : '0');
 }
 
-/** The block before a content, with the content. */
+/** Returns an entry's header block followed by its content. */
 function header(name: string, mode: number, content: string, type: string): string {
   const octal = (value: number, length: number): string => `${value.toString(8).padStart(length - 1, '0')}\0`;
   const size = utf8Bytes(content).length;
@@ -33,7 +33,7 @@ function header(name: string, mode: number, content: string, type: string): stri
   return before + checksum + after + content + '\0'.repeat((BLOCK - (size % BLOCK)) % BLOCK);
 }
 
-/** Null: this text is no archive. */
+/** Returns null if the text is not an archive. */
 export function archiveOfText(text: string): Archive | null {
   const bytes = utf8Bytes(text);
   const entries: ArchiveEntry[] = [];
@@ -64,7 +64,7 @@ function fieldOf(bytes: readonly number[], at: number, length: number): string {
   return textOf(end < 0 ? field : field.slice(0, end)).trim();
 }
 
-/** Relative, and never above its root. */
+/** Makes a path relative and keeps it inside the root. */
 function cleanPath(path: string): string {
   const parts = path.split('/').filter((part) => part !== '' && part !== '.' && part !== '..');
   return parts.join('/');

@@ -1,19 +1,19 @@
 /**
- * Starting a container that a user has made: first a place on each of the swarm's networks that it is to be on, one after the
- * other, then the start itself. `moby: daemon/start.go`, `container_operations.go findAndAttachNetwork, allocateNetwork`
+ * Starts a standalone container: attaches it to each of its swarm networks in turn, then starts it in the runtime.
+ * `moby: daemon/start.go`, `container_operations.go findAndAttachNetwork, allocateNetwork`
  */
 import type { AttachResult } from '../network/attachments.ts';
 import type { Container } from '../runtime/container.ts';
 import type { Daemon } from './daemon.ts';
 import type { Starting } from './state.ts';
 
-/** Starts a container; the end is told as `RuntimeHost.start` would tell it. */
+/** Starts a container. The result is reported under `token`, as for `RuntimeHost.start`. */
 export function startContainer(daemon: Daemon, container: Container, token: string): void {
   container.swarmEndpoints = {};
   goOn(daemon, { container: container.id, left: swarmNetworksOf(daemon, container), token });
 }
 
-/** A place has been got, or not. Returns false if the token is not one of a start. */
+/** Continues a start with the result of an attachment. Returns false if the token does not belong to a start. */
 export function placeGot(daemon: Daemon, token: string, result: AttachResult): boolean {
   const starting = daemon.state.starts.get(token);
   if (!starting) return false;
@@ -28,7 +28,7 @@ export function placeGot(daemon: Daemon, token: string, result: AttachResult): b
   return true;
 }
 
-/** Networks of a container that are not this host's own: by the names that its configuration has for them. */
+/** Returns the container's non-local networks, by the names in its configuration. */
 export function swarmNetworksOf(daemon: Daemon, container: Container): string[] {
   if (container.taskId !== null) return [];
   return container.config.networks
@@ -52,7 +52,7 @@ function goOn(daemon: Daemon, starting: Starting): void {
   daemon.host.attachments.attach(token, container.id, network, address === '' ? [] : [address]);
 }
 
-/** Gives back the places that it has got. */
+/** Releases the attachments made so far and reports the failure. */
 function failed(daemon: Daemon, container: Container, { token }: Starting, message: string): void {
   daemon.host.attachments.leave(container.id);
   container.swarmEndpoints = {};

@@ -1,4 +1,4 @@
-/** The daemon's requests, one after the other: JSON as Docker writes it, refusals in its words. */
+/** Tests each route of the daemon against Docker's JSON and error messages. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type * as api from '../../protocol/engine-api.ts';
 import { TestHost } from '../../testing/fixtures/dockerd/test-host.ts';
@@ -42,17 +42,17 @@ describe('paths', () => {
     expect(host.ask(method, path)[0]).toBe(status);
   });
 
-  it('says that a page is not found', () => {
+  it('reports an unknown path as not found', () => {
     expect(host.refusal('GET', '/bogus')).toBe('404 page not found');
   });
 
-  it('names images with slashes', () => {
+  it('accepts image names with slashes', () => {
     host.ask('POST', '/images/create?fromImage=traefik/whoami&tag=latest');
     expect(host.get<{ RepoTags: string[] }>('/images/traefik/whoami/json').RepoTags).toEqual(['traefik/whoami:latest']);
   });
 });
 
-describe('who may manage the swarm', () => {
+describe('access to swarm management', () => {
   const NOT = 'This node is not a swarm manager.';
   it.each([
     [
@@ -75,7 +75,7 @@ describe('who may manage the swarm', () => {
       () => Object.assign(host.swarmStatus, { controlAvailable: false, localState: 'locked' }),
       '503 Swarm is encrypted and needs to be unlocked before it can be used. Please use "docker swarm unlock" to unlock it.',
     ],
-  ])('%s nobody', (_, make, expected) => {
+  ])('requests are refused %s', (_, make, expected) => {
     make();
     expect(host.refusal('GET', '/nodes')).toBe(expected);
     expect(host.refusal('POST', '/services/create', serviceBody())).toBe(expected);
@@ -89,7 +89,7 @@ describe('who may manage the swarm', () => {
 });
 
 describe('/services', () => {
-  it('shows what was created, with docker defaults where they are asked for', () => {
+  it("returns the created service, with Docker's defaults on request", () => {
     const [status, created] = host.ask('POST', '/services/create', serviceBody());
     expect(status).toBe(201);
     const { ID } = created as { ID: string };
@@ -101,14 +101,14 @@ describe('/services', () => {
     expect(json(service.Endpoint)).toBe('{"Spec":{}}');
   });
 
-  it('leaves out what the client left out', () => {
+  it('omits the fields that the client omitted', () => {
     host.ask('POST', '/services/create', serviceBody());
     const { TaskTemplate, UpdateConfig } = host.get<api.Service>('/services/web').Spec;
     expect(UpdateConfig).toBeUndefined();
     expect(Object.keys(TaskTemplate)).toEqual(['ContainerSpec', 'Resources', 'Placement', 'ForceUpdate', 'Runtime']);
   });
 
-  it('gives a spec back so that sending it again changes nothing', () => {
+  it('returns a spec that can be sent back without changing anything', () => {
     host.ask('POST', '/services/create', serviceBody());
     const before = host.get<api.Service>('/services/web');
     expect(host.ask('POST', `/services/web/update?version=${before.Version.Index}`, before.Spec)).toEqual([
@@ -121,7 +121,7 @@ describe('/services', () => {
     expect(service!.spec).toEqual(service!.previousSpec);
   });
 
-  it('lists with the counts of tasks when asked to', () => {
+  it('lists task counts on request', () => {
     host.ask('POST', '/services/create', serviceBody());
     expect(host.get<api.Service[]>('/services?status=true')[0]!.ServiceStatus).toEqual({
       RunningTasks: 0,
@@ -134,7 +134,7 @@ describe('/services', () => {
     expect(host.refusal('GET', `/services?${filters({ bogus: ['1'] })}`)).toBe("400 Invalid filter 'bogus'");
   });
 
-  it('names what was given no name', () => {
+  it('generates a name if none is given', () => {
     host.ask('POST', '/services/create', serviceBody({ Name: '' }));
     expect(host.get<api.Service[]>('/services')[0]!.Spec.Name).toMatch(/^[a-z]+_[a-z]+$/);
   });
@@ -167,7 +167,7 @@ describe('/services', () => {
     expect(host.refusal('POST', '/services/create', serviceBody(more, template))).toBe(expected);
   });
 
-  it('tells why a network of this host will not do', () => {
+  it('explains why a local network cannot be used', () => {
     host.ask('POST', '/networks/create', { Name: 'mine' });
     const body = serviceBody({}, { Networks: [{ Target: 'mine' }] });
     expect(host.refusal('POST', '/services/create', body)).toBe(
@@ -175,7 +175,7 @@ describe('/services', () => {
     );
   });
 
-  it('turns names of networks into ids', () => {
+  it('resolves network names to IDs', () => {
     host.leader.addNetwork('net1', 'front');
     host.leader.addNetwork('net2', 'back');
     const Networks = [{ Target: 'back', Aliases: ['w'] }, { Target: 'front' }];
@@ -198,7 +198,7 @@ describe('/services', () => {
     expect(host.ask('DELETE', '/services/web')).toEqual([200, null]);
   });
 
-  it('keeps every field of a container spec on its way through the store', () => {
+  it('preserves every container spec field through the store', () => {
     const ContainerSpec: api.ContainerSpec = {
       Image: 'nginx',
       Labels: { a: '1' },
@@ -267,7 +267,7 @@ describe('/services', () => {
   });
 });
 
-describe('what only a client of its own can get wrong', () => {
+describe('errors that only a custom API client can make', () => {
   const INVALID = '400 rpc error: code = InvalidArgument desc =';
   const ofContainer = (more: object) => ({ ContainerSpec: { Image: 'nginx', ...more } });
   const withAccount = (CredentialSpec: object) => ofContainer({ Privileges: { CredentialSpec } });
@@ -308,7 +308,7 @@ describe('what only a client of its own can get wrong', () => {
     expect(host.refusal('POST', '/services/create', serviceBody({}, template))).toBe(words);
   });
 
-  it('words of a kind may be written large; an isolation that is not known is the default', () => {
+  it('enum values may be upper case, and an unknown isolation is the default', () => {
     const Mounts = [{ Type: 'BIND', Source: '/a', Target: '/a', BindOptions: { Propagation: 'SHARED' } }];
     const EndpointSpec = { Ports: [{ TargetPort: 1, PublishMode: 'HOST' }] };
     host.ask('POST', '/services/create', serviceBody({ EndpointSpec }, ofContainer({ Mounts, Isolation: 'x' })));
@@ -365,12 +365,12 @@ describe('/nodes', () => {
     );
   });
 
-  it('refuses filters that mean nothing', () => {
+  it('rejects invalid filters', () => {
     expect(host.refusal('GET', `/nodes?${filters({ role: ['king'] })}`)).toBe("500 Invalid role filter: 'king'");
     expect(host.refusal('GET', `/nodes?${filters({ x: ['1'] })}`)).toBe("400 Invalid filter 'x'");
   });
 
-  it('stays while it is ready', () => {
+  it('does not remove a ready node', () => {
     host.leader.addNode('n2', 'node2', 'worker');
     expect(host.refusal('DELETE', '/nodes/node2')).toBe(
       "400 rpc error: code = FailedPrecondition desc = node n2 is not down and can't be removed",
@@ -380,7 +380,7 @@ describe('/nodes', () => {
 });
 
 describe('/tasks', () => {
-  it('carry their networks whole, and no runtime', () => {
+  it('embed their full networks and have no runtime field', () => {
     host.leader.addNetwork('net1', 'front');
     host.ask('POST', '/services/create', serviceBody());
     const { ID } = host.get<api.Service>('/services/web');
@@ -406,7 +406,7 @@ describe('/tasks', () => {
 describe('/swarm', () => {
   const TOKEN = `SWMTKN-1-${'a'.repeat(50)}-${'b'.repeat(25)}`;
 
-  it('begins with addresses resolved and the spec complete', () => {
+  it('initializes with resolved addresses and a complete spec', () => {
     host.alone();
     const id = host.send('POST', '/swarm/init', {
       ListenAddr: '0.0.0.0:2377',
@@ -451,7 +451,7 @@ describe('/swarm', () => {
     expect(host.refusal('POST', path, body)).toBe(expected);
   });
 
-  it('joins at the port of the swarm', () => {
+  it('joins on the default swarm port', () => {
     host.alone();
     const id = host.send('POST', '/swarm/join', { RemoteAddrs: ['10.0.0.2'], JoinToken: TOKEN });
     expect(host.asked.at(-1)).toMatchObject({
@@ -525,7 +525,7 @@ describe('/swarm', () => {
 });
 
 describe('/info', () => {
-  it('tells of the swarm', () => {
+  it("reports the swarm's state", () => {
     expect(host.get<api.Info>('/info').Swarm).toMatchObject({
       NodeID: 'n1',
       NodeAddr: '10.0.0.1',
@@ -539,7 +539,7 @@ describe('/info', () => {
     });
   });
 
-  it('tells why the swarm does not answer', () => {
+  it('reports why the swarm does not respond', () => {
     host.unreachable = { code: 'Unknown', message: 'The swarm does not have a leader.', wrapped: true };
     expect(host.get<api.Info>('/info').Swarm).toMatchObject({
       LocalNodeState: 'active',
@@ -576,7 +576,7 @@ describe('/networks', () => {
       .map(({ Name, Scope }) => `${Name} ${Scope}`)
       .sort();
 
-  it('are those of the host, and in a swarm the swarm ones', () => {
+  it('lists local networks, plus swarm networks in a swarm', () => {
     host.alone();
     expect(names()).toEqual(['bridge local', 'host local', 'none local']);
     host.leader.addNetwork('ing', 'ingress', true);
@@ -592,7 +592,7 @@ describe('/networks', () => {
     expect(host.get<api.Network>('/networks/bridge').Id).toMatch(/^[0-9a-f]{64}$/);
   });
 
-  it('are made where they belong', () => {
+  it('are created in the right scope', () => {
     const [, made] = host.ask('POST', '/networks/create', { Name: 'mydrupal', Driver: 'overlay' });
     expect((made as api.NetworkCreateResponse).Id).toMatch(/^[0-9a-z]{25}$/);
     const [, local] = host.ask('POST', '/networks/create', { Name: 'mine', Driver: 'bridge' });
@@ -617,13 +617,13 @@ describe('/networks', () => {
     expect(host.refusal('POST', '/networks/create', body)).toBe(expected);
   });
 
-  it.each(['/networks/create', '/volumes/create'])('a plugin is looked for for 15 seconds: POST %s', (path) => {
+  it.each(['/networks/create', '/volumes/create'])('searches 15 seconds for a plugin: POST %s', (path) => {
     const before = host.kernel.now;
     expect(host.refusal('POST', path, { Name: 'xy', Driver: 'nosuch' })).toContain('plugin "nosuch" not found');
     expect(host.kernel.now - before).toBe(seconds(15));
   });
 
-  it('that are not there are not found', () => {
+  it('reports a missing network as not found', () => {
     expect(host.refusal('GET', '/networks/nosuch')).toBe('404 network nosuch not found');
     expect(host.refusal('DELETE', '/networks/nosuch')).toBe('404 network nosuch not found');
     expect(host.refusal('DELETE', '/networks/bridge')).toBe(
@@ -638,13 +638,13 @@ describe('/networks', () => {
     expect(found({ name: ['Mine'] })).toEqual([]);
     expect(found({ name: ['mine'] })).toEqual(['mine']);
     expect(found({ id: ['t'] })).toEqual(['mine']);
-    // Managers look for whole names; this host has no part in the network.
+    // Managers match whole names only, and the network is not present on this host.
     expect(found({ name: ['min'] })).toEqual([]);
   });
 });
 
 describe('/secrets and /configs', () => {
-  it('come and go', () => {
+  it('can be created and removed', () => {
     const [status, made] = host.ask('POST', '/secrets/create', { Name: 's', Labels: {}, Data: 'czNjcmV0' });
     expect(status).toBe(201);
     expect(json(host.get<api.Secret>('/secrets/s').Spec)).toBe('{"Name":"s","Labels":{}}');
@@ -659,7 +659,7 @@ describe('/secrets and /configs', () => {
 });
 
 describe('/containers', () => {
-  it('live and die', () => {
+  it('go through their life cycle', () => {
     const id = host.container('web');
     const [shown] = host.get<api.ContainerSummary[]>('/containers/json');
     expect(shown).toMatchObject({
@@ -698,7 +698,7 @@ describe('/containers', () => {
     expect(host.refusal(method, path)).toBe(expected);
   });
 
-  it('stop within their grace, restart, and are waited for', () => {
+  it('stop within the grace period, restart, and can be waited for', () => {
     host.container('web');
     const wait = host.send('POST', '/containers/web/wait');
     expect(host.ask('POST', '/containers/web/stop?t=1')[0]).toBe(204);
@@ -711,7 +711,7 @@ describe('/containers', () => {
     expect(host.get<api.ContainerSummary[]>('/containers/json')[0]!.Names).toEqual(['/other']);
   });
 
-  it('need their image first, and a name of their own', () => {
+  it('need a local image and a unique name', () => {
     expect(host.refusal('POST', '/containers/create?name=web', { Image: 'nginx' })).toBe(
       '404 No such image: nginx:latest',
     );
@@ -719,7 +719,7 @@ describe('/containers', () => {
     expect(host.refusal('POST', '/containers/create?name=web', { Image: 'nginx:1.26' })).toContain(
       '409 Conflict. The container name "/web" is already in use by container',
     );
-    // A missing image is pulled: only the name is a refusal to whoever asked.
+    // A missing image makes the client pull, so only the name conflict is recorded as a rejection.
     expect(host.refusals).toEqual([expect.stringMatching(/^409 /)]);
   });
 
@@ -754,7 +754,7 @@ describe('images and the registry', () => {
     expect(host.refusal('GET', '/images/redis:7/json')).toBe('404 no such image: redis:7: No such image: redis:7');
   });
 
-  it('tells the digest of a name, always the same', () => {
+  it('returns a stable digest for a name', () => {
     const digest = () => host.get<api.DistributionInspect>('/distribution/nginx:1.26/json').Descriptor.digest;
     expect(digest()).toMatch(/^sha256:[0-9a-f]{64}$/);
     expect(digest()).toBe(digest());
@@ -766,7 +766,7 @@ describe('images and the registry', () => {
 });
 
 describe('/volumes', () => {
-  it('come and go', () => {
+  it('can be created and removed', () => {
     expect(host.ask('POST', '/volumes/create', { Name: 'data', Labels: { a: 'b' } })[0]).toBe(201);
     expect(host.get<api.VolumeList>('/volumes').Volumes).toEqual([
       {
@@ -785,7 +785,7 @@ describe('/volumes', () => {
 });
 
 describe('/events', () => {
-  it('stream what happens, filtered', () => {
+  it('streams filtered events', () => {
     const id = host.send('GET', `/events?${filters({ type: ['container'], event: ['start', 'die'] })}`);
     expect(host.replies.get(id)).toMatchObject({ status: 200, streaming: true });
     const container = host.container('web');
@@ -798,7 +798,7 @@ describe('/events', () => {
     expect(host.dockerd.state.eventStreams.size).toBe(0);
   });
 
-  it('give what was, up to a moment', () => {
+  it('returns past events up to a timestamp', () => {
     host.container('web');
     const id = host.send('GET', `/events?since=0&until=1795219300&${filters({ event: ['start'] })}`);
     expect(host.chunks.at(-1)).toMatchObject({ json: { Action: 'start', Type: 'container' } });
@@ -806,7 +806,7 @@ describe('/events', () => {
     expect(host.ended.at(-1)).toEqual({ id, error: undefined });
   });
 
-  it('tell of the swarm on managers', () => {
+  it('includes swarm events on managers', () => {
     host.send('GET', '/events');
     host.leader.store.onCommit((events) => host.dockerd.storeChanged(events));
     host.ask('POST', '/services/create', serviceBody());
@@ -817,7 +817,7 @@ describe('/events', () => {
 });
 
 describe('logs', () => {
-  it('of a container, with time stamps, and on until it ends', () => {
+  it('of a container have timestamps and follow until it exits', () => {
     const id = host.container('web');
     host.pass(seconds(2));
     const container = host.runtime.find(id)!;
@@ -831,7 +831,7 @@ describe('logs', () => {
     expect(host.ended.at(-1)).toEqual({ id: call, error: undefined });
   });
 
-  it('of a service, with where each line comes from', () => {
+  it('of a service name the source of each line', () => {
     host.ask('POST', '/services/create', serviceBody());
     const { ID } = host.get<api.Service>('/services/web');
     const call = host.send('GET', '/services/web/logs?stdout=1&details=1&tail=2');
@@ -850,20 +850,20 @@ describe('logs', () => {
     });
   });
 
-  it('of what is not there', () => {
+  it('of a missing object are an error', () => {
     expect(host.refusal('GET', '/services/nosuch/logs?stdout=1')).toBe('404 service nosuch not found');
   });
 });
 
-describe('a request that waits', () => {
-  it('is plain data, so that a world can be cloned in the middle of it', () => {
+describe('a pending request', () => {
+  it('is plain data, so the simulation can be cloned meanwhile', () => {
     host.container('web');
     host.send('POST', '/containers/web/stop');
     expect(host.dockerd.state.calls.size).toBe(1);
     expect(structuredClone(host.dockerd.state)).toEqual(host.dockerd.state);
   });
 
-  it('is forgotten when its client goes away', () => {
+  it('is dropped when its client disconnects', () => {
     host.alone();
     const id = host.send('POST', '/swarm/init', {});
     host.dockerd.cancel(id);

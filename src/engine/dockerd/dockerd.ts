@@ -1,6 +1,6 @@
 /**
- * The daemon of one host: answers Docker's Engine API. It does nothing by itself but keep requests until what they wait
- * for has come; what each request does stands in `routes/`, which one it is in `route-table.ts`.
+ * The Docker daemon of one host. It serves the Engine API and holds each request until the result it waits for arrives.
+ * `route-table.ts` maps requests to the handlers in `routes/`.
  */
 
 import { isArchive } from '../../lib/archive.ts';
@@ -50,9 +50,12 @@ function readBody({ body }: Route, request: ApiRequest): Decoded {
 
 const NO_BODY: Decoded = { ok: true, value: undefined };
 
-/** From joining a swarm to the ingress sandbox; as recorded (not yet there after 0.7 s, there after 1.6 s). */
+/**
+ * Delay from joining a swarm until the ingress sandbox exists. In the recording it was absent at 0.7 s and present at
+ * 1.6 s.
+ */
 const GATEWAY_TIME = seconds(1);
-/** From the end of a network's last container to that of the network on this host. */
+/** Delay from the exit of a network's last container until the network is removed from this host. */
 const NETWORK_END_TIME = milliseconds(150);
 
 type OverlayInfo = Pick<HostOverlay, 'id' | 'name' | 'ingress'>;
@@ -68,7 +71,7 @@ export class Dockerd implements Daemon {
 
   // ---- input from clients and from the host
 
-  /** A request from a client. Answered through `host.reply(id, ...)`, now or later. */
+  /** Handles a client's request. The response goes to `host.reply(id, ...)`, now or later. */
   handle(id: number, request: ApiRequest): void {
     const found = findRoute(request.method, request.path);
     if (!found) {
@@ -85,7 +88,7 @@ export class Dockerd implements Daemon {
     else route.start(this, call);
   }
 
-  /** The client has gone away. */
+  /** Handles a client's disconnect. */
   cancel(id: number): void {
     const attached = this.state.attachments.get(id);
     const container = attached?.stdin ? this.host.runtime.find(attached.container) : undefined;
@@ -93,12 +96,12 @@ export class Dockerd implements Daemon {
     this.forget(id);
   }
 
-  /** The client of an attached container or of a command writes; null: it will write nothing more. */
+  /** Forwards a client's input to its attached container or exec. Null means end of input. */
   input(id: number, text: string | null): void {
     const attached = this.state.attachments.get(id);
     if (attached) {
       const { config } = this.host.runtime.find(attached.container) ?? {};
-      // A second client may come later: only the first one's end is the input's end.
+      // Another client may attach later, so end of input is forwarded only with `stdinOnce`.
       if (attached.stdin && (text !== null || config?.stdinOnce))
         this.host.runtime.containerInput(attached.container, text);
       return;
@@ -107,7 +110,7 @@ export class Dockerd implements Daemon {
       if (waiting.call === id && waiting.stage === 'ended') this.host.runtime.execInput(token, text);
   }
 
-  /** The host's clock was put forward: what the log remembers was as long ago as before. */
+  /** Shifts logged events after the host's clock was set forward, so that they keep their age. */
   clockSet(byMs: number): void {
     this.state.events = this.state.events.map(({ event, micros }) => ({ event, micros: micros + byMs * 1000 }));
   }
@@ -124,18 +127,18 @@ export class Dockerd implements Daemon {
     this.resume(token, result.ok ? result : { ok: false, ...runtimeFailure(result.error) });
   }
 
-  /** A container has got a place on a network of the swarm, or will not get one. */
+  /** Handles the result of attaching a container to a swarm network. */
   attached(token: string, result: AttachResult): void {
     if (placeGot(this, token, result)) return;
     this.resume(token, result.ok ? result : { ok: false, status: 500, message: result.message });
   }
 
-  /** Is it this daemon that waits for the answer with this token? */
+  /** Returns true if this daemon is waiting for the result with this token. */
   awaits(token: string): boolean {
     return this.state.waiting.has(token);
   }
 
-  /** A timer that was set with `later`. */
+  /** Handles a timer that was set through the host. */
   timer(kind: string, data: unknown): void {
     if (kind === 'call') this.resume(data as string, { ok: true, value: null });
     else if (kind === 'gateway') this.makeGateway();
@@ -203,12 +206,12 @@ export class Dockerd implements Daemon {
     }
   }
 
-  /** A change of the swarm, as this host's manager has applied it. */
+  /** Logs the store changes that this host's manager has applied. */
   storeChanged(events: readonly StoreEvent[]): void {
     for (const event of swarmEvents(events, this.host)) this.event(event);
   }
 
-  /** Something happened to a container, an image or a volume. */
+  /** Handles a container, image or volume event from the runtime. */
   runtimeEvent(event: RuntimeEvent): void {
     if (event.type === 'container' && event.action === 'start') this.attachmentEvents(event.id, 'connect');
     this.event(event);
@@ -218,7 +221,7 @@ export class Dockerd implements Daemon {
     if (event.action === 'destroy') this.containerGone(event.id);
   }
 
-  /** A container comes to its networks as it starts, and leaves them as it ends. */
+  /** Logs a `connect` or `disconnect` event for each network of a container that starts or exits. */
   private attachmentEvents(container: string, action: 'connect' | 'disconnect'): void {
     const found = this.host.runtime.state.containers.get(container);
     if (!found) return;
@@ -231,11 +234,11 @@ export class Dockerd implements Daemon {
     }
   }
 
-  /** One of the swarm's networks is on this host now, or no more. That of the routing mesh comes with its sandbox (`makeGateway`). */
+  /** Logs that an overlay was created or destroyed on this host. The event for ingress comes from `makeGateway`. */
   overlayEvent(action: 'create' | 'destroy', { id, name, ingress }: OverlayInfo): void {
     if (ingress) return;
     const event: NewEvent = { type: 'network', action, id, attributes: { name, type: 'overlay' } };
-    // Taken away after its last container is said to have stopped.
+    // The delay puts this after the stop event of the network's last container.
     if (action === 'destroy') this.host.schedule(NETWORK_END_TIME, 'network-gone', event);
     else this.event(event);
   }
@@ -262,7 +265,7 @@ export class Dockerd implements Daemon {
     this.host.schedule(delay, 'restart', id);
   }
 
-  /** The daemon has come up: containers that are to run run again. */
+  /** Starts the containers whose restart policy applies at daemon start. */
   begin(): void {
     for (const container of this.host.runtime.state.containers.values())
       if (startsWithDaemon(container)) startContainer(this, container, 'restart');
@@ -292,7 +295,7 @@ export class Dockerd implements Daemon {
     this.host.end(id);
   }
 
-  /** A container has written a line. */
+  /** Sends a container's log line to the clients that follow its log. */
   containerOutput(id: string, line: LogLine): void {
     for (const [call, stream] of this.state.logStreams) {
       if (stream.container === id && stream[line.stream])
@@ -300,13 +303,13 @@ export class Dockerd implements Daemon {
     }
   }
 
-  /** A container's main process has written something: those who are attached see it as it is. */
+  /** Sends raw output of a container's main process to attached clients. */
   containerWrote(id: string, stream: 'stdout' | 'stderr', text: string): void {
     for (const [call, attached] of this.state.attachments)
       if (attached.container === id && attached[stream]) this.host.chunk(call, { stream, text });
   }
 
-  /** A command in a container has written something; with a terminal there is only one stream. */
+  /** Sends the output of an exec to its client. With a TTY, everything goes to stdout. */
   commandOutput(token: string, stream: 'stdout' | 'stderr', text: string): void {
     const waiting = this.state.waiting.get(token);
     const call = waiting && this.state.calls.get(waiting.call);
@@ -316,7 +319,7 @@ export class Dockerd implements Daemon {
     if (!isDetached) this.host.chunk(call.id, { stream: hasTerminal ? 'stdout' : stream, text });
   }
 
-  /** A line of a swarm log that a call waits for. */
+  /** Sends a service or task log line to the call that subscribed to it. */
   logLine(token: string, context: LogContext, line: LogLine): void {
     const waiting = this.state.waiting.get(token);
     const call = waiting && this.state.calls.get(waiting.call);
@@ -327,7 +330,7 @@ export class Dockerd implements Daemon {
       });
   }
 
-  /** There are no more lines; `error` tells why some could not be had. */
+  /** Ends a service or task log. `error` says why some lines are missing. */
   logsEnd(token: string, error: string | null): void {
     const waiting = this.state.waiting.get(token);
     const call = waiting && this.state.calls.get(waiting.call);
@@ -335,7 +338,7 @@ export class Dockerd implements Daemon {
     this.endStream(call, error === null ? undefined : `Error grabbing logs: ${error}`);
   }
 
-  /** The host takes part in a swarm now. When the routing mesh's sandbox is made, a bridge to the outside is made with it. */
+  /** Schedules the creation of docker_gwbridge, which comes with the ingress sandbox after the host joins a swarm. */
   swarmJoined(): void {
     this.host.schedule(GATEWAY_TIME, 'gateway', null);
   }

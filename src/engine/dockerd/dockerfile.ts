@@ -1,15 +1,15 @@
 /** Reads a Dockerfile. Source: Dockerfile reference; `moby/buildkit: frontend/dockerfile/parser`. */
 
 export interface Instruction {
-  /** In capitals. */
+  /** In upper case. */
   readonly name: string;
-  /** As it is told: name and arguments, on one line. */
+  /** The name and arguments on one line, as the build prints them. */
   readonly original: string;
-  /** All after the name. */
+  /** Everything after the name. */
   readonly rest: string;
   /** Arguments, without quotes. */
   readonly words: readonly string[];
-  /** Of the form with brackets (`CMD ["a", "b"]`). */
+  /** The arguments of the exec form (`CMD ["a", "b"]`). */
   readonly list: readonly string[] | null;
 }
 
@@ -31,7 +31,7 @@ export function parseDockerfile(text: string): ParsedDockerfile {
     while (line.endsWith('\\') && i + 1 < lines.length) {
       i++;
       const more = lines[i]!.trim();
-      // Comments may stand between the lines of one instruction.
+      // Comments may appear between the lines of one instruction.
       if (!more.startsWith('#')) line = `${line.slice(0, -1).trimEnd()} ${more}`.trim();
     }
     const [word = ''] = line.split(/\s/);
@@ -57,7 +57,7 @@ function argumentsWanted(name: string): string {
     : `${name} requires at least one argument`;
 }
 
-/** A name that differs by one letter, or by two exchanged ones. */
+/** Suggests an instruction whose name differs by one letter or one transposition. */
 function hint(name: string): string {
   const near = [...NAMES].find((known) => isNear(known, name));
   return near ? ` (did you mean ${near}?)` : '';
@@ -82,7 +82,7 @@ function listOf(rest: string): string[] | null {
   }
 }
 
-/** Blanks separate words, unless they are quoted. */
+/** Splits on unquoted whitespace. */
 function wordsOf(rest: string): string[] {
   const words = rest.match(/(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s"'])+/g) ?? [];
   return words.map((word) =>

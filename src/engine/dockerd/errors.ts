@@ -1,11 +1,12 @@
 /**
- * Refusals with their HTTP status. Source: `moby: daemon/cluster/errors.go`, `daemon/server/httpstatus/status.go`.
+ * API errors and their HTTP status codes. Source: `moby: daemon/cluster/errors.go`,
+ * `daemon/server/httpstatus/status.go`.
  */
 import type { ControlCode, ControlError } from '../manager/controlapi/control-request.ts';
 import type { RuntimeError } from '../runtime/runtime-host.ts';
 import type { SwarmStatus } from './host.ts';
 
-/** A refusal on its way to the client. */
+/** An error response for the client. */
 export interface Failure {
   readonly status: number;
   readonly message: string;
@@ -25,7 +26,7 @@ const STATUS: Record<ControlCode, number> = {
   Internal: 500,
 };
 
-/** What the user sees of a control API error: a manager's own words stand behind their gRPC code. */
+/** Converts a control API error for the client. A manager's message is prefixed with its gRPC code. */
 export function controlFailure({ code, message, wrapped }: ControlError): Failure {
   return { status: STATUS[code], message: wrapped ? `rpc error: code = ${code} desc = ${message}` : message };
 }
@@ -54,7 +55,7 @@ export const LEAVE_LOCKED =
 const NOT_MANAGER = 'This node is not a swarm manager. ';
 export const WORKER_NODE = `${NOT_MANAGER}Worker nodes can't be used to view or modify cluster state. Please run this command on a manager node or promote the current node to a manager.`;
 
-/** Why the swarm cannot be managed from here, or null if it can. */
+/** Returns an error if the swarm cannot be managed from this node, or null. */
 export function noManager(swarm: SwarmStatus): Failure | null {
   if (swarm.controlAvailable) return null;
   return { status: 503, message: noManagerMessage(swarm) };

@@ -1,11 +1,11 @@
-/** The daemon's event log: what `docker events` shows. `moby: daemon/events/events.go`, `filter.go` */
+/** The daemon's event log, which `docker events` shows. `moby: daemon/events/events.go`, `filter.go` */
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { EventMessage } from '../../protocol/engine-api.ts';
 import type { Filters } from '../manager/controlapi/control-request.ts';
 import type { Container } from '../runtime/container.ts';
 import { sortedMap } from './go-json.ts';
 
-/** Docker keeps this many for those who ask with `since`. */
+/** Docker retains this many events for clients that pass `since`. */
 export const KEPT_EVENTS = 256;
 
 export interface NewEvent {
@@ -17,24 +17,24 @@ export interface NewEvent {
   readonly scope?: 'local' | 'swarm';
 }
 
-/** An event in the log. Hardly any is ever asked for: it is put into Docker's words when it is. */
+/** A logged event. Few are ever requested, so conversion to Docker's JSON happens on demand. */
 export interface LoggedEvent {
   readonly event: NewEvent;
-  /** Unix time in microseconds: exact, where nanoseconds are not. */
+  /** Unix time in microseconds. Nanoseconds would exceed the precision of a number. */
   readonly micros: number;
 }
 
-/** What events say of a container. `moby: daemon/events.go` */
+/** Returns the attributes of a container's events. `moby: daemon/events.go` */
 export function containerAttributes({ config }: Container): Record<string, string> {
   return { ...config.labels, image: config.image, name: config.name };
 }
 
-/** Unused objects were removed, or none; `reclaimed`: bytes. */
+/** Creates the event for a prune, even if it removed nothing. `reclaimed` is in bytes. */
 export function pruneEvent(type: 'container' | 'image' | 'network' | 'volume', reclaimed = 0): NewEvent {
   return { type, action: 'prune', id: '', attributes: { reclaimed: String(reclaimed) } };
 }
 
-/** The event as Docker's JSON, with the old names that containers and images still have. */
+/** Converts an event to Docker's JSON, including the legacy fields of container and image events. */
 export function eventMessage({ event, micros }: LoggedEvent): EventMessage {
   const attributes = sortedMap(event.attributes);
   const from = event.type === 'container' && attributes.image ? { from: attributes.image } : {};
@@ -51,7 +51,7 @@ export function eventMessage({ event, micros }: LoggedEvent): EventMessage {
   };
 }
 
-/** Does an event pass the filters? Kinds' own keys match id or name. */
+/** Returns true if an event passes the filters. Keys named after an object type match its ID or name. */
 export function eventMatches(event: EventMessage, filters: Filters): boolean {
   return Object.entries(filters).every(([key, wanted]) => wanted.length === 0 || passes(event, key, wanted));
 }
@@ -84,7 +84,7 @@ function passes(event: EventMessage, key: string, wanted: readonly string[]): bo
     case 'secret':
     case 'service':
     case 'volume':
-      // By prefix, and whatever the event is about: `service=web` also finds the containers `web.1...`.
+      // This matches by prefix on events of any type, so `service=web` also finds the containers `web.1...`.
       return wanted.some((name) => id.startsWith(name) || attributes.name?.startsWith(name));
     default:
       return true;

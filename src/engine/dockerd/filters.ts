@@ -1,6 +1,7 @@
 /**
- * The `filters` parameter: JSON of `{key: [values]}`, or of `{key: {value: true}}` as older clients send it.
- * Source: `moby: api/types/filters/parse.go`. The refusal of an unknown key is spelt as recorded (20.10; newer ones begin in lower case).
+ * Parses the `filters` parameter: JSON of `{key: [values]}`, or `{key: {value: true}}` from older clients.
+ * Source: `moby: api/types/filters/parse.go`. The error for an unknown key is spelt as recorded with 20.10; newer
+ * versions begin in lower case.
  */
 import type { Filters } from '../manager/controlapi/control-request.ts';
 import type { Failure } from './errors.ts';
@@ -9,7 +10,7 @@ export type ParsedFilters =
   | { readonly ok: true; readonly filters: Filters }
   | { readonly ok: false; readonly failure: Failure };
 
-/** Reads filters and refuses keys that the list does not know; `any`: refuses none. */
+/** Parses filters and rejects keys that are not in the list. `any` accepts every key. */
 export function parseFilters(text: string | undefined, accepted: readonly string[] | 'any'): ParsedFilters {
   const given = read(text);
   if (!given) return refuse('invalid filter');
@@ -44,7 +45,9 @@ function read(text: string | undefined): Record<string, string[]> | null {
   return filters;
 }
 
-/** Does any of the values asked for match, or was nothing asked for? `filters.Match`: values are substrings or expressions. */
+/**
+ * Returns true if the key is unset or one of its values matches, as a substring or regular expression. `filters.Match`
+ */
 export function matches(filters: Filters, key: string, value: string): boolean {
   const wanted = filters[key];
   if (!wanted?.length) return true;
@@ -60,13 +63,13 @@ function matchesExpression(pattern: string, value: string): boolean {
   }
 }
 
-/** Was this value asked for, or nothing? */
+/** Returns true if the key is unset or one of its values equals `value`. */
 export function exactly(filters: Filters, key: string, value: string): boolean {
   const wanted = filters[key];
   return !wanted?.length || wanted.includes(value);
 }
 
-/** A filter that is true (`true`, `1`) or false; null: it was not given. `filters.GetBoolOrDefault` */
+/** Parses a boolean filter (`true` and `1` are true). Gives null if it is unset. `filters.GetBoolOrDefault` */
 export function truthOf(
   filters: Filters,
   key: string,
@@ -81,7 +84,7 @@ export function truthOf(
   return { ok: false, failure: { status: 400, message: `Invalid filter '${key}=[${values.join(' ')}]'` } };
 }
 
-/** Go's `strconv.ParseBool` on a query parameter; what it does not know counts as false. */
+/** Parses a query parameter like Go's `strconv.ParseBool`. Invalid values count as false. */
 export function isTrue(text: string | undefined): boolean {
   return text !== undefined && ['1', 't', 'T', 'true', 'TRUE', 'True'].includes(text);
 }

@@ -1,9 +1,9 @@
 /**
- * How Go's `encoding/json` writes structs: `omitempty` leaves out what is empty, maps come in order of their keys.
- * Order of a struct's fields is the order in which the literal lists them.
+ * Builds JSON as Go's `encoding/json` does: `omitempty` drops empty values and map keys are sorted. Struct fields keep
+ * the order of the object literal.
  */
 
-/** `omitempty`: undefined in place of what Go holds for empty (`''`, 0, false, an empty list or map, null). */
+/** Implements `omitempty`: returns undefined for `''`, 0, false, null and an empty list or map. */
 export function filled<T>(value: T): NonNullable<T> | undefined {
   if (value === null || value === undefined || value === '' || value === 0 || value === false) return undefined;
   if (Array.isArray(value)) return value.length === 0 ? undefined : value;
@@ -11,14 +11,14 @@ export function filled<T>(value: T): NonNullable<T> | undefined {
   return value;
 }
 
-/** A field that is only there when the spec had it. */
+/** Returns the value only if the spec had the field. */
 export function when<T>(present: boolean, value: T): T | undefined {
   return present ? value : undefined;
 }
 
 /**
- * The fields of the literals, one literal after the other, without the undefined ones: what is left is the JSON. A literal that spreads another one
- * would become a hash table, several times as large and as slow, and lists of tasks go through here many thousand times.
+ * Merges the literals in order and drops undefined fields. Object spread would produce a dictionary-mode object,
+ * several times larger and slower, and task lists call this thousands of times.
  */
 export function struct<A extends object, B extends object = object, C extends object = object>(
   ...parts: [first: A, second?: B, third?: C]
@@ -34,7 +34,7 @@ type Defined<T> = { [K in keyof T as undefined extends T[K] ? never : K]: T[K] }
   [K in keyof T as undefined extends T[K] ? K : never]?: Exclude<T[K], undefined>;
 };
 
-/** A map in order of its keys. */
+/** Returns a copy with sorted keys. */
 export function sortedMap<T>(map: Readonly<Record<string, T>>): Record<string, T> {
   const result: Record<string, T> = {};
   const keys = Object.keys(map);
@@ -43,7 +43,7 @@ export function sortedMap<T>(map: Readonly<Record<string, T>>): Record<string, T
   return result;
 }
 
-/** A list that may be changed, from one that may not. */
+/** Converts a read-only list to a mutable one. */
 export function list<T>(items: readonly T[]): T[] {
   return [...items];
 }

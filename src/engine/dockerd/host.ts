@@ -1,7 +1,7 @@
 /**
- * What a daemon gets from the machine it runs on. The machine implements it; tests have a fake one.
- * Whatever takes time is asked for with a token and answered later through the daemon's `controlDone`, `swarmDone`,
- * `runtimeDone`, `logLine`, `logsEnd` or `timer`; it may be answered at once.
+ * The services that a machine provides to its daemon. Tests use a fake.
+ * Asynchronous operations take a token and report back, possibly at once, through the daemon's `controlDone`,
+ * `swarmDone`, `runtimeDone`, `logLine`, `logsEnd` or `timer`.
  */
 import type { ApiChunk, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { LocalNodeState } from '../../protocol/engine-api.ts';
@@ -24,31 +24,31 @@ export interface DockerdHost {
   readonly now: Micros;
   /** Milliseconds since the Unix epoch at virtual time zero. */
   readonly epochMs: number;
-  /** Dice for a purpose. */
+  /** Returns the random stream for a purpose. */
   random(purpose: string): Random;
 
-  /** The answer to a request, or its head if it streams. */
+  /** Sends a response, or only its headers if it is streamed. */
   reply(id: number, response: ApiResponse): void;
   chunk(id: number, chunk: ApiChunk): void;
   end(id: number, error?: string): void;
-  /** Notes that a change was refused, with the status and the message that the client gets. */
+  /** Records that a mutating request was rejected, with the status and message sent to the client. */
   refused(request: Pick<ApiRequest, 'method' | 'path'>, status: number, message: string): void;
 
   readonly swarm: SwarmStatus;
   /**
-   * Asks the swarm's control API. Answered through `controlDone`: here if this manager leads, else by the leader, with
-   * `context deadline exceeded` after 20 s at the latest.
+   * Sends a request to the leader's control API. The result comes through `controlDone`, or `context deadline exceeded`
+   * does after 20 s.
    */
   control(token: string, request: ControlRequest): void;
-  /** These four are answered through `swarmDone`: `init` with the node's id, the others with nothing. */
+  /** These four report through `swarmDone`. Only `swarmInit` has a value, the node's ID. */
   swarmInit(token: string, request: SwarmInit): void;
   swarmJoin(token: string, request: SwarmJoin): void;
-  /** All checks are made: leave. */
+  /** Leaves the swarm. The caller has made all checks. */
   swarmLeave(token: string, force: boolean): void;
   swarmUnlock(token: string, key: string): void;
 
   readonly runtime: RuntimeHost;
-  /** Places on the swarm's networks for containers outside services: answered through `attached`. */
+  /** Attaches standalone containers to swarm networks. Results come through `attached`. */
   readonly attachments: Pick<Attachments, 'attach' | 'leave'>;
   readonly logs: LogBroker;
 
@@ -57,7 +57,7 @@ export interface DockerdHost {
   cancel(handle: number): void;
 }
 
-/** What the daemon knows of its own place in a swarm without asking anybody. */
+/** The node's swarm status, as far as the daemon knows it locally. */
 export interface SwarmStatus {
   readonly localState: LocalNodeState;
   /** Empty outside a swarm. */
@@ -66,24 +66,24 @@ export interface SwarmStatus {
   readonly nodeAddress: string;
   /** A manager process runs here. */
   readonly isManager: boolean;
-  /** Its control API answers (it has joined the raft group). */
+  /** The manager has joined the Raft group and serves the control API. */
   readonly controlAvailable: boolean;
   readonly error: string;
   /** Managers this node knows of; `address` is `ip:port`. */
   readonly remoteManagers: readonly { readonly nodeId: string; readonly address: string }[];
-  /** Swarm networks that this node takes part in: `ingress`, and those of its tasks. */
+  /** The swarm networks present on this node: `ingress` and those of its tasks. */
   readonly networks: readonly Network[];
-  /** This node's own address in a swarm network (its load balancer's), with mask length, or null. */
+  /** Returns this node's load balancer address on a swarm network, with prefix length, or null. */
   attachment(networkId: string): string | null;
-  /** Nodes that take part in a network, as this node has heard. */
+  /** Returns a network's peers, as known through gossip. */
   peers?(networkId: string): readonly NetworkPeer[];
   /** Sandboxes on docker_gwbridge with their addresses: `ingress-sbox`, and containers. */
   gateways?(): readonly { readonly container: string; readonly address: string }[];
-  /** Services on a network, as this node has heard. */
+  /** Returns a network's services, as known through gossip. */
   services?(networkId: string): readonly NetworkServiceInfo[];
 }
 
-/** What `swarm init` asks for: addresses are resolved, the spec is complete. */
+/** A `swarm init` request with resolved addresses and a complete spec. */
 export interface SwarmInit {
   /** `ip:port` */
   readonly listenAddress: string;
@@ -93,7 +93,7 @@ export interface SwarmInit {
   readonly forceNewCluster: boolean;
   readonly spec: ClusterSpec;
   readonly availability: Availability;
-  /** Empty: the built-in one. */
+  /** Empty means the built-in pool. */
   readonly defaultAddressPool: readonly string[];
   readonly subnetSize: number;
 }
@@ -107,7 +107,7 @@ export interface SwarmJoin {
   readonly availability: Availability;
 }
 
-/** Outcome of an operation that the machine does: docker's status and words if it fails. */
+/** The result of an operation of the machine. A failure has Docker's status code and message. */
 export type Outcome<T = unknown> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly status: number; readonly message: string };
@@ -137,7 +137,7 @@ export type RuntimeHost = Pick<
   | 'setNetworks'
 >;
 
-/** Whose logs are wanted, and which part of them. */
+/** Selects the log sources and the part of their logs. */
 export type LogSelection = LogSelector & LogOptions;
 
 /** Where a line of a swarm log comes from. */
@@ -149,7 +149,7 @@ export interface LogContext {
 
 /** Collects logs of tasks from their nodes. `swarmkit: manager/logbroker` */
 export interface LogBroker {
-  /** Lines come through `logLine(token, ...)`; `logsEnd(token, error)` when there are no more (never with `follow`). */
+  /** Lines arrive through `logLine(token, ...)`. Unless the selection follows, `logsEnd(token, error)` comes last. */
   subscribe(token: string, selection: LogSelection): void;
   unsubscribe(token: string): void;
 }

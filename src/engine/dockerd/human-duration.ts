@@ -1,4 +1,4 @@
-/** Spans as people say them. Source: `go-units: duration.go HumanDuration`. */
+/** Formats durations for people. Source: `go-units: duration.go HumanDuration`. */
 import type { Micros } from '../../protocol/events.ts';
 
 const HOUR = 3600;

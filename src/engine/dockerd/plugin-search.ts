@@ -1,5 +1,5 @@
 /**
- * Plugins: there are none. The daemon looks for one after 1, 3, 7 and 15 seconds before it says so.
+ * No plugins exist. The daemon retries after 1, 3, 7 and 15 seconds before it reports that.
  * Source: `moby: pkg/plugins/plugins.go loadWithRetry`, and as recorded.
  */
 import { seconds } from '../kernel/time.ts';
@@ -9,7 +9,7 @@ import type { Call } from './state.ts';
 
 const SEARCH_TIME = seconds(15);
 
-/** Refuses the call when the search is over; its route has `pluginStages`. */
+/** Rejects the call once the search has timed out. The route must include `pluginStages`. */
 export function seekPlugin(daemon: Daemon, call: Call, failure: Failure): void {
   call.partial = failure;
   daemon.later(call, 'no plugin', SEARCH_TIME);

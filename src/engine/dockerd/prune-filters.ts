@@ -1,4 +1,7 @@
-/** Which unused objects `prune` may take: `label`, `label!`, `until`. Source: `moby: daemon/prune.go` (`matchLabels`, `getUntilFromPruneFilters`). */
+/**
+ * The `label`, `label!` and `until` filters of `prune`. Source: `moby: daemon/prune.go` (`matchLabels`,
+ * `getUntilFromPruneFilters`).
+ */
 import type { Micros } from '../kernel/time.ts';
 import type { Filters } from '../manager/controlapi/control-request.ts';
 import { hasLabels } from '../manager/controlapi/list-filters.ts';
@@ -8,14 +11,14 @@ import type { Daemon } from './daemon.ts';
 import type { Failure } from './errors.ts';
 import { parseFilters } from './filters.ts';
 
-/** What the filters leave to be removed. */
+/** Selects the objects that may be pruned. */
 export interface PruneFilter {
   readonly ok: true;
   readonly filters: Filters;
   readonly passes: (labels: Labels, createdAt: Micros) => boolean;
 }
 
-/** Reads the filters; `more`: keys of this kind of object. */
+/** Parses the filters. `more` lists the extra keys that this object type accepts. */
 export function pruneFilter(
   text: string | undefined,
   daemon: Daemon,
@@ -42,7 +45,7 @@ export function pruneFilter(
 
 const UNITS: Readonly<Record<string, number>> = { h: 3.6e9, m: 6e7, s: 1e6, ms: 1e3, us: 1, ns: 1e-3 };
 
-/** `10m`, `1h30m` ago, a Unix time in seconds, or a date; null if it is none of these. */
+/** Parses a duration ago (`10m`, `1h30m`), Unix seconds or a date. Returns null for anything else. */
 function momentOf(text: string, { host }: Daemon): Micros | null {
   if (!/^(\d+(\.\d+)?(ms|us|ns|[hms]))+$/.test(text)) return parseMoment(host.epochMs, text);
   let ago = 0;

@@ -1,4 +1,4 @@
-/** Names for services and containers that were given none: an adjective and a person of science, as docker's are. */
+/** Generates names for unnamed services and containers, as Docker does: an adjective and a scientist. */
 import type { Random } from '../kernel/random.ts';
 
 const ADJECTIVES =

@@ -1,6 +1,6 @@
 /**
- * What a daemon does by itself when a container that belongs to no task has ended: removes it (`--rm`), or starts it again as its
- * policy says. `moby: daemon/monitor.go`, `restartmanager/restartmanager.go`
+ * Decides what the daemon does when a standalone container exits: remove it (`--rm`) or restart it by its policy.
+ * `moby: daemon/monitor.go`, `restartmanager/restartmanager.go`
  */
 import type { Micros } from '../../protocol/events.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
@@ -8,10 +8,10 @@ import type { Container } from '../runtime/container.ts';
 
 const FIRST_BACKOFF: Micros = milliseconds(100);
 const MOST_BACKOFF: Micros = seconds(60);
-/** Whoever has run so long begins with the first pause again. */
+/** Running for this long resets the backoff. */
 const STEADY_AFTER: Micros = seconds(10);
 
-/** How long to wait before the next start; null: it stays as it is. */
+/** Returns the delay before the restart, or null if the container is not restarted. */
 export function restartDelay(container: Container): Micros | null {
   const { config, exitCode, stoppedByUser, restarts, startedAt, finishedAt } = container;
   if (stoppedByUser) return null;
@@ -25,7 +25,7 @@ export function restartDelay(container: Container): Micros | null {
   return ran >= STEADY_AFTER ? FIRST_BACKOFF : Math.min(FIRST_BACKOFF * 2 ** Math.min(restarts, 12), MOST_BACKOFF);
 }
 
-/** Does a daemon that comes up start it? */
+/** Returns true if the container is started when the daemon starts. */
 export function startsWithDaemon({ config, stoppedByUser, taskId, state }: Container): boolean {
   if (taskId !== null || state === 'running' || state === 'created') return false;
   return config.restart === 'always' || (config.restart === 'unless-stopped' && !stoppedByUser);

@@ -1,4 +1,4 @@
-/** Every request that the daemon answers, on one screen. `moby: daemon/server/router` */
+/** Every route that the daemon serves, on one screen. `moby: daemon/server/router` */
 import type { ApiMethod } from '../../protocol/api.ts';
 import type { Route } from './route.ts';
 import { buildImage } from './routes/build.ts';
@@ -19,7 +19,7 @@ import * as system from './routes/system.ts';
 import * as tasks from './routes/tasks.ts';
 import * as volumes from './routes/volumes.ts';
 
-/** `{x}` is one part of the path, `{x...}` any number of them. */
+/** `{x}` matches one path segment, `{x...}` any number of them. */
 const TABLE: readonly (readonly [ApiMethod, string, Route])[] = [
   ['HEAD', '/_ping', system.ping],
   ['GET', '/_ping', system.ping],
@@ -137,10 +137,10 @@ const ROWS: readonly Row[] = TABLE.map(([method, path, route]) => {
 
 const BY_NAME = new Map(ROWS.map(({ name, route }) => [name, route]));
 
-/** A version in front of the path says which JSON the client expects; this daemon has only one. */
+/** A version prefix selects the API version. This daemon serves only one. */
 const VERSION_PREFIX = /^\/v\d+\.\d+(?=\/)/;
 
-/** The row that answers a request, with what its path says; null if none does. */
+/** Returns the matching route and its path parameters, or null. */
 export function findRoute(
   method: ApiMethod,
   path: string,
@@ -158,14 +158,14 @@ export function findRoute(
   return null;
 }
 
-/** The row with this name: a call's `route`. */
+/** Looks up a route by the name stored in `Call.route`. */
 export function routeNamed(name: string): Route {
   const route = BY_NAME.get(name);
   if (!route) throw new Error(`dockerd: no route ${name}`);
   return route;
 }
 
-/** What is no escape of UTF-8 (a lone `%`, half a character) is taken as it is. */
+/** Invalid escapes, such as a lone `%` or partial UTF-8, are left as they are. */
 function unescapePath(text: string): string {
   try {
     return decodeURIComponent(text);

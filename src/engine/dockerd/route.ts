@@ -1,17 +1,17 @@
-/** What a row of the route table does: starts, and goes on with each answer that it asked for. */
+/** A route handler: `start` begins a call, and a stage continues it after each asynchronous result. */
 import type { GoType } from '../../lib/go-template/go-value.ts';
 import type { Daemon } from './daemon.ts';
 import type { Failure } from './errors.ts';
 import type { Call } from './state.ts';
 
 export interface Route {
-  /** Refused at once where there is no control API. */
+  /** Rejects the call at once on a node without a control API. */
   readonly needsManager?: boolean;
-  /** What its body is read into, or an archive; without one, it has none. */
+  /** The type that the body is decoded into. Without it the body is ignored. */
   readonly body?: GoType | 'archive';
   readonly start: (daemon: Daemon, call: Call) => void;
-  /** By the name that was given when asking; `value` is what was asked for. */
+  /** Continuations by stage name. `value` is the result of the operation. */
   readonly stages?: Readonly<Record<string, (daemon: Daemon, call: Call, value: never) => void>>;
-  /** What to do when a stage's question was refused; without one, the refusal goes to the client. */
+  /** Error handlers by stage name. Without one, the error goes to the client. */
   readonly failed?: Readonly<Record<string, (daemon: Daemon, call: Call, failure: Failure) => void>>;
 }

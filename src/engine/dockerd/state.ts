@@ -1,6 +1,6 @@
 /**
- * What a daemon remembers: plain data. Requests that wait for something are kept as data too (route, stage, what earlier
- * stages learned), so that a world can be cloned in the middle of one.
+ * The daemon's state, as plain data. Pending requests are data too (route, stage and partial results), so the
+ * simulation can be cloned in the middle of one.
  */
 
 import type { ApiRequest } from '../../protocol/api.ts';
@@ -10,18 +10,18 @@ import { hexId } from '../kernel/ids.ts';
 import type { Random } from '../kernel/random.ts';
 import type { LoggedEvent } from './event-log.ts';
 
-/** A request on its way to an answer. */
+/** A request in progress. */
 export interface Call {
   readonly id: number;
   /** `METHOD /pattern` of its row in the route table. */
   readonly route: string;
   readonly request: ApiRequest;
   readonly params: Readonly<Record<string, string>>;
-  /** What earlier stages learned. */
+  /** Results of earlier stages. */
   partial: unknown;
 }
 
-/** Who waits for the answer with a token. */
+/** The call and stage that wait for a token's result. */
 export interface Waiting {
   readonly call: number;
   readonly stage: string;
@@ -32,7 +32,7 @@ export interface EventStream {
   readonly filters: Readonly<Record<string, readonly string[]>>;
 }
 
-/** An open log of one container. */
+/** An open log stream of one container. */
 export interface LogStream {
   readonly container: string;
   readonly follow: boolean;
@@ -50,7 +50,7 @@ export interface Attachment {
   readonly stderr: boolean;
 }
 
-/** A network that only this host has. */
+/** A local-scope network. */
 export interface LocalNetwork {
   readonly id: string;
   readonly name: string;
@@ -58,18 +58,18 @@ export interface LocalNetwork {
   readonly createdAt: Micros;
   readonly subnet: string;
   readonly gateway: string;
-  /** Its subnet was asked for, and perhaps a part of it to give addresses from. */
+  /** True if the user specified the subnet, and possibly an IP range within it. */
   readonly configured?: boolean;
   readonly range?: string;
   readonly internal: boolean;
   readonly attachable: boolean;
   readonly options: Readonly<Record<string, string>>;
   readonly labels: Readonly<Record<string, string>>;
-  /** One of the three that are always there. */
+  /** True for `bridge`, `host` and `none`. */
   readonly predefined: boolean;
 }
 
-/** A command made ready to run in a container, or that has run. */
+/** An exec instance, from its creation until its container is removed. */
 export interface Exec {
   readonly id: string;
   readonly container: string;
@@ -82,20 +82,20 @@ export interface Exec {
   exitCode: number | null;
 }
 
-/** A container on its way to its networks. */
+/** A container that is being attached to its swarm networks before it starts. */
 export interface Starting {
   readonly container: string;
-  /** Networks without a place yet, as its configuration names them; the first is being asked for. */
+  /** The networks still to attach, by their configured names. The first is in progress. */
   readonly left: readonly string[];
-  /** By which the runtime's end of the start is known: of a call, or of nobody. */
+  /** The token under which the start's result is reported. No call may be waiting for it. */
   readonly token: string;
 }
 
-/** What survives a restart of the daemon. */
+/** The state that survives a daemon restart. */
 export interface DockerdDisk {
   readonly id: string;
   networks: LocalNetwork[];
-  /** IDs of the images that the steps of builds have led to: they need not be gone through again. */
+  /** The build cache: IDs of the images that build steps have produced. */
   buildSteps?: string[];
 }
 
@@ -103,7 +103,7 @@ export interface DockerdState {
   disk: DockerdDisk;
   calls: Map<number, Call>;
   waiting: Map<string, Waiting>;
-  /** Goes on over restarts: what is asked of other machines may be answered after one. */
+  /** Keeps counting across restarts, because a response from another machine may arrive after one. */
   nextToken: number;
   /** The newest events, oldest first. */
   events: LoggedEvent[];
@@ -113,11 +113,11 @@ export interface DockerdState {
   /** Requests of `POST /containers/{id}/wait`: container and condition. */
   waits: Map<number, { readonly container: string; readonly condition: string; exitCode: number }>;
   execs: Map<string, Exec>;
-  /** Containers that wait for a place on a network before they start, by token. */
+  /** Containers that wait for a network attachment before they start, by token. */
   starts: Map<string, Starting>;
 }
 
-/** A daemon that starts on a disk. */
+/** Returns the state of a daemon that has just started from `disk`. */
 export function startedDockerd(disk: DockerdDisk, nextToken = 1): DockerdState {
   return {
     disk,

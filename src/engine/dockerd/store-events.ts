@@ -1,10 +1,16 @@
-/** Changes of the swarm as Docker's events; only managers see them. `moby: daemon/cluster/events`, `daemon/events.go ProcessClusterNotifications` */
+/**
+ * Converts store changes to Docker events, which only managers see. `moby: daemon/cluster/events`, `daemon/events.go
+ * ProcessClusterNotifications`
+ */
 import type { Config, Network, Node, Secret, Service } from '../store/objects.ts';
 import type { StoreEvent } from '../store/store.ts';
 import type { NewEvent } from './event-log.ts';
 import type { DockerdHost } from './host.ts';
 
-/** Tasks and the cluster object make no events; nor does what a cluster begins with, since nobody watches it yet. */
+/**
+ * Tasks and the cluster object produce no events. Neither do a new cluster's initial objects, because nothing watches
+ * the store yet.
+ */
 export function swarmEvents(events: readonly StoreEvent[], host: Pick<DockerdHost, 'swarm'>): NewEvent[] {
   const messages: NewEvent[] = [];
   for (const event of events) {

@@ -1,4 +1,4 @@
-/** What the daemon says it is. */
+/** The version that the daemon reports. */
 export const ENGINE_VERSION = '28.2.2';
 export const API_VERSION = '1.50';
 export const MIN_API_VERSION = '1.24';

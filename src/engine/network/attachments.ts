@@ -1,10 +1,11 @@
 /**
- * Containers outside services on the swarm's networks: the daemon's side. A container that starts (or is connected) asks the
- * leader for a place on each attachable network; the place comes back as a task of this node, whose controller finds the
- * container waiting here and hands it its address. When the container leaves the network, that task ends and is given back.
+ * The daemon's side of attaching standalone containers to swarm networks. A container that starts or is connected
+ * requests an attachment from the leader for each attachable network. The attachment comes back as a task on this node,
+ * whose controller gives the waiting container its address. When the container leaves the network, the task ends and
+ * the attachment is released.
  * Source: `moby: daemon/cluster/networks.go AttachNetwork, UpdateAttachment, WaitForDetachment`.
  *
- * Simplified: an attempt that ran out of time leaves nothing behind; docker's next one fails for that reason alone.
+ * Simplified: an attempt that times out leaves nothing behind. In Docker, its leftovers make the next attempt fail.
  */
 import type { Micros } from '../../protocol/events.ts';
 import type { ResourceCall } from '../agent/resource-client.ts';
@@ -20,25 +21,25 @@ export type AttachResult =
 
 interface Attachment {
   readonly container: string;
-  /** The network as it was asked for: a name or an id. */
+  /** The network's name or ID, as requested. */
   readonly target: string;
-  /** The task that holds the place; null until the leader has answered. */
+  /** The attachment task. Null until the leader has responded. */
   task: string | null;
-  /** What it gave; null until the task's controller has told. */
+  /** The allocated endpoint. Null until the task's controller has reported it. */
   endpoint: SwarmEndpoint | null;
-  /** Who is told when it has. */
+  /** The token under which the result is reported. */
   readonly token: string;
   readonly timer: number;
-  /** The question to the leader. */
+  /** The token of the request to the leader. */
   readonly call: string;
 }
 
 export interface AttachmentsState {
   /** By `container:target`. */
   attachments: Record<string, Attachment>;
-  /** Tasks whose controller waits for their container to leave. */
+  /** Tasks whose controller waits for the container to detach. */
   held: Record<string, string>;
-  /** Answers that are awaited: of the attachment with this key, or of giving back the task. */
+  /** Pending requests to the leader. Each attaches (by attachment key) or releases a task. */
   calls: Record<string, { readonly attach: string } | { readonly detach: string }>;
   nextCall: number;
 }
@@ -48,14 +49,14 @@ export function initialAttachments(): AttachmentsState {
 }
 
 export interface AttachmentsHost {
-  /** Asks the leader through the agent's session; `forget` takes back what has not been sent yet. */
+  /** Sends a request to the leader through the agent's session. `forget` cancels one that has not been sent yet. */
   ask(token: string, call: ResourceCall): void;
   forget(token: string): void;
-  /** The container has its place, or will not get one. */
+  /** Reports that an attachment succeeded or failed. */
   attached(token: string, result: AttachResult): void;
-  /** A task that held a place has been given back, or could not be. */
+  /** Reports that an attachment task was released, or why it was not. */
   detached(taskId: string, trouble: string | null): void;
-  /** Name of a network that tasks here are on. */
+  /** Returns the name of a network used by tasks on this node. */
   networkName(id: string): string;
 }
 
@@ -78,7 +79,7 @@ export class Attachments {
 
   // ---- for containers
 
-  /** Asks for a place; answered through `attached(token, ...)`, at the latest after 20 s. */
+  /** Requests an attachment. The result comes through `attached(token, ...)` within 20 s. */
   attach(token: string, container: string, target: string, addresses: readonly string[]): void {
     const key = `${container}:${target}`;
     const known = this.state.attachments[key];
@@ -90,7 +91,7 @@ export class Attachments {
     this.host.ask(call, { kind: 'resource.attach', containerId: container, target, addresses });
   }
 
-  /** The container leaves these networks (by name or id); without `targets` all of them. */
+  /** Detaches the container from `targets` (names or IDs), or from all networks if that is omitted. */
   leave(container: string, targets?: readonly string[]): void {
     for (const [key, attachment] of Object.entries(this.state.attachments)) {
       if (attachment.container !== container || !isAmong(attachment, targets)) continue;
@@ -114,7 +115,7 @@ export class Attachments {
     this.host.attached(token, { ok: false, message });
   }
 
-  /** It is waited for no more: what the leader has made of it is given back. */
+  /** Abandons an attachment and releases the task, if the leader has created one. */
   private giveUp(key: string, { task, timer, call }: Attachment): void {
     delete this.state.attachments[key];
     this.kernel.cancel(timer);
@@ -124,7 +125,7 @@ export class Attachments {
 
   // ---- for the tasks that hold the places
 
-  /** The task's controller has started: whoever waits for it has its address. False: nobody does. */
+  /** Gives the task's address to the waiting container. Returns false if none is waiting. */
   update(task: Task): boolean {
     const [given] = task.networks;
     const container = task.spec.attachment?.containerId ?? '';
@@ -141,7 +142,7 @@ export class Attachments {
     return true;
   }
 
-  /** Holds the place until the container leaves; `detached` tells when it has been given back. */
+  /** Holds the attachment until the container leaves. `detached` reports its release. */
   hold(task: Task): void {
     this.state.held[task.id] = task.spec.attachment?.containerId ?? '';
     const isUsed = Object.values(this.state.attachments).some((attachment) => attachment.task === task.id);
@@ -172,7 +173,7 @@ export class Attachments {
   private placed(key: string, result: ResourceReply['result']): void {
     const attachment = this.state.attachments[key];
     if (!attachment) {
-      // Nobody waits any more.
+      // The container is no longer waiting.
       if (result.ok) this.giveBack(result.attachmentId);
       return;
     }

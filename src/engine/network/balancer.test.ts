@@ -15,12 +15,12 @@ const picks = (service: VirtualService, count: number): string =>
   Array.from({ length: count }, () => choose(service)?.endpoint.split('.')[1] ?? '-').join('');
 
 describe('ip_vs_rr', () => {
-  it('goes through the destinations, the newest first', () => {
+  it('cycles through the destinations, newest first', () => {
     const { service } = withTasks('web.1', 'web.2', 'web.3');
     expect(picks(service(), 7)).toBe('3213213');
   });
 
-  it('skips weight 0, and goes on where it was when the weight is back', () => {
+  it('skips weight 0 and resumes in order when the weight returns', () => {
     const { state, service } = withTasks('web.1', 'web.2', 'web.3');
     expect(picks(service(), 1)).toBe('3');
     const on = endpoint('web.2', '10.0.1.4');
@@ -31,14 +31,14 @@ describe('ip_vs_rr', () => {
     expect(picks(service(), 3)).toBe('213');
   });
 
-  it('has nobody to give when all weights are 0', () => {
+  it('chooses nothing when all weights are 0', () => {
     const { state, service } = withTasks('web.1');
     const on = endpoint('web.1', '10.0.1.3');
     balance(state, NETWORK, 'web.1', { ...on, serviceDisabled: true }, on);
     expect(picks(service(), 2)).toBe('--');
   });
 
-  it('goes on in order when the destination chosen last is removed', () => {
+  it('continues in order when the last chosen destination is removed', () => {
     const { state, service } = withTasks('web.1', 'web.2', 'web.3', 'web.4');
     expect(picks(service(), 2)).toBe('43');
     balance(state, NETWORK, 'web.3', null, endpoint('web.3', '10.0.1.5'));
@@ -47,7 +47,7 @@ describe('ip_vs_rr', () => {
 });
 
 describe('virtual services', () => {
-  it('have marks from 256, one per network and service, never given again', () => {
+  it('get marks from 256, one per network and service, never reused', () => {
     const { state } = withTasks('web.1', 'db.1');
     const services = [...state.balancers.get(NETWORK)!.values()];
     expect(services.map(({ name, mark }) => `${name} ${mark}`)).toEqual(['web 256', 'db 257']);
@@ -56,13 +56,13 @@ describe('virtual services', () => {
     expect([...state.balancers.get(NETWORK)!.values()].map(({ mark }) => mark)).toEqual([257, 258]);
   });
 
-  it('go with their last destination', () => {
+  it('are removed with their last destination', () => {
     const { state } = withTasks('web.1');
     balance(state, NETWORK, 'web.1', null, endpoint('web.1', '10.0.1.3'));
     expect(state.balancers.size).toBe(0);
   });
 
-  it('give up a port with the last destination that takes it', () => {
+  it('release a port with the last destination that uses it', () => {
     const state = initialNodeNetwork();
     const on = (name: string, address: string, published: number) =>
       endpoint(name, address, { ingressPorts: [{ protocol: 'tcp', target: 80, published }] });
@@ -93,7 +93,7 @@ describe('virtual services', () => {
     expect(byPublishedPort(state, NETWORK, 80, 'tcp')).toBeNull();
   });
 
-  it('are not made for dnsrr services and lone containers', () => {
+  it('are not created for dnsrr services or standalone containers', () => {
     const state = initialNodeNetwork();
     balance(state, NETWORK, 'rr.1', endpoint('rr.1', '10.0.1.3', { virtualIp: '' }), null);
     balance(state, NETWORK, 'box', endpoint('box', '10.0.1.4', { serviceId: '' }), null);

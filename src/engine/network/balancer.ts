@@ -1,13 +1,14 @@
 /**
- * IPVS on one node: per network and service one virtual service with a firewall mark, scheduler `rr`, weights 1 and 0.
- * Sources: `moby: daemon/libnetwork/service_linux.go`; Linux `net/netfilter/ipvs/ip_vs_rr.c`: the pointer stands at the
- * destination chosen last, the next one with a weight is taken; new destinations come to the head of the list.
- * Each node has its own pointers: even totals are nobody's promise.
+ * IPVS on one node: one virtual service per network and service, with a firewall mark, the `rr` scheduler and weights
+ * of 1 or 0.
+ * Sources: `moby: daemon/libnetwork/service_linux.go`; Linux `net/netfilter/ipvs/ip_vs_rr.c`. A pointer marks the last
+ * chosen destination, and the next one with a non-zero weight is chosen. New destinations go to the head of the list.
+ * Each node has its own pointers, so an even spread across the cluster is not guaranteed.
  */
 import type { EndpointRecord } from './gossip/messages.ts';
 import type { Destination, NodeNetworkState, PortMapping, VirtualService } from './node-state.ts';
 
-/** Takes up a row of the endpoint table that has come, changed, or gone (`record` null). */
+/** Applies an added, changed or removed (`record` is null) row of the endpoint table. */
 export function balance(
   state: NodeNetworkState,
   network: string,
@@ -39,8 +40,8 @@ export function balance(
 }
 
 /**
- * Simplified: one virtual service per network and service, which has the ports of all its destinations. Real nodes keep one for each set of
- * ports, so that after a change of ports, while old and new tasks are there, each port leads only to those that take it.
+ * Simplified: there is one virtual service per network and service, with the ports of all its destinations. Real nodes
+ * keep one per set of ports, so during an update that changes ports, each port leads only to the tasks that use it.
  */
 function serviceFor(state: NodeNetworkState, network: string, record: EndpointRecord): VirtualService {
   let services = state.balancers.get(network);
@@ -75,7 +76,7 @@ function removeDestination(state: NodeNetworkState, network: string, id: string,
   if (at < 0) return;
   if (service.last === endpoint) service.last = service.destinations[at - 1]?.endpoint ?? null;
   const [gone] = service.destinations.splice(at, 1);
-  // A port that nobody takes any more may be another service's by now.
+  // A port that no destination uses may belong to another service by now.
   service.ports = service.ports.filter(
     (port) => !includes(gone!.ports, port) || service.destinations.some(({ ports }) => includes(ports, port)),
   );
@@ -83,7 +84,7 @@ function removeDestination(state: NodeNetworkState, network: string, id: string,
   if (services.size === 0) state.balancers.delete(network);
 }
 
-/** The destination for a new connection, or null if none has a weight. Moves the pointer. */
+/** Chooses the destination for a new connection and advances the pointer. Returns null if all weights are 0. */
 export function choose(service: VirtualService): Destination | null {
   const { destinations, last } = service;
   const from = destinations.findIndex((destination) => destination.endpoint === last);
@@ -104,8 +105,8 @@ export function byAddress(state: NodeNetworkState, network: string, address: str
 }
 
 /**
- * The service that is published on this port in an ingress network. Tasks that an update has left as they were may still have a port that is
- * another service's by now: each has its rule, and the mark that is set last counts.
+ * Returns the service published on this ingress port. Tasks that an update left unchanged may still claim a port that
+ * now belongs to another service. Each has its own rule, and the mark set last wins.
  */
 export function byPublishedPort(
   state: NodeNetworkState,

@@ -1,15 +1,15 @@
 /**
- * The network towards the rest of the engine: opening flows, looking names up, and what can be seen of a packet on its way.
- * A *flow* is one connection with its question and answer (TCP), one datagram, or one ping. Answers come through the handler
- * that was registered for `reply.kind`, with the token given: data only, so that a world can be cloned at any moment.
+ * The network's interface to the rest of the engine: opening flows, resolving names and observing packets.
+ * A *flow* is one TCP connection with its request and response, one datagram, or one ping. Results go to the handler
+ * registered for `reply.kind`, with the given token. Flows hold only data, so the simulation can be cloned at any time.
  */
 import type { Micros } from '../../protocol/events.ts';
 import type { FlowOrigin, FlowView, LoadView } from '../../protocol/network-view.ts';
 import type { AppRequest, FlowResult, FlowTarget, ResolveResult } from '../runtime/programs/sockets.ts';
 
-/** Who is told how a flow ended. */
+/** The recipient of a flow's result. */
 export interface ReplyTo {
-  /** Under which the handler was registered with `onReply`. */
+  /** The kind that the handler was registered under with `onReply`. */
   readonly kind: string;
   readonly machine: string;
   readonly token: string;
@@ -20,32 +20,32 @@ export interface FlowRequest {
   /** `host` is a name or an address. From outside: a machine's name or address. */
   readonly target: FlowTarget;
   readonly payload: AppRequest;
-  /** Of the whole exchange, as `curl -m`; a connection attempt alone ends after `CONNECT_TIMEOUT`. */
+  /** Limits the whole exchange, like `curl -m`. */
   readonly timeout: Micros;
   /** Keeps the connection open after the answer. */
   readonly hold?: boolean;
-  /** Of a name with several addresses only the first one is tried; else the next, if one cannot be reached. */
+  /** Tries only the first address of a name. By default the next one is tried if one is unreachable. */
   readonly firstAddressOnly?: boolean;
-  /** Each hop is an event of the trace. Without: the same decisions, only counted. */
+  /** Emits an event for each hop. An untraced flow takes the same route but is only counted. */
   readonly traced: boolean;
   /** Records the hops of an untraced flow, without emitting events or changing its timing. */
   readonly sampled?: boolean;
   readonly reply: ReplyTo | null;
-  /** Takes its counts to this load generator. */
+  /** The load generator that counts this flow. */
   readonly load?: number;
 }
 
-/** What comes back: an answer or failure, something pushed on a held connection, or its end. */
+/** Receives a flow's response or failure, data pushed on a held connection, and its close. */
 export interface ReplyHandler {
   done(machine: string, token: string, result: FlowResult): void;
   chunk?(machine: string, token: string, body: string): void;
   closed?(machine: string, token: string): void;
 }
 
-/** A load generator: so many requests per second towards a target, counted by who answered. */
+/** A load generator: sends requests at a fixed rate and counts them by the container that responded. */
 export interface LoadRequest {
   readonly origin: FlowOrigin;
-  /** Several: one after the other in turn (a client that knows all nodes). */
+  /** Several targets are used in turn, like a client that knows all nodes. */
   readonly targets: readonly FlowTarget[];
   readonly payload: AppRequest;
   readonly perSecond: number;
@@ -54,17 +54,17 @@ export interface LoadRequest {
   readonly ambient?: true;
 }
 
-/** The packet engine of the world. */
+/** The simulation's packet engine. */
 export interface FabricApi {
-  /** Registers whom to tell. Each kind has exactly one handler; registered when the world is put together. */
+  /** Registers the one handler for a kind of reply. Called while the cluster is constructed. */
   onReply(kind: string, handler: ReplyHandler): void;
-  /** Opens a flow. Returns its id; the end is told to `reply`. */
+  /** Opens a flow and returns its ID. The result goes to `reply`. */
   open(request: FlowRequest): number;
-  /** Asks again on a held flow: the answer is told under the new token. */
+  /** Sends another request on a held flow. The response is reported under the new token. */
   send(flow: number, payload: AppRequest, token: string): void;
-  /** The client gives up, or is gone. */
+  /** Closes a flow from the client's side. */
   close(flow: number): void;
-  /** What a look-up gives right now, at once and without a trace: for nslookup and dig. `container` null: the host itself. */
+  /** Resolves a name at once and untraced, for nslookup and dig. A null `container` means the host itself. */
   resolve(machine: string, container: string | null, name: string, options?: { hosts?: boolean }): ResolveResult;
   startLoad(request: LoadRequest): number;
   stopLoad(load: number): void;

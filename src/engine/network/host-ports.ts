@@ -4,7 +4,7 @@ import { endpointId } from './interfaces.ts';
 import { GATEWAY_BRIDGE, type LocalBridges } from './local-bridges.ts';
 import { FIRST_EPHEMERAL_PORT, type NodeNetworkState, type PortMapping, type Sandbox } from './node-state.ts';
 
-/** Docker's address for all of the host's. */
+/** The wildcard address: all addresses of the host. */
 const ANY_ADDRESS = '0.0.0.0';
 
 export interface HostPortsHost {
@@ -25,7 +25,9 @@ export class HostPorts {
     this.host = host;
   }
 
-  /** Why a host port that a container asks for cannot be had; with no interface to lead it to, it is not asked for. */
+  /**
+   * Returns an error if a requested host port is unavailable. Containers without an external interface bind no ports.
+   */
   portTrouble(container: Container, networks: Container['config']['networks']): string | null {
     if (!this.leadsOut(networks)) return null;
     const { config } = container;
@@ -52,14 +54,14 @@ export class HostPorts {
     }
   }
 
-  /** The container that holds a host port on an address of the host; `null`: on any of them. */
+  /** Returns the container that has bound a port on `address`, or on any address if that is null. */
   holderOf(port: number, protocol: string, address: string | null): Sandbox | undefined {
     for (const sandbox of this.state.sandboxes.values())
       if (sandbox.hostPorts.some((one) => isHeld(one, port, protocol, address))) return sandbox;
     return undefined;
   }
 
-  /** Why nobody can have this port on this address of the host, or null. */
+  /** Returns Docker's error if the port cannot be bound on this address, or null. */
   private refusalOf(port: number, protocol: PortMapping['protocol'], ip: string): string | null {
     const wanted = ip || ANY_ADDRESS;
     const holders: PortMapping[] = [];
@@ -77,7 +79,7 @@ export class HostPorts {
       : null;
   }
 
-  /** The daemon itself listens on ports of the routing mesh. */
+  /** Returns true for routing mesh ports, on which the daemon itself listens. */
   private isPublished(port: number, protocol: string): boolean {
     const ingress = this.host.ingressId();
     return ingress !== null && byPublishedPort(this.state, ingress, port, protocol) !== null;
@@ -102,7 +104,7 @@ export function isHeld(mapping: PortMapping, port: number, protocol: string, add
   return mapping.published === port && mapping.protocol === protocol && isHeard;
 }
 
-/** The ports of a range, or the one port. */
+/** Expands a port range. A single port gives a list of one. */
 function portNumbers({ published, last }: { published: number; last?: number }): number[] {
   return Array.from({ length: (last ?? published) - published + 1 }, (_, i) => published + i);
 }

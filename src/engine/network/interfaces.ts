@@ -20,7 +20,7 @@ export function addInterface(
   return made;
 }
 
-/** The same for the same container and network, as the daemon's own views have it. */
+/** Derives a stable endpoint ID from the network and container name, matching the one that dockerd reports. */
 export function endpointId(network: string, name: string): string {
   return hash64(`endpoint ${network} ${name}`);
 }

@@ -1,7 +1,7 @@
-/** IPv4 addresses as text: which block they are in, their MAC, their name for reverse look-ups, the lowest free one. */
+/** Functions on IPv4 address strings: subnet membership, MAC addresses, reverse lookup names and allocation. */
 import { formatAddress, parseAddress, parseSubnet } from '../manager/allocator/ipam.ts';
 
-/** `10.0.1.5/24` without its mask length. */
+/** Strips the prefix length from `10.0.1.5/24`. */
 export function bare(address: string): string {
   const slash = address.indexOf('/');
   return slash < 0 ? address : address.slice(0, slash);
@@ -11,7 +11,7 @@ export function isAddress(text: string): boolean {
   return /^\d{1,3}(\.\d{1,3}){3}$/.test(text);
 }
 
-/** Is an address within a block such as `10.0.1.0/24`. */
+/** Returns true if an address lies in a block such as `10.0.1.0/24`. */
 export function isWithin(address: string, block: string): boolean {
   if (block === '') return false;
   const { base, bits } = parseSubnet(block);
@@ -27,13 +27,16 @@ export function macOf(address: string): string {
     .join(':')}`;
 }
 
-/** `5.1.0.10.in-addr.arpa` as an address, or null if it is none. */
+/** Converts `5.1.0.10.in-addr.arpa` to an address. Returns null for other names. */
 export function addressOfPointer(name: string): string | null {
   const match = /^(\d+)\.(\d+)\.(\d+)\.(\d+)\.in-addr\.arpa\.?$/i.exec(name);
   return match ? `${match[4]}.${match[3]}.${match[2]}.${match[1]}` : null;
 }
 
-/** The lowest address of a block that nobody has: neither its first (the network) nor its last; of its part `range`, if given. */
+/**
+ * Returns the lowest free address of a block, or of `range` within it. The network and broadcast addresses are
+ * excluded.
+ */
 export function lowestFree(block: string, taken: ReadonlySet<string>, range = ''): string | null {
   if (block === '') return null;
   const { base, bits } = parseSubnet(block);

@@ -5,7 +5,7 @@ import { bare, isWithin, lowestFree } from './ipv4.ts';
 import type { NodeNetworkState, Sandbox } from './node-state.ts';
 import { type ServiceRecords, serviceRecords } from './service-records.ts';
 
-/** A network of the host alone, as its daemon keeps it. */
+/** A local-scope network, as the daemon stores it. */
 export interface LocalNetworkInfo {
   readonly id: string;
   readonly name: string;
@@ -13,9 +13,9 @@ export interface LocalNetworkInfo {
   readonly subnet: string;
   readonly gateway: string;
   readonly internal: boolean;
-  /** Its subnet was asked for. */
+  /** True if the user specified the subnet. */
   readonly configured?: boolean;
-  /** Part of the subnet that addresses are given from; empty: all of it. */
+  /** The part of the subnet that addresses are allocated from. Empty means the whole subnet. */
   readonly range?: string;
 }
 
@@ -34,12 +34,12 @@ export class LocalBridges {
     return this.host.localNetworks().find((one) => one.id === id || one.name === (name || id));
   }
 
-  /** A bridge of this host by its id or name. */
+  /** Finds a bridge by ID or name. */
   bridgeOf(network: string): LocalNetworkInfo | undefined {
     return this.localNetwork(network, network);
   }
 
-  /** Addresses that a user asked for on bridges of this host: why one cannot be had. */
+  /** Returns an error if an address or alias that the user requested on a bridge is not allowed. */
   addressTrouble(wanted: Container['config']['networks']): string | null {
     for (const { id, name, address, aliases } of wanted) {
       const local = this.localNetwork(id, name);
@@ -57,7 +57,7 @@ export class LocalBridges {
     return null;
   }
 
-  /** The lowest free address of a bridge of this host. */
+  /** Returns the lowest free address on a bridge. */
   lease(bridge: string): string | null {
     const info = this.localNetwork(bridge, bridge);
     const subnet = info?.subnet || (bridge === GATEWAY_BRIDGE ? '172.18.0.0/16' : '');
@@ -72,7 +72,10 @@ export class LocalBridges {
     return taken;
   }
 
-  /** Whoever is on overlays that are not internal, and on no bridge, goes out by docker_gwbridge. */
+  /**
+   * Adds or removes the docker_gwbridge interface. A container needs it if it is on a non-internal overlay and on no
+   * bridge.
+   */
   settleGateway(sandbox: Sandbox): void {
     const overlays = sandbox.interfaces.filter(({ kind }) => kind === 'overlay');
     const isInternal = overlays.every(({ network }) => this.state.present.get(network)?.internal);
@@ -88,7 +91,7 @@ export class LocalBridges {
     if (given) addInterface(sandbox, 'gateway', GATEWAY_BRIDGE, GATEWAY_BRIDGE, given, subnet);
   }
 
-  /** Who is on docker_gwbridge: the ingress sandbox, then containers. */
+  /** Lists the endpoints on docker_gwbridge: the ingress sandbox, then containers. */
   gateways(): { container: string; address: string }[] {
     const gateways = [...this.state.sandboxes.values()].flatMap(({ container, interfaces }) =>
       interfaces.filter(({ kind }) => kind === 'gateway').map(({ address }) => ({ container, address })),
@@ -97,7 +100,7 @@ export class LocalBridges {
     return ingressGateway === '' ? gateways : [{ container: 'ingress-sbox', address: ingressGateway }, ...gateways];
   }
 
-  /** The names of a bridge of this host: those of the containers on it. */
+  /** Returns the DNS records of the containers on a bridge. */
   bridgeRecords(network: string): ServiceRecords {
     return serviceRecords(this.onBridge(network));
   }

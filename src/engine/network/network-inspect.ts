@@ -1,6 +1,6 @@
 /**
- * What one node knows of an overlay, for `docker network inspect` and for the page. `moby: daemon/network.go buildPeerInfo,
- * buildServiceAttachments`, `daemon/libnetwork/agent.go Services`: told by gossip alone.
+ * One node's view of an overlay, taken from gossip alone, for `docker network inspect` and the page. `moby:
+ * daemon/network.go buildPeerInfo, buildServiceAttachments`, `daemon/libnetwork/agent.go Services`
  */
 import { parseAddress } from '../manager/allocator/ipam.ts';
 import type { EndpointRecord } from './gossip/messages.ts';
@@ -26,14 +26,14 @@ export interface NetworkServiceInfo {
   }[];
 }
 
-/** Members that take part in a network, this node first. */
+/** Lists the members of a network, this node first. */
 export function peersOf(node: NodeNetwork, network: string): NetworkPeer[] {
   if (!node.db.has(network)) return [];
   const others = node.db.peersOf(network).map(({ name, address }) => ({ name, address }));
   return [{ name: node.db.name, address: node.address }, ...others.sort((a, b) => (a.name < b.name ? -1 : 1))];
 }
 
-/** Services with enabled tasks on a network, by name; containers outside services are one without a name. */
+/** Lists the services with enabled tasks on a network, by name. Standalone containers form one unnamed service. */
 export function servicesOn(node: NodeNetwork, network: string): NetworkServiceInfo[] {
   const services = new Map<string, { record: EndpointRecord; tasks: NetworkServiceInfo['tasks'][number][] }>();
   const addresses = new Map([...node.db.members()].map((member) => [member.name, member.address]));

@@ -8,7 +8,7 @@ const names = (world: NetworkWorld, machine: string): string =>
     .join(' ');
 
 describe('networks of a node', () => {
-  it('ingress is on every node; another one appears with the first task that needs it, and goes with the last', () => {
+  it('ingress is on every node; other overlays exist from their first local task to their last', () => {
     const world = new NetworkWorld(3);
     expect(['node1', 'node2', 'node3'].map((name) => names(world, name))).toEqual(['ingress', 'ingress', 'ingress']);
     world.network('net');
@@ -44,14 +44,14 @@ describe('networks of a node', () => {
     ).toEqual(['eth0 net 10.0.1.3 02:42:0a:00:01:03', 'eth1 docker_gwbridge 172.18.0.3 02:42:ac:12:00:03']);
   });
 
-  it('a container of an internal network has no way out', () => {
+  it('a container on an internal network has no external access', () => {
     const world = new NetworkWorld(2);
     world.network('inner', { Internal: true });
     world.service('web', { networks: ['inner'] });
     expect(world.who(world.within('web'), '192.168.99.102', 80)).toBe('network unreachable: not on this network');
   });
 
-  it('a container with a way out gets there with its host address', () => {
+  it("a container's external traffic uses its host's address", () => {
     const world = new NetworkWorld(2);
     world.network('net');
     world.service('front', { networks: ['net'], constraints: ['node.hostname==node1'] });
@@ -60,7 +60,7 @@ describe('networks of a node', () => {
     expect(world.last.hops.find(({ room }) => room === 'app')!.before.src).toMatch(/^192\.168\.99\.101:/);
   });
 
-  it('a host port cannot be had twice', () => {
+  it('a host port cannot be bound twice', () => {
     const world = new NetworkWorld(1);
     world.service('a', { publish: ['8080:80/tcp:host'] });
     const machine = world.cluster.machine('node1')!;
@@ -73,8 +73,8 @@ describe('networks of a node', () => {
   });
 });
 
-describe('the life of a registration', () => {
-  it('a task with a health check is registered at its first good one', () => {
+describe('endpoint registration', () => {
+  it('a task with a health check is registered when it first passes', () => {
     const world = new NetworkWorld(2);
     world.api('POST', '/services/create', {
       Name: 'web',
@@ -94,7 +94,7 @@ describe('the life of a registration', () => {
     expect(world.who(outside, 'node2', 80)).toMatch(/web\.1$/);
   });
 
-  it('follows docker network names, and what the nodes have heard of peers', () => {
+  it('uses Docker network names and the peers known through gossip', () => {
     const world = new NetworkWorld(3);
     world.network('net');
     world.service('web', { replicas: 3, networks: ['net'] });
@@ -107,7 +107,7 @@ describe('the life of a registration', () => {
     expect(net.Services.web!.Tasks).toHaveLength(3);
   });
 
-  it('is told in the picture; what did not change stays the same object', () => {
+  it('appears in the snapshot, where unchanged parts keep their identity', () => {
     const world = new NetworkWorld(3);
     world.service('web', { replicas: 3, publish: ['80:80'] });
     const before = world.cluster.snapshot().network!;
@@ -158,7 +158,7 @@ describe('a load generator', () => {
     world.run(3);
     const { sent, answered, failed, inFlight } = view();
     expect([inFlight, sent - answered - failed]).toEqual([0, 0]);
-    // Each failure has its place: on the wires to the machine without power, or where nobody was left to choose.
+    // Each failure has a location: the link to the powered-off machine, or a load balancer without destinations.
     const { failures } = view();
     expect(failures.reduce((sum, { count }) => sum + count, 0)).toBe(failed);
     expect(failures.find(({ room }) => room === 'wire')).toMatchObject({ reason: 'node unreachable' });

@@ -1,10 +1,11 @@
 /**
- * The network of one node: which overlays are here, the sandboxes of its containers, the load balancers and names that follow
- * from what gossip has told it. Sources: `moby: daemon/libnetwork/agent.go, network.go, service_linux.go, drivers/overlay/`,
+ * One node's networking: the overlays present on it, its containers' sandboxes, and the load balancers and DNS records
+ * derived from gossip. Sources: `moby: daemon/libnetwork/agent.go, network.go, service_linux.go, drivers/overlay/`,
  * `daemon/cluster/executor/container/adapter.go`.
  *
- * Ingress is here as soon as the node has an address on it, so on every node; any other overlay while a task here needs it.
- * Names and balancers come from the node's own gossip tables alone: what it has not heard of does not exist for it.
+ * Ingress is present as soon as the node has an address on it, and so on every node. Any other overlay is present while
+ * a local task needs it. Records and balancers come only from the node's own gossip tables, so it cannot reach an
+ * endpoint that it has not learned.
  */
 import type { EventId } from '../../protocol/events.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
@@ -36,15 +37,15 @@ export interface NodeNetworkHost {
   localNetworks(): readonly LocalNetworkInfo[];
   /** Addresses of the managers, without ports. */
   managers(): readonly string[];
-  /** Does a process of the host itself, such as the daemon's swarm part, listen on a port. */
+  /** Returns true if a host process, such as the daemon's swarm listener, listens on the port. */
   listensOn(port: number, protocol: string): boolean;
-  /** A task of this node, to know what its container needs. */
+  /** Returns a task assigned to this node. */
   task(id: string): Task | null;
-  /** The daemon has made one of the swarm's networks on this host, or taken it away with its last user. */
+  /** Reports that an overlay was created on this host, or removed with its last user. */
   networkEvent(action: 'create' | 'destroy', network: HostOverlay): void;
 }
 
-/** How often parts of a node's knowledge have changed since it was put together: no part of the state. */
+/** Change counters, so that snapshots can be cached. They are not part of the state. */
 export interface Revisions {
   gossip: number;
   /** Networks and containers' interfaces. */
@@ -67,7 +68,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
   private readonly hardware: Hardware;
   private readonly host: NodeNetworkHost;
   readonly revisions: Revisions = { gossip: 0, places: 0, balancers: 0, pointers: 0 };
-  /** Made from the tables when asked for; dropped when they change. */
+  /** Built from the tables on demand, and dropped when they change. */
   private readonly records = new Map<string, ServiceRecords>();
   private readonly tunnels = new Map<string, Map<string, string>>();
 
@@ -95,7 +96,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
 
   // ---- swarm membership
 
-  /** The session has told of this node and of the networks that it has addresses on. */
+  /** Applies the node object and its networks, as received in the dispatcher session. */
   sessionChanged(networks: readonly Network[], node: Node): void {
     this.db.start();
     this.revisions.places++;
@@ -115,7 +116,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     for (const id of [...present.keys()]) if (!offered.has(id) && !this.isNeeded(id)) this.destroy(id);
   }
 
-  /** The managers have told of keys. `moby: daemon/libnetwork/agent.go handleKeyChange` */
+  /** Applies the encryption keys received from the managers. `moby: daemon/libnetwork/agent.go handleKeyChange` */
   keysChanged(keys: readonly NetworkKey[], dataPathPort: number): void {
     this.state.dataPathPort = dataPathPort || DEFAULT_DATA_PATH_PORT;
     if (keys === this.state.keys || keys.length === 0) return;
@@ -135,12 +136,12 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     });
   }
 
-  /** The tag of the key with which this node encrypts what it sends over encrypted networks. */
+  /** The tag of the key that this node encrypts overlay traffic with. */
   get espKey(): number {
     return primaryOf(this.state.keys, 'networking:ipsec')?.lamportTime ?? 0;
   }
 
-  /** Has it the key with this tag. */
+  /** Returns true if this node has the IPsec key with this tag. */
   canDecrypt(tag: number): boolean {
     return this.state.keys.some(
       ({ subsystem, lamportTime }) => subsystem === 'networking:ipsec' && lamportTime === tag,
@@ -153,13 +154,13 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     this.forget();
   }
 
-  /** The daemon stops in good order: its peers are told. */
+  /** Stops gracefully and notifies the gossip peers. */
   stop(): void {
     this.db.leave();
     this.halt();
   }
 
-  /** Nothing of this is in memory any more. */
+  /** Discards all in-memory state without notifying peers. */
   halt(): void {
     this.db.halt();
     this.forget();
@@ -270,7 +271,10 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     return true;
   }
 
-  /** One for each binding: that of IPv4 and that of IPv6. `executor/container/controller.go parsePortMap` */
+  /**
+   * Returns one entry per binding, so each port appears for IPv4 and for IPv6. `executor/container/controller.go
+   * parsePortMap`
+   */
   ports(taskId: string): PortConfig[] {
     const ports = this.ofTask(taskId)?.hostPorts ?? [];
     return ports.flatMap(({ protocol, target, published }) => {
@@ -285,7 +289,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     });
   }
 
-  /** What a container was given: for those who look at it. */
+  /** Returns a container's addresses and bound ports, for inspection. */
   attachedOf(container: string): Container['attached'] {
     const sandbox = this.state.sandboxes.get(container);
     if (!sandbox) return { interfaces: [], ports: [] };
@@ -335,7 +339,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
 
   // ---- containers
 
-  /** Makes a container's interfaces. Returns docker's words if an address or a host port cannot be had. */
+  /** Creates a container's interfaces. Returns Docker's error if an address or host port is unavailable. */
   attach(container: Container): string | null {
     const { config } = container;
     const networks = wantedNetworks(container);
@@ -452,7 +456,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     return undefined;
   }
 
-  /** Is this one of the host's own addresses: its own on the cable, or a bridge's. */
+  /** Returns true for the host's own addresses: its main address, loopback and its bridges' gateways. */
   isOwnAddress(address: string): boolean {
     return (
       address === this.address ||
@@ -461,14 +465,14 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     );
   }
 
-  /** The container with this address on a network here. */
+  /** Returns the local container with this address on a network. */
   at(network: string, address: string): Sandbox | undefined {
     for (const sandbox of this.state.sandboxes.values())
       if (sandbox.interfaces.some((one) => one.network === network && one.address === address)) return sandbox;
     return undefined;
   }
 
-  /** Behind which machine's address an address of an overlay is, as far as this node has heard. */
+  /** Returns the address of the machine that hosts an overlay address, according to the peer table. */
   tunnelTo(network: string, address: string): string | null {
     let tunnels = this.tunnels.get(network);
     if (!tunnels) {
@@ -480,7 +484,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     return tunnels.get(address) ?? null;
   }
 
-  /** The names of an overlay as this node knows them. */
+  /** Returns an overlay's DNS records, as this node knows them. */
   recordsOf(network: string): ServiceRecords {
     let records = this.records.get(network);
     if (!records) {
@@ -490,7 +494,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     return records;
   }
 
-  /** A port for an outgoing connection of this host. */
+  /** Allocates an ephemeral port for an outgoing connection. */
   nextPort(): number {
     const port = this.state.nextPort;
     this.state.nextPort = port >= 60_999 ? FIRST_EPHEMERAL_PORT : port + 1;
@@ -548,7 +552,7 @@ function same(keys: readonly NetworkKey[], others: readonly NetworkKey[]): boole
   return keys.length === others.length && keys.every((key) => hasKey(others, key));
 }
 
-/** Networks of a container, with the addresses that the swarm has given it there; without any the default bridge. */
+/** Returns a container's networks with the addresses that the swarm allocated, or the default bridge if it has none. */
 function wantedNetworks({ config, swarmEndpoints }: Container): Container['config']['networks'] {
   const { networks, offline } = config;
   if (networks.length === 0 && !offline) return [{ id: 'bridge', name: 'bridge', address: '', aliases: [] }];

@@ -1,4 +1,4 @@
-/** What one node has of the network: plain data, in memory only (it is gone when the daemon stops). */
+/** One node's network state, as plain data. It lives in memory and is lost when the daemon stops. */
 import type { Network, NetworkKey } from '../store/objects.ts';
 import { initialNetworkDb, type NetworkDbState } from './gossip/network-db.ts';
 
@@ -15,15 +15,15 @@ export interface HostOverlay {
   mtu: number;
   /** This node's load-balancer address. */
   balancer: string;
-  /** As the managers have told of it: the swarm may have removed it while its last containers end here. */
+  /** The network as last received from the managers. The swarm may remove it while its last local containers stop. */
   told: Network;
 }
 
-/** One end of a virtual cable in a container. */
+/** The container's end of a veth pair. */
 export interface Interface {
   device: string;
   kind: 'overlay' | 'bridge' | 'gateway';
-  /** Id of the network; `docker_gwbridge` and `bridge` have their name. */
+  /** The network's ID. `docker_gwbridge` and `bridge` use their name. */
   network: string;
   networkName: string;
   address: string;
@@ -36,7 +36,7 @@ export interface PortMapping {
   protocol: 'tcp' | 'udp' | 'sctp';
   target: number;
   published: number;
-  /** Address of the host; absent: all of them. */
+  /** The host address. Absent means all addresses. */
   ip?: string;
 }
 
@@ -67,9 +67,9 @@ export interface Destination {
   weight: number;
   container: string;
   task: string | null;
-  /** Published ports that it takes part in. */
+  /** The published ports that it serves. */
   ports: readonly PortMapping[];
-  /** Connections given to it. */
+  /** The number of connections scheduled to it. */
   connections: number;
 }
 
@@ -81,7 +81,7 @@ export interface VirtualService {
   virtualIp: string;
   mark: number;
   ports: PortMapping[];
-  /** In the order in which the scheduler goes through them: the newest first, as the kernel's list has them. */
+  /** In scheduling order: newest first, as in the kernel's list. */
   destinations: Destination[];
   /** The endpoint chosen last. */
   last: string | null;
@@ -89,15 +89,15 @@ export interface VirtualService {
 
 export interface NodeNetworkState {
   db: NetworkDbState;
-  /** Keys of gossip and of encrypted networks, as the managers have told of them. */
+  /** The gossip and IPsec keys received from the managers. */
   keys: readonly NetworkKey[];
   /** UDP port of VXLAN. */
   dataPathPort: number;
   /** Networks that the manager has given this node an address on. */
   offered: Map<string, HostOverlay>;
-  /** Networks that are here. */
+  /** The networks that exist on this node. */
   present: Map<string, HostOverlay>;
-  /** Which networks the tasks of this node need. */
+  /** The networks that each local task needs. */
   needs: Map<string, readonly string[]>;
   /** By container id. */
   sandboxes: Map<string, Sandbox>;
@@ -109,7 +109,7 @@ export interface NodeNetworkState {
   nextPort: number;
 }
 
-/** Of `docker swarm init --data-path-port`. */
+/** The default of `docker swarm init --data-path-port`. */
 export const DEFAULT_DATA_PATH_PORT = 4789;
 /** The first firewall mark. `moby: daemon/libnetwork/service.go fwMarkCtr` */
 const FIRST_MARK = 256;

@@ -1,6 +1,6 @@
 /**
- * The sockets that programs have: their requests become flows, what the flows bring becomes messages to the container.
- * On which ports a container listens stands in the container itself; who waits for what stands in the flows.
+ * Implements the sockets of programs: their requests become flows, and flow results become messages to the container.
+ * Listening ports are stored in the container, and pending requests in the flows.
  */
 import type { Micros } from '../../protocol/events.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -13,13 +13,13 @@ import type { NodeNetwork } from './node-network.ts';
 
 /** Kind of the replies that go to containers. */
 const KIND = 'container';
-/** What an answer of docker's resolver takes; names that it does not know are asked for outside. */
+/** Response time of Docker's embedded DNS server. Unknown names are forwarded outside. */
 const RESOLVE_TIME: Micros = 150;
 const OUTSIDE_RESOLVE_TIME: Micros = 8_000;
 
 type Tell = (machine: string, container: string, message: ProcessMessage) => void;
 
-/** Sends the ends of flows that containers opened to them, on all machines. */
+/** Routes flow results to the containers that opened the flows, on all machines. */
 export function registerContainerReplies(kernel: Kernel, fabric: Fabric, tell: Tell): void {
   const send = (machine: string, token: string, message: (token: string) => ProcessMessage): void => {
     const { container, own } = apart(token);
@@ -40,7 +40,7 @@ export function registerContainerReplies(kernel: Kernel, fabric: Fabric, tell: T
   });
 }
 
-/** The network as the containers of one machine have it. */
+/** Returns the network as the containers of one machine use it. */
 export function processNetwork(kernel: Kernel, fabric: Fabric, node: NodeNetwork): ProcessNetwork {
   return {
     sockets: (container) => socketsOf(kernel, fabric, node, container),
@@ -86,8 +86,8 @@ function socketsOf(
 }
 
 /**
- * Did somebody type what asks: `docker exec`, or `docker run`? What services ask of their own accord is watched only while they
- * answer a watched question, and health checks never are.
+ * Returns true if the user started the process, by `docker exec` or `docker run`. A service's own requests are traced
+ * only while it handles a traced request, and health checks are never traced.
  */
 function isTyped({ processes, taskId }: Container, token: string): boolean {
   const number = Number(/^\d+\.(\d+)\//.exec(token)?.[1] ?? 0);
@@ -113,7 +113,7 @@ function networkInfoOf(node: NodeNetwork, { id }: Container): NetworkInfo {
   };
 }
 
-/** The first address of a block: docker's bridges have it themselves. */
+/** Returns the first address of a block, which Docker gives to the bridge itself. */
 function firstOf(subnet: string): string {
   return subnet.replace(/\.\d+(\/\d+)?$/, '.1');
 }

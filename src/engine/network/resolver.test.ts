@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { NetworkWorld } from '../../testing/fixtures/network-world.ts';
 
-/** Answers of the resolver to a process of a service, as text. */
+/** Returns the resolver's answers to a process of a service, as text. */
 function lookUp(world: NetworkWorld, service: string, name: string): string {
   const origin = world.within(service);
   if (origin.kind !== 'container') throw new Error('not in a container');
@@ -58,20 +58,20 @@ describe('127.0.0.11', () => {
     else expect(answer).toBe(expected);
   });
 
-  it('gives the names of an address', () => {
+  it('answers reverse lookups', () => {
     const address = lookUp(world, 'web', db1!.container.config.name);
     const reverse = `${address.split('.').reverse().join('.')}.in-addr.arpa`;
     expect(lookUp(world, 'web', reverse)).toBe(`${db1!.container.config.name}.back`);
   });
 
-  it('knows nothing of networks that the container is not on, nor of ingress', () => {
+  it('does not resolve names from unattached networks or from ingress', () => {
     expect(lookUp(world, 'other', 'db')).toBe('name not found');
     expect(lookUp(world, 'other', 'web')).not.toBe('name not found');
     expect(lookUp(world, 'db', 'web')).toMatch(new RegExp(`^${back.replaceAll('.', '\\.')}\\.`));
     expect(web!.container.config.networks.some(({ address }) => address.startsWith('10.0.0.'))).toBe(true);
   });
 
-  it('asks nobody outside from an internal network', () => {
+  it('does not forward queries from an internal network', () => {
     expect(lookUp(world, 'hidden', 'node2')).toBe('name not found');
     expect(lookUp(world, 'hidden', 'hidden')).toMatch(/^10\./);
   });
@@ -87,7 +87,7 @@ describe('127.0.0.11', () => {
     expect(orders.size).toBe(2);
   });
 
-  it('a service whose tasks are all gone has no name any more', () => {
+  it('a service without tasks does not resolve', () => {
     world.scale('db', 0);
     world.run(20);
     expect(lookUp(world, 'web', 'db')).toBe('name not found');

@@ -1,9 +1,11 @@
 /**
- * The resolver at 127.0.0.11 of a container, and that of a host. Source: `moby: daemon/libnetwork/resolver.go, sandbox.go
- * ResolveName`: case does not matter; user overlays before local networks; ingress never has names; `a.b` is tried as a
- * name, then as name `a` on network `b`; answers are shuffled at every query; what is not known goes to servers outside.
+ * The embedded DNS server at 127.0.0.11, and a host's resolver. Source: `moby: daemon/libnetwork/resolver.go,
+ * sandbox.go ResolveName`. Names are case-insensitive. Overlays are searched before local networks, and ingress has no
+ * names. `a.b` is tried as a name, then as name `a` on network `b`. Answers are shuffled on every query. Unknown names
+ * are forwarded outside.
  *
- * Simplified: the default bridge has no names; the servers outside know the machines by their host names, and what `internet.ts` has.
+ * Simplified: the default bridge has no names. External servers know the machines' host names and the names in
+ * `internet.ts`.
  */
 import type { Random } from '../kernel/random.ts';
 import type { ResolveResult } from '../runtime/programs/sockets.ts';
@@ -12,10 +14,10 @@ import type { NodeNetwork } from './node-network.ts';
 import type { Sandbox } from './node-state.ts';
 import type { ServiceRecords } from './service-records.ts';
 
-/** What is known outside the cluster: the machines' names, and public ones. */
+/** Resolves names outside the cluster: machine names and public names. */
 export type OutsideNames = (name: string) => string | null;
 
-/** Looks a name up from a container (`sandbox`) or from the host itself. With `hosts`, the hosts file is asked first. */
+/** Resolves a name for a container (`sandbox`) or for the host. With `hosts`, the hosts file is checked first. */
 export function resolveName(
   node: NodeNetwork,
   sandbox: Sandbox | null,
@@ -48,7 +50,7 @@ interface Zone {
   readonly records: ServiceRecords;
 }
 
-/** Networks whose names this container can look up, in the order in which they are asked. */
+/** Returns the networks that this container can resolve names on, in search order. */
 function zonesOf(node: NodeNetwork, sandbox: Sandbox): Zone[] {
   const zones: Zone[] = [];
   for (const { kind, network, networkName } of sandbox.interfaces) {

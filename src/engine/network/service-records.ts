@@ -1,13 +1,13 @@
 /**
- * The names of one network as a node knows them: made from the endpoint table that it holds, never from the managers' store.
- * Source: `moby: daemon/libnetwork/service_common.go, network.go addSvcRecords`. Disabled endpoints have no names.
+ * Builds a network's DNS records from the node's own endpoint table, never from the managers' store.
+ * Source: `moby: daemon/libnetwork/service_common.go, network.go addSvcRecords`. Disabled endpoints have no records.
  */
 import type { EndpointRecord } from './gossip/messages.ts';
 
 export interface ServiceRecords {
   /** Lower-case name to addresses. */
   readonly names: ReadonlyMap<string, readonly string[]>;
-  /** Address to name, without the network's. */
+  /** Address to name, without the network suffix. */
   readonly pointers: ReadonlyMap<string, string>;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Makes the network's part of the picture. Nodes count their changes (`NodeNetwork.revisions`), so that what did not change is
- * neither made anew nor compared: the lists are then the same objects as before.
+ * Builds the network part of a snapshot. Nodes count their changes (`NodeNetwork.revisions`), so unchanged lists are
+ * neither rebuilt nor compared and keep their identity.
  */
 import type {
   BalancerView,
@@ -14,7 +14,7 @@ import { networkKeys } from '../../protocol/snapshot.ts';
 import type { Fabric } from './flows/fabric.ts';
 import type { NodeNetwork, Revisions } from './node-network.ts';
 
-/** One node's rows, and of which revision they are. */
+/** One node's cached rows and their revisions. */
 interface Known {
   revisions: Revisions;
   gossip: readonly GossipView[];
@@ -99,7 +99,7 @@ export class NetworkViewBuilder {
   }
 }
 
-/** Rows that say the same as before stay the same objects: a node's change is mostly of one row. */
+/** Reuses the objects of unchanged rows. A change usually affects only one row. */
 function keep<Row>(before: readonly Row[], after: readonly Row[], keyOf: (row: Row) => string): readonly Row[] {
   const old = new Map(before.map((row) => [keyOf(row), row]));
   return after.map((row) => {
@@ -118,7 +118,7 @@ function doubtsOf({ db, machine: self }: NodeNetwork): GossipView['doubts'] {
   const doubts: { machine: string; state: 'suspect' | 'failed' | 'left' }[] = [];
   for (const { machine, state } of db.members())
     if (state !== 'alive' && machine !== self) doubts.push({ machine, state });
-  // A machine that has started anew is another member; the old one is remembered for a while, and says nothing about it.
+  // A restarted machine is a new member. Its old member is remembered for a while and must not affect its status.
   const alive = new Set<string>();
   for (const { machine, state } of db.members()) if (state === 'alive') alive.add(machine);
   return doubts.filter(({ machine }) => !alive.has(machine));

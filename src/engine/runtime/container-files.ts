@@ -1,16 +1,16 @@
 /**
- * The files that a container sees: its own layer, the volumes and host folders that are mounted in it, and the secrets and
- * configs of its task. Sources: `moby: daemon/volumes_unix.go`, `daemon/container_operations_unix.go setupSecretFiles`; error words
- * of busybox.
+ * A container's view of the file system: its writable layer, mounted volumes and host directories, and its task's
+ * secrets and configs. Sources: `moby: daemon/volumes_unix.go`, `daemon/container_operations_unix.go setupSecretFiles`;
+ * error messages are busybox's.
  *
- * Simplified: files are texts with an owner and a mode, which only those of secrets and configs enforce; of what images bring, little more
- * than the folders is there.
+ * Simplified: a file is a string with an owner and a mode, and only secrets and configs enforce those. Images contain
+ * little more than their directories.
  */
 import type { Micros } from '../../protocol/events.ts';
 import { type Container, type ContainerConfig, type ContainerMount, carriedList } from './container.ts';
 import { accountOf, identityOf } from './users.ts';
 
-/** A file, or a folder that was made by hand (`text` null). */
+/** A file, or an explicitly created directory (`text` is null). */
 export interface FileNode {
   text: string | null;
   mode: number;
@@ -21,10 +21,10 @@ export interface FileNode {
   gone?: true;
 }
 
-/** Files by path below the tree's own root, which is `/`. Folders above a file need no node. */
+/** Files by path, relative to the tree's own root `/`. Parent directories need no node. */
 export type FileTree = Record<string, FileNode>;
 
-/** A file that the daemon puts into a container: nobody can write to it. */
+/** A read-only file that the daemon mounts into a container. */
 export interface MountedFile {
   readonly path: string;
   readonly text: string;
@@ -33,7 +33,7 @@ export interface MountedFile {
   readonly gid: string;
 }
 
-/** What an image brings at its root. */
+/** The top-level directories of every image. */
 export const ROOT_FOLDERS: readonly string[] = [
   'bin',
   'dev',
@@ -57,26 +57,26 @@ export const ROOT_FOLDERS: readonly string[] = [
 const FOLDER_MODE = 0o755;
 const FILE_MODE = 0o644;
 
-/** What is needed of a container. */
+/** The container fields that file access needs. */
 interface FileOwner extends Pick<Container, 'files' | 'createdAt'> {
   config: Pick<ContainerConfig, 'mounts' | 'workingDir' | 'files' | 'carried'> & { user?: string };
 }
 
-/** Where a path leads: a tree and the path in it. */
+/** A path resolved to the tree that holds it. */
 interface Place {
   readonly tree: FileTree;
   readonly path: string;
   readonly readOnly: boolean;
 }
 
-/** Where the trees of mounts are. */
+/** Looks up the trees behind mounts. */
 export interface MountedTrees {
   volume(name: string): FileTree;
-  /** A folder of the host. */
+  /** Returns a bind-mounted host directory. */
   bound(source: string): FileTree;
 }
 
-/** Texts that the image brings, by path. */
+/** Returns the image's file contents by path. */
 export type BroughtFiles = () => Readonly<Record<string, string>>;
 
 export type WriteResult = { readonly ok: true } | { readonly ok: false; readonly message: string };
@@ -101,7 +101,7 @@ export class ContainerFiles {
     };
   }
 
-  /** A path as it is used: absolute, without `.`, `..` and double slashes. */
+  /** Normalizes a path: absolute, without `.`, `..` or double slashes. */
   resolve(path: string): string {
     const { workingDir } = this.container.config;
     const parts: string[] = [];
@@ -112,12 +112,12 @@ export class ContainerFiles {
     return `/${parts.join('/')}`;
   }
 
-  /** A file's text; null if there is no such file, or it is denied. */
+  /** Returns a file's text, or null if it is missing or access is denied. */
   read(path: string): string | null {
     return this.isDenied(path) ? null : (this.stat(path)?.text ?? null);
   }
 
-  /** Is it a secret or config that the user may not read, by its owner and mode. */
+  /** Returns true for a secret or config whose owner and mode deny the user access. */
   isDenied(path: string): boolean {
     const file = this.givenFile(this.resolve(path));
     if (!file) return false;
@@ -128,7 +128,7 @@ export class ContainerFiles {
     return user.number !== '0' && (file.mode & bit) === 0;
   }
 
-  /** The file or the folder; null if there is neither. */
+  /** Returns the file or directory, or null if the path does not exist. */
   stat(path: string): FileNode | null {
     const full = this.resolve(path);
     const given = this.givenFile(full);
@@ -141,7 +141,7 @@ export class ContainerFiles {
     return this.hasFolder(full) ? folder(this.container.createdAt) : null;
   }
 
-  /** Does the image bring a file of this path? */
+  /** Returns true if the image contains this file. */
   brings(path: string): boolean {
     return this.broughtText(this.resolve(path)) !== null;
   }
@@ -156,7 +156,7 @@ export class ContainerFiles {
     return node !== null && node.text === null;
   }
 
-  /** Names in a folder, sorted; null if there is no such folder. */
+  /** Returns the sorted names in a directory, or null if it does not exist. */
   list(path: string): string[] | null {
     if (!this.isFolder(path)) return null;
     const full = this.resolve(path);
@@ -177,7 +177,7 @@ export class ContainerFiles {
     return [...names].sort();
   }
 
-  /** Writes a file, or more at its end. */
+  /** Writes or appends to a file. */
   write(path: string, text: string, append = false): WriteResult {
     const full = this.resolve(path);
     if (this.isFolder(full)) return refused('Is a directory');
@@ -190,7 +190,7 @@ export class ContainerFiles {
     return WRITTEN;
   }
 
-  /** Makes a folder; with `parents` also those above it, and none needs to be new. */
+  /** Creates a directory. With `parents`, it behaves like `mkdir -p`. */
   makeFolder(path: string, parents: boolean): WriteResult {
     const full = this.resolve(path);
     if (this.stat(full)) return parents && this.isFolder(full) ? WRITTEN : refused('File exists');
@@ -205,7 +205,7 @@ export class ContainerFiles {
     return WRITTEN;
   }
 
-  /** Removes a file, or a folder with all that is in it. */
+  /** Removes a file, or a directory and its contents. */
   remove(path: string, recursive: boolean): WriteResult {
     const full = this.resolve(path);
     if (!this.stat(full)) return refused('No such file or directory');
@@ -231,7 +231,7 @@ export class ContainerFiles {
     return this.given().find(({ path }) => path === full);
   }
 
-  /** The longest mount above a path decides; else it is in the container's own layer. */
+  /** Resolves a path to the mount with the longest matching prefix, or else to the container's layer. */
   private place(full: string): Place {
     let found: ContainerMount | undefined;
     for (const mount of this.container.config.mounts) {
@@ -252,7 +252,7 @@ export class ContainerFiles {
     return this.givenFile(full) || isGivenFolder || place.readOnly ? null : place;
   }
 
-  /** Folders of the image, of mounts, and those above a file. */
+  /** Returns true for the image's directories, mount points and the parents of files. */
   private hasFolder(full: string): boolean {
     if (full === '/') return true;
     const [first = ''] = full.slice(1).split('/');
@@ -264,7 +264,7 @@ export class ContainerFiles {
     if (tree !== this.container.files) return false;
     const brought = Object.keys(this.brought());
     if (brought.some((name) => below(full, name) !== null)) return true;
-    // What an image has below its first folders is not known, but for those of which some files are: it is taken to be there.
+    // The image's deeper directories are assumed to exist, except where some of its files are modelled.
     const isKnown = parentOf(full) !== '/etc' && brought.some((name) => parentOf(name) === parentOf(full));
     return !isKnown && ROOT_FOLDERS.includes(first) && IMAGE_FOLDERS.test(full);
   }
@@ -274,7 +274,7 @@ export class ContainerFiles {
 const IMAGE_FOLDERS =
   /^\/(?:bin|dev|etc|home|lib|media|mnt|opt|proc|root|run|sbin|srv|sys|tmp|usr|var|etc\/[a-z-]+(?:\.d)?|usr\/(?:bin|sbin|lib|local|share)(?:\/[a-z.-]+)*|var\/(?:cache|lib|log|run|tmp|www)(?:\/[a-z.-]+)?)$/;
 
-/** What follows a folder in a path; null if the path is not below it. */
+/** Returns the path relative to a directory, or null if it is outside it. */
 function below(folderPath: string, path: string): string | null {
   const prefix = folderPath === '/' ? '/' : `${folderPath}/`;
   return path.startsWith(prefix) && path.length > prefix.length ? path.slice(prefix.length) : null;

@@ -1,11 +1,14 @@
-/** What a container's main process writes, cut into lines and kept as its log driver says. `moby: daemon/logger` */
+/**
+ * Splits the output of a container's main process into lines and stores them according to its log driver. `moby:
+ * daemon/logger`
+ */
 import type { Micros } from '../../protocol/events.ts';
 import { type Container, type ContainerConfig, type LogLine, logConfigOf } from './container.ts';
 
 /** Lines of log kept per container. */
 const LOG_CAPACITY = 500;
 
-/** Adds text to the log. Returns the lines that are complete with it. */
+/** Appends text to the log. Returns the lines that it completes. */
 export function logText(container: Container, stream: LogLine['stream'], written: string, at: Micros): LogLine[] {
   const texts = `${container.unfinished[stream]}${written}`.split('\n');
   container.unfinished[stream] = texts.pop()!;
@@ -18,18 +21,21 @@ export function logText(container: Container, stream: LogLine['stream'], written
   return lines;
 }
 
-/** The container has ended: its last lines need no newline. Returns them. */
+/** Flushes and returns the unterminated last lines when the container exits. */
 export function finishLines(container: Container, at: Micros): LogLine[] {
   const open = (['stdout', 'stderr'] as const).filter((stream) => container.unfinished[stream] !== '');
   return open.flatMap((stream) => logText(container, stream, '\n', at));
 }
 
-/** Can what the container writes be read again? Not with the log driver `none`. */
+/** Returns false if the log cannot be read back, as with the log driver `none`. */
 export function keepsLogs({ config }: Container): boolean {
   return logConfigOf(config).driver !== 'none';
 }
 
-/** What the log options `labels` and `env` add to each line. `moby: daemon/logger/loginfo.go ExtraAttributes` */
+/**
+ * Returns the attributes that the log options `labels` and `env` add to each line. `moby: daemon/logger/loginfo.go
+ * ExtraAttributes`
+ */
 function logDetailsOf(config: ContainerConfig): string[] {
   const { labels = '', env = '' } = logConfigOf(config).options;
   if (labels === '' && env === '') return [];

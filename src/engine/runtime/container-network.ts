@@ -1,44 +1,47 @@
 /**
- * What the runtime and the controller of tasks need of the network of their machine. The network implements it; without one,
- * containers have no interfaces and talk to nobody.
+ * The interfaces through which the runtime and the task executor use their machine's network. Without a network,
+ * containers have no interfaces and cannot communicate.
  */
 import type { PortConfig, Task } from '../store/objects.ts';
 import type { Container } from './container.ts';
 
-/** For the runtime: interfaces come and go with the main process. */
+/** Used by the runtime. Interfaces exist for as long as the main process runs. */
 export interface ContainerNetwork {
-  /** The container is about to run: gives it its interfaces and host ports. Returns docker's words if that cannot be. */
+  /** Creates the interfaces and binds the host ports of a starting container. Returns Docker's error on failure. */
   attach(container: Container): string | null;
   /**
-   * It is on other networks from now on (`docker network connect`): what it keeps, it keeps with its addresses. Returns docker's
-   * words if that cannot be.
+   * Applies a changed list of networks (`docker network connect`). Remaining endpoints keep their addresses. Returns
+   * Docker's error on failure.
    */
   rewire(container: Container): string | null;
-  /** Its main process has ended: interfaces, names and ports are free again. */
+  /** Releases a container's interfaces, names and ports after its main process has exited. */
   detach(container: Container): void;
 }
 
 /**
- * For tasks that hold a place on a network for a container that a user has started.
+ * Used by attachment tasks, which reserve a network address for a standalone container.
  * `moby: daemon/cluster/executor/container/attachment.go`
  */
 export interface PlaceHolders {
-  /** Hands its address to the container that waits for it. False: none does (any more). */
+  /** Gives the task's address to the waiting container. Returns false if none is waiting. */
   update(task: Task): boolean;
-  /** Holds the place until the container leaves; `TaskExecutor.placeGivenBack` tells the end. */
+  /** Holds the attachment until the container leaves. `TaskExecutor.attachmentReleased` reports the end. */
   hold(task: Task): void;
 }
 
-/** For tasks: the life of their registration. `moby: daemon/cluster/executor/container/adapter.go` */
+/**
+ * Used by the task executor to manage a task's networks and service binding. `moby:
+ * daemon/cluster/executor/container/adapter.go`
+ */
 export interface TaskNetwork {
-  /** A task is on this node from now on: the networks that it needs are made. Returns whether all of them are here. */
+  /** Creates the networks that a task needs on this node. Returns true if all of them are present. */
   prepare(task: Task): boolean;
-  /** Started, and healthy if that is asked for: names and load balancers may lead to it. */
+  /** Adds a running task, healthy if it has a health check, to DNS and the load balancers. */
   enable(taskId: string): void;
-  /** About to be stopped: no new connections. Returns whether there was anything to take back. */
+  /** Stops new connections to a task that is about to stop. Returns true if it had a binding to withdraw. */
   disable(taskId: string): boolean;
-  /** Host ports of the task's container, as bound. */
+  /** Returns the host ports that the task's container has bound. */
   ports(taskId: string): PortConfig[];
-  /** The task needs its networks no more: what nobody else here needs is removed. */
+  /** Releases the task's networks, and removes those that nothing else on this node needs. */
   release(taskId: string): void;
 }

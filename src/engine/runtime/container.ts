@@ -1,6 +1,6 @@
 /**
- * What a machine's runtime remembers of its containers, images and volumes: plain data, on the machine's disk.
- * Source for names: Docker's container states; `moby: daemon/container`.
+ * The runtime's records of containers, images and volumes: plain data, stored on the machine's disk.
+ * Names follow Docker's container states and `moby: daemon/container`.
  */
 
 import type * as api from '../../protocol/engine-api.ts';
@@ -9,11 +9,11 @@ import type { FileNode, FileTree, MountedFile } from './container-files.ts';
 
 export type ContainerStateName = 'created' | 'running' | 'paused' | 'restarting' | 'removing' | 'exited' | 'dead';
 
-/** What to run: the part of docker's container configuration that the simulation acts on, and what it only carries. */
+/** A container's configuration: the fields that the simulation acts on, and those that it only stores. */
 export interface ContainerConfig {
   name: string;
   image: string;
-  /** Empty: the image's own. */
+  /** Empty means the image's. */
   entrypoint: readonly string[];
   command: readonly string[];
   env: readonly string[];
@@ -23,13 +23,13 @@ export interface ContainerConfig {
   user: string;
   tty: boolean;
   openStdin: boolean;
-  /** Its input ends with the first client that was attached to it. */
+  /** Stdin closes when the first attached client disconnects. */
   stdinOnce?: boolean;
-  /** Is there an init process in front of its own? */
+  /** True if an init process runs as PID 1. */
   init?: boolean;
   stopSignal: string;
   stopGrace: Micros;
-  /** As asked for; 0 means docker's default. */
+  /** As requested. 0 means Docker's default. */
   health: {
     test: readonly string[];
     interval: Micros;
@@ -39,15 +39,15 @@ export interface ContainerConfig {
     retries: number;
   } | null;
   mounts: readonly ContainerMount[];
-  /** Secrets and configs of its task, from its start on. */
+  /** Its task's secrets and configs, set when it starts. */
   files?: readonly MountedFile[];
-  /** Network ids or names, with addresses where swarm gave them. */
+  /** Network IDs or names, with the addresses that the swarm allocated. */
   networks: readonly { id: string; name: string; address: string; aliases: readonly string[] }[];
-  /** The network that it was made for (`HostConfig.NetworkMode`), whatever it is on now; of tasks only a predefined one. */
+  /** `HostConfig.NetworkMode`, regardless of its current networks. For tasks, only a predefined network. */
   mode?: string;
-  /** It has left its last network: no networks then means none, not the default bridge. */
+  /** True after it left its last network. An empty `networks` then means none, not the default bridge. */
   offline?: boolean;
-  /** `last`: any free port from `published` to it. */
+  /** With `last`, any free port from `published` to `last` is used. */
   ports: readonly {
     target: number;
     published: number;
@@ -55,37 +55,37 @@ export interface ContainerConfig {
     protocol: 'tcp' | 'udp' | 'sctp';
     ip: string;
   }[];
-  /** Its TCP ports to which published ports of its service lead through the mesh. */
+  /** The TCP target ports of its service's routing mesh ports. */
   meshPorts?: readonly number[];
-  /** Ports that it has beyond its image's, as `80/tcp`. */
+  /** Ports exposed in addition to the image's, as `80/tcp`. */
   exposed?: readonly string[];
   autoRemove: boolean;
   /** `docker run`'s restart policy; swarm's tasks have none. */
   restart: 'no' | 'always' | 'on-failure' | 'unless-stopped';
-  /** Of `on-failure`: how often at most; 0 or absent: without end. */
+  /** The retry limit of `on-failure`. 0 or absent means unlimited. */
   restartTries?: number;
   memoryBytes: number;
   nanoCpus: number;
-  /** What else was asked of the host, in Docker's spelling (`HostConfig`): told by inspect; little of it is acted upon. */
+  /** Other `HostConfig` fields in Docker's spelling. Inspect reports them, but few have an effect. */
   carried?: Readonly<Record<string, unknown>>;
 }
 
-/** A volume, a path of the host, or memory, at a path of a container. */
+/** A volume, bind or tmpfs mount. */
 export interface ContainerMount {
   type: string;
   source: string;
   target: string;
   readOnly: boolean;
-  /** Labels and driver options of the volume, if it is made. */
+  /** Labels and driver options for the volume, if it has to be created. */
   labels?: Readonly<Record<string, string>>;
   options?: Readonly<Record<string, string>>;
-  /** An empty volume does not get what the image has at its place. */
+  /** An empty volume is not populated from the image. */
   noCopy?: boolean;
-  /** A path that the host lacks is made (`-v`), not refused (`--mount`). */
+  /** A missing host path is created (`-v`) instead of rejected (`--mount`). */
   makesSource?: boolean;
 }
 
-/** What a mount's `VolumeOptions` ask for. */
+/** Reads a mount's `VolumeOptions`. */
 export function volumeOptionsOf(
   given: api.Mount['VolumeOptions'],
 ): Pick<ContainerMount, 'labels' | 'options' | 'noCopy'> {
@@ -96,13 +96,13 @@ export function volumeOptionsOf(
   };
 }
 
-/** A list of words in `HostConfig`; empty where none was given. */
+/** Returns a string list from `HostConfig`, or an empty list if it is unset. */
 export function carriedList({ carried }: Pick<ContainerConfig, 'carried'>, field: string): readonly string[] {
   const value = carried?.[field];
   return Array.isArray(value) ? value.map(String) : [];
 }
 
-/** Where the container's output goes. */
+/** Returns the container's log driver and options. */
 export function logConfigOf({ carried }: ContainerConfig): {
   driver: string;
   options: Readonly<Record<string, string>>;
@@ -111,16 +111,16 @@ export function logConfigOf({ carried }: ContainerConfig): {
   return { driver: given?.Type || 'json-file', options: given?.Config ?? {} };
 }
 
-/** Its processes are there, frozen or not: docker's `State.Running`. */
+/** Returns Docker's `State.Running`, which is also true while the container is paused. */
 export function isUp({ state }: Container): boolean {
   return state === 'running' || state === 'paused';
 }
 
-/** A place on a network of the swarm, held by a task, for a container that a user has started. */
+/** A standalone container's endpoint on a swarm network, reserved by an attachment task. */
 export interface SwarmEndpoint {
   readonly network: string;
   readonly networkName: string;
-  /** With mask length. */
+  /** With prefix length. */
   readonly address: string;
 }
 
@@ -132,7 +132,7 @@ export interface LogLine {
   details?: readonly string[];
 }
 
-/** What came of a health check. */
+/** The result of a health check. */
 export interface Probe {
   startedAt: Micros;
   endedAt: Micros;
@@ -154,36 +154,36 @@ export interface Container {
   startedAt: Micros | null;
   finishedAt: Micros | null;
   health: { status: 'none' | 'starting' | 'healthy' | 'unhealthy'; failingStreak: number; log?: readonly Probe[] };
-  /** The health check that runs now: when it began, and what it has written. */
+  /** The health check in progress, with its start time and output so far. */
   probing?: { execID: string; startedAt: Micros; output: string };
   /** The task it belongs to, or null. */
   taskId: string | null;
-  /** Which of its lives this is: pending events of an earlier one are void. */
+  /** Counts the container's starts. Pending events of an earlier run are ignored. */
   run: number;
-  /** What the network has given to this life: addresses, and host ports as they were bound. */
+  /** The addresses and bound host ports of the current run. */
   attached: {
     interfaces: { network: string; name: string; address: string }[];
     ports: ContainerConfig['ports'];
   };
-  /** Places on the swarm's networks, by network as the configuration names it; only for containers outside services. */
+  /** Standalone containers only: swarm network endpoints, by configured network name. */
   swarmEndpoints?: Record<string, SwarmEndpoint>;
-  /** `docker stop` or `docker kill` has ended it: no policy starts it again. */
+  /** True after `docker stop` or `docker kill`, which suspend the restart policy. */
   stoppedByUser: boolean;
-  /** How often its restart policy has started it again. */
+  /** Number of restarts by its restart policy. */
   restarts: number;
-  /** Written to it before it ran. */
+  /** Input received before it started. */
   early?: (string | null)[];
-  /** What runs inside: the main process first. Empty unless running. */
+  /** The running processes, the main one first. Empty unless running. */
   processes: ProcessState[];
-  /** Ports on which processes take requests. */
+  /** The ports that its processes listen on. */
   listening: { port: number; protocol: 'tcp' | 'udp'; process: number }[];
-  /** Number of the next process beside the main one. */
+  /** The number for the next exec or health check process. */
   nextProcess: number;
-  /** What programs keep in the container's own layer, by path. */
+  /** Program data in the container's writable layer, by path. */
   layer: Record<string, Record<string, unknown>>;
   /** Files that were written in its own layer. */
   files: FileTree;
-  /** The beginning of a line that has no end yet. */
+  /** Output that is not yet terminated by a newline. */
   unfinished: { stdout: string; stderr: string };
   /** Newest lines, bounded. */
   logs: LogLine[];
@@ -194,29 +194,29 @@ export interface ProcessState {
   /** 0: the main process. */
   number: number;
   program: { name: string; state: unknown };
-  /** Who waits for its output and end; null for the main process. */
+  /** The token under which its output and exit are reported. Null for the main process. */
   token: string | null;
-  /** Variables it has beside the container's own. */
+  /** Variables in addition to the container's. */
   env: readonly string[];
-  /** Its working directory, if it is another one than the container's. */
+  /** Its working directory, if it differs from the container's. */
   folder?: string;
-  /** And its user. */
+  /** Its user, if it differs from the container's. */
   user?: string;
-  /** It has a terminal; somebody can write to it. */
+  /** Whether it has a TTY, and whether its stdin is open. */
   tty: boolean;
   stdin: boolean;
-  /** It has decided to end and hears nothing more. */
+  /** True once it is exiting and receives no more messages. */
   ending: boolean;
-  /** Connections it has opened, to close them when it ends. */
+  /** The connections it has opened, which are closed when it exits. */
   connections: number[];
 }
 
 export interface Image {
   /** `sha256:` + 64 hex */
   id: string;
-  /** `name:tag`, whichever it was pulled by. */
+  /** The `name:tag` references it was pulled by. */
   tags: string[];
-  /** False if it was only pulled by its digest, as swarm does: then the host knows no tag of it. */
+  /** False if it was pulled only by digest, as the swarm does. The host then shows no tag for it. */
   isTagged: boolean;
   digest: string;
   sizeBytes: number;
@@ -225,16 +225,16 @@ export interface Image {
   exposed: string[];
   entrypoint: string[];
   command: string[];
-  /** Folders that it keeps on volumes. */
+  /** The image's `VOLUME` directories. */
   volumes: string[];
-  /** This name of it was given here, and no registry knows it. */
+  /** True if this name was given locally and exists in no registry. */
   isLocal?: boolean;
-  /** What it was built of here, newest step first. */
+  /** The steps of a local build, newest first. */
   history?: readonly ImageStep[];
   env?: readonly string[];
   workingDir?: string;
   labels?: Readonly<Record<string, string>>;
-  /** What was written in the container it was made of (`commit`), or came in an archive (`import`): by path. */
+  /** Files from `commit` or `import`, by path. */
   files?: Readonly<Record<string, FileNode>>;
 }
 
@@ -249,16 +249,16 @@ export interface Volume {
   name: string;
   createdAt: Micros;
   labels: Readonly<Record<string, string>>;
-  /** Of the driver. */
+  /** Driver options. */
   options: Readonly<Record<string, string>>;
   driver: string;
-  /** What programs keep, by path. */
+  /** Program data, by path. */
   content: Record<string, unknown>;
   /** Files that were written. */
   files: FileTree;
 }
 
-/** How an event names a command that is run in a container. `moby: daemon/exec.go` */
+/** Formats the action of an exec event. `moby: daemon/exec.go` */
 export function execAction(step: 'exec_create' | 'exec_start', [command, ...args]: readonly string[]): string {
   return `${step}: ${command} ${args.join(' ')}`;
 }

@@ -1,4 +1,6 @@
-/** Health checks: a command run in a container again and again, and what its results make of the container's health. `moby: daemon/health.go` */
+/**
+ * Runs a container's health check periodically and derives its health status from the results. `moby: daemon/health.go`
+ */
 import { formatDuration } from '../../lib/go-template/go-duration.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { hexId } from '../kernel/ids.ts';
@@ -8,13 +10,13 @@ import { type Container, type ContainerConfig, execAction, isUp, type Probe } fr
 import type { Processes } from './processes.ts';
 import { commandFor } from './programs/catalogue.ts';
 
-/** What the tokens and timers of checks begin with. */
+/** The prefix of health check tokens and timers. */
 export const PROBE = 'probe/';
-/** How many results are kept, and how much of what each check wrote. */
+/** Limits on the stored results and on the output of each. */
 const PROBES_KEPT = 5;
 const PROBE_OUTPUT = 4096;
 
-/** What checks need of the runtime. */
+/** The runtime operations that health checks need. */
 interface HealthOwner {
   find(id: string): Container | undefined;
   schedule(delay: Micros, kind: string, data: Readonly<Record<string, unknown>>): void;
@@ -35,7 +37,7 @@ export class HealthChecks {
     this.owner = owner;
   }
 
-  /** The container runs, or its last check is over. */
+  /** Schedules a check after the container has started or its last check has finished. */
   scheduleNext(container: Container): void {
     const { health } = container.config;
     if (!health) return;
@@ -50,12 +52,15 @@ export class HealthChecks {
     });
   }
 
-  /** Who is not checked counts as unhealthy, and nobody is told: its task goes on. `container/health.go CloseMonitorChannel` */
+  /**
+   * A paused container becomes unhealthy without notification, so its task keeps running. `container/health.go
+   * CloseMonitorChannel`
+   */
   paused(container: Container): void {
     if (container.config.health) container.health = { ...container.health, status: 'unhealthy' };
   }
 
-  /** A check is due. */
+  /** Starts a check that is due. */
   probe(id: string, run: number): void {
     const container = this.owner.find(id);
     if (!container || container.run !== run || !isUp(container) || !container.config.health) return;
@@ -72,7 +77,7 @@ export class HealthChecks {
     this.processes.start(container, program, words, token);
   }
 
-  /** A check that takes too long has failed. */
+  /** Fails a check that exceeded its timeout. */
   timedOut(token: string): void {
     const container = this.owner.find(token.split('/')[1]!);
     const process = container?.processes.find((one) => one.token === token);
@@ -83,7 +88,7 @@ export class HealthChecks {
     this.processes.end(container, process, -1);
   }
 
-  /** A check has ended. */
+  /** Records the result of a check. */
   probed(container: Container, exitCode: number): void {
     if (container.state === 'paused') return this.scheduleNext(container);
     if (container.state !== 'running' || !container.config.health) return;
@@ -108,7 +113,7 @@ export class HealthChecks {
   }
 }
 
-/** What is 0 has a default. */
+/** Replaces zero values with Docker's defaults. */
 function withDefaults(health: NonNullable<ContainerConfig['health']>): NonNullable<ContainerConfig['health']> {
   return {
     ...health,

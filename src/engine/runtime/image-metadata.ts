@@ -1,18 +1,23 @@
-/** What well-known images on Docker Hub expose, run and keep: facts of their Dockerfiles; sizes are about right. */
+/**
+ * Metadata of well-known Docker Hub images, from their Dockerfiles: ports, commands and volumes. Sizes are approximate.
+ */
 import type { Image } from './container.ts';
 
 export interface ImageMetadata {
   exposed: readonly string[];
   entrypoint: readonly string[];
   command: readonly string[];
-  /** `VOLUME` of its Dockerfile. Simplified: redis keeps `/data` in its own layer, as the image of the recordings does. */
+  /**
+   * The `VOLUME`s of its Dockerfile. Simplified: redis keeps `/data` in its own layer, like the image in the
+   * recordings.
+   */
   volumes?: readonly string[];
   sizeBytes: number;
 }
 
 const MB = 1_000_000;
 
-/** Images that have a program of their own here, and shells. */
+/** Images with a simulated program of their own, and shell images. */
 const PLAYED: Readonly<Record<string, ImageMetadata>> = {
   nginx: {
     exposed: ['80/tcp'],
@@ -118,8 +123,8 @@ const PLAYED: Readonly<Record<string, ImageMetadata>> = {
 };
 
 /**
- * Servers of which no more is known than where they listen: `[ports, what they run, megabytes, volumes]`. A port is TCP; before a `|` is the
- * entry point.
+ * Servers that are known only by their ports: `[ports, command, megabytes, volumes]`. Ports default to TCP. The entry
+ * point precedes a `|`.
  */
 const SERVERS: Readonly<Record<string, readonly [string, string, number, string?]>> = {
   adminer: ['8080', 'entrypoint.sh | php -S [::]:8080 -t /var/www/html', 118],
@@ -208,7 +213,7 @@ const KNOWN: ReadonlyMap<string, ImageMetadata> = new Map([
   ...Object.entries(SERVERS).map(([name, info]) => [name, serverMetadata(info)] as const),
 ]);
 
-/** What is known of a repository, as users write it (`grafana/grafana`). */
+/** Returns the metadata of a repository by its familiar name (`grafana/grafana`). */
 export function metadataOf(repository: string): ImageMetadata | undefined {
   return KNOWN.get(repository);
 }
@@ -223,7 +228,7 @@ export function knownRepositories(): string[] {
   return [...KNOWN.keys()];
 }
 
-/** Is it a server of which no more is known than its ports. */
+/** Returns true for a server that is known only by its ports. */
 export function isPlainServer(repository: string): boolean {
   return Object.hasOwn(SERVERS, repository);
 }

@@ -1,6 +1,6 @@
 /**
- * The images of one machine, by `name:tag`: pulled from the registry, built here, named anew, pushed.
- * Simplified: a pull takes as long for a large image as for a small one.
+ * One machine's image store, by `name:tag`: pull, build, tag and push.
+ * Simplified: pull time does not depend on image size.
  */
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds } from '../kernel/time.ts';
@@ -14,9 +14,9 @@ const PULL_TIME = { least: milliseconds(250), most: milliseconds(750) };
 export interface ImageState {
   /** By `name:tag`. */
   images: Map<string, Image>;
-  /** The registry that all hosts of a world share. */
+  /** The registry that all hosts share. */
   registry: Registry;
-  /** References being pulled, with the tokens that wait. */
+  /** Pulls in progress by reference, with the tokens that wait for each. */
   pulls: Record<string, string[]>;
 }
 
@@ -33,7 +33,7 @@ export class ImageStore {
     this.host = host;
   }
 
-  /** By name, digest or unique beginning of its id. */
+  /** Finds an image by name, digest or unique ID prefix. */
   find(reference: string): Image | undefined {
     const parsed = parseReference(reference);
     const image = parsed ? this.state.images.get(familiarName(parsed)) : undefined;
@@ -43,12 +43,12 @@ export class ImageStore {
     return [...this.state.images.values()].find(({ id }) => id.startsWith(`sha256:${prefix}`));
   }
 
-  /** Is what an image consists of here, whatever name it came by? */
+  /** Returns true if the content with this digest is present, under any name. */
   hasContent(digest: string): boolean {
     return [...this.state.images.values()].some((image) => image.digest === digest);
   }
 
-  /** Gets an image; done at once if the host has it. */
+  /** Pulls an image. Completes at once if the host already has it. */
   pull(reference: string, token: string): void {
     const parsed = parseReference(reference);
     if (!parsed) return this.host.operationDone(token, failed('invalid', 'invalid reference format'));
@@ -99,20 +99,20 @@ export class ImageStore {
     for (const [name, image] of this.state.images) if (image.id === id) this.state.images.delete(name);
   }
 
-  /** Takes a name off an image; with its last name it is gone. */
+  /** Removes a tag. Removing the last tag removes the image. */
   untag(name: string): void {
     this.state.images.delete(name);
   }
 
-  /** Gives an image another name, which may have belonged to another one. */
+  /** Adds a tag to an image, taking it from any other image that has it. */
   tag(image: Image, name: string): void {
     const reference = parseReference(name);
-    // A name that the registry is known for means there what it always did.
+    // A local tag does not shadow a well-known repository in the registry.
     if (reference && !metadataOf(reference.repository)) this.state.registry.own[name] = true;
     this.state.images.set(name, { ...image, tags: [name], isTagged: true, isLocal: true });
   }
 
-  /** Keeps an image that was built here, under its names; without one it stays without. */
+  /** Stores a locally built image under its names, or untagged if it has none. */
   keepBuilt(image: Image, names: readonly string[]): void {
     const nameless = `<none>@${image.id}`;
     if (names.length === 0)
@@ -120,7 +120,7 @@ export class ImageStore {
     for (const name of names) this.tag(image, name);
   }
 
-  /** The registry has it from now on, under this name. */
+  /** Pushes the image with this name to the registry. */
   push(name: string): void {
     const image = this.state.images.get(name);
     if (!image) return;
@@ -130,7 +130,7 @@ export class ImageStore {
   }
 }
 
-/** Pulling by tag and by digest are two things: only the first gives the image a tag. */
+/** Pulls by tag and by digest have different keys, because only the former tags the image. */
 function pullKey(name: string, { digest }: ImageReference): string {
   return digest === null ? name : `${name}@${digest}`;
 }

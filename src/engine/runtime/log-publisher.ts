@@ -1,5 +1,6 @@
 /**
- * Hands in the logs of a node's tasks to whoever has subscribed to them. `swarmkit: agent/worker.go Subscribe`, `agent/agent.go Publisher`
+ * Publishes the logs of a node's tasks to their subscribers. `swarmkit: agent/worker.go Subscribe`, `agent/agent.go
+ * Publisher`
  */
 
 import type { Agent } from '../agent/agent.ts';
@@ -15,7 +16,7 @@ import {
 import type { Container, LogLine } from './container.ts';
 import type { Runtime } from './runtime.ts';
 
-/** A subscription that follows. */
+/** A subscription with `follow`. */
 interface Following {
   id: string;
   selector: LogSelector;
@@ -51,7 +52,7 @@ export class LogPublisher {
     this.agent = agent;
   }
 
-  /** The broker tells of a subscription, perhaps not for the first time. */
+  /** Handles a subscription from the log broker, which may send it more than once. */
   receive({ id, selector, options, close }: LogSubscription): void {
     const known = this.state.following.some((following) => following.id === id);
     if (close) this.state.following = this.state.following.filter((following) => following.id !== id);
@@ -64,7 +65,7 @@ export class LogPublisher {
     this.publish(id, messages, !options.follow);
   }
 
-  /** A container has written a line. */
+  /** Publishes a container's new log line. */
   logged(container: Container, line: LogLine): void {
     for (const { id, selector, options } of this.state.following)
       if (options[line.stream] && isWanted(container, selector))
@@ -81,7 +82,7 @@ export class LogPublisher {
     };
   }
 
-  /** By the manager of the agent's session, which passes it on to the leader. */
+  /** Sends through the manager of the agent's session, which forwards to the leader. */
   private publish(id: string, messages: readonly LogMessage[], close: boolean): void {
     const agent = this.agent();
     const to = agent?.sessionWith;

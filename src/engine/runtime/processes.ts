@@ -1,7 +1,7 @@
 /**
- * The processes in the containers of one machine: the main one and those that `docker exec` and health checks run beside it.
- * Each is a program with its state, both plain data in the container; here they are given their timers, their sockets and what
- * the network tells them, and their ends are told to the runtime.
+ * Runs the processes in one machine's containers: the main process, execs and health checks.
+ * Each process is a program name and its state, stored as plain data in the container. This class provides their
+ * timers, sockets and network messages, and reports their exits to the runtime.
  */
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds } from '../kernel/time.ts';
@@ -13,19 +13,19 @@ import { deadlyNumber } from './programs/signals.ts';
 import type { IncomingRequest, Sockets } from './programs/sockets.ts';
 import type { ExecOptions } from './runtime.ts';
 
-/** How long a process takes to end after it has decided to. */
+/** Delay from a program's `exit` until its process is gone. */
 const EXIT_TIME = { least: milliseconds(50), most: milliseconds(150) };
-/** The same for a short command that has run to its end. */
+/** The exit delay of a short command that has completed. */
 const COMMAND_EXIT_TIME = milliseconds(3);
 
-/** What the runtime does for its processes. */
+/** The runtime operations that processes need. */
 export interface ProcessesHost {
   find(container: string): Container | undefined;
   image(container: Container): Image | null;
-  /** Where programs keep data below a path of the container. */
+  /** Returns the program data stored below a path of the container. */
   storage(container: Container, path: string): Record<string, unknown>;
   files(container: Container): ContainerFiles;
-  /** Images that the registry was given, as `name:tag`. */
+  /** Returns the images pushed to the registry, as `name:tag`. */
   pushed(): readonly string[];
   written(container: Container, process: ProcessState, stream: 'stdout' | 'stderr', text: string): void;
   ended(container: Container, process: ProcessState, code: number): void;
@@ -44,7 +44,7 @@ export class Processes {
     this.host = host;
   }
 
-  /** Starts a program in a running container; `token` null: as its main process. */
+  /** Starts a program in a running container. A null `token` makes it the main process. */
   start(
     container: Container,
     program: Program,
@@ -70,7 +70,7 @@ export class Processes {
     return process;
   }
 
-  /** The network has something for a process of a container. It may have ended meanwhile. */
+  /** Delivers a network message to a process, which may have exited meanwhile. */
   tell(id: string, message: ProcessMessage): void {
     const container = this.host.find(id);
     if (!container) return;
@@ -99,7 +99,7 @@ export class Processes {
     this.run(container, process, (program, context, state) => program.request?.(context, state, incoming));
   }
 
-  /** Lets a process act, unless it has ended. */
+  /** Runs one step of a process, unless it has exited. */
   private run(
     container: Container,
     process: ProcessState | undefined,
@@ -109,7 +109,7 @@ export class Processes {
     act(programNamed(process.program.name), this.context(container, process), process.program.state);
   }
 
-  /** A timer set by a process: `NUMBER/KIND`, or the end of one, `NUMBER/exit/CODE`. */
+  /** Handles a process's timer (`NUMBER/KIND`) or its exit (`NUMBER/exit/CODE`). */
   timer(id: string, run: number, kind: string): void {
     const [number = '', ...rest] = kind.split('/');
     const container = this.host.find(id);
@@ -123,7 +123,7 @@ export class Processes {
     this.run(container, process, (program, context, state) => program.timer?.(context, state, rest.join('/')));
   }
 
-  /** A signal other than KILL, for the main process. Behind an init process it ends what does nothing about it. */
+  /** Sends a signal other than KILL to the main process. Under an init process, an unhandled signal terminates it. */
   signal(container: Container, signal: string): void {
     this.run(container, container.processes[0], (program, context, state) => {
       const number = deadlyNumber(signal);
@@ -132,7 +132,7 @@ export class Processes {
     });
   }
 
-  /** Somebody writes to a process; null: nothing more will be written. */
+  /** Writes to a process's stdin. Null means end of input. */
   input(container: Container, process: ProcessState, text: string | null): void {
     if (process.stdin) this.run(container, process, (program, context, state) => program.input?.(context, state, text));
   }
@@ -146,7 +146,7 @@ export class Processes {
     this.host.ended(container, process, code);
   }
 
-  /** The container has ended, and all its processes with it. Those beside the main one are told as killed. */
+  /** Ends all processes when the container exits. Those other than the main one are reported as killed. */
   endAll(container: Container): void {
     const { processes } = container;
     container.processes = [];
@@ -167,7 +167,7 @@ export class Processes {
       now: kernel.now,
       tty: process.tty,
       stdin: process.stdin,
-      // A terminal moves to the beginning of the next line.
+      // A TTY translates newline to carriage return and newline.
       write: (stream, text) =>
         host.written(container, process, stream, process.tty ? text.replace(/\r?\n/g, '\r\n') : text),
       log: (stream, line) => host.written(container, process, stream, `${line}\n`),
@@ -190,7 +190,7 @@ export class Processes {
     } satisfies Omit<ProgramContext, keyof Surroundings>);
   }
 
-  /** Tokens carry life and process, so that an answer finds who asked. */
+  /** Tokens carry the run and the process number, so that a response reaches the process that made the request. */
   private sockets(container: Container, process: ProcessState): Sockets {
     const { network } = this;
     const own = (token: string): string => `${container.run}.${process.number}/${token}`;
@@ -218,7 +218,10 @@ export class Processes {
   }
 }
 
-/** What of a `ProgramContext` is looked up when it is asked for. A class: a context is made for each step, and getters in a literal cost much. */
+/**
+ * The lazily computed parts of a `ProgramContext`. It is a class because every step creates a context, and getters in
+ * an object literal are slow.
+ */
 class Surroundings {
   private readonly container: Container;
   private readonly process: ProcessState;
@@ -256,8 +259,8 @@ class Surroundings {
   }
 }
 
-/** Nobody sees it or writes to it. */
+/** No TTY and no stdin. */
 const ALONE: ExecOptions = { env: [], workingDir: '', tty: false, stdin: false };
 
-/** Kind of the timer by which a process ends. */
+/** The kind of the timer that ends a process. */
 const EXIT = 'exit';

@@ -1,9 +1,10 @@
 /**
- * The registry: which images exist, what they expose and run. Digests are derived from the reference, so that every host and
- * every run sees the same ones.
+ * The simulated registry: which images exist, and what they expose and run. Digests are derived from the reference, so
+ * they are the same on every host and in every run.
  *
- * Simplified: there is one registry for all names; what was pushed comes back as it was. A repository that is not in the catalogue exists and is a plain web server,
- * unless its name says that it does not (`nosuch`, `doesnotexist`, `missing` ...); a tag exists if it looks like one.
+ * Simplified: one registry serves all names, and a pushed image is pulled back unchanged. A repository outside the
+ * catalogue exists as a generic web server, unless its name says otherwise (`nosuch`, `doesnotexist`, `missing` ...).
+ * Any plausible tag exists.
  */
 import type { Micros } from '../../protocol/events.ts';
 import { hex32 } from '../kernel/ids.ts';
@@ -11,14 +12,14 @@ import { seconds } from '../kernel/time.ts';
 import type { Image } from './container.ts';
 import { type ImageMetadata, metadataOf } from './image-metadata.ts';
 
-/** What an image is of which nothing is known. */
+/** The metadata of an unknown image. */
 const UNKNOWN: ImageMetadata = { exposed: ['80/tcp'], entrypoint: [], command: ['serve'], sizeBytes: 60_000_000 };
 
 const TAG =
   /^(latest|stable|mainline|edge|alpine|slim|bookworm|bullseye|jammy|noble|focal|lts|current|main|master|nightly|management|apache|fpm|dev|prod|java|dotnet|python|before|after|[a-z]*v?\d[\w.-]*|[0-9a-f]{7,40})$/i;
 const ABSENT = /nosuch|no-such|doesnotexist|does-not-exist|nonexist|missing|notfound|not-found|nowhere/i;
 
-/** A reference taken apart. `nginx` means `nginx:latest`. */
+/** A parsed image reference. `nginx` means `nginx:latest`. */
 export interface ImageReference {
   /** As users write it, without `docker.io/library/`. */
   repository: string;
@@ -26,7 +27,7 @@ export interface ImageReference {
   digest: string | null;
 }
 
-/** Takes a reference apart; null if it is none. `distribution/reference` */
+/** Parses a reference. Returns null if it is invalid. `distribution/reference` */
 export function parseReference(text: string): ImageReference | null {
   const match =
     /^((?:[a-zA-Z0-9.-]+(?::\d+)?\/)?[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*(?:\/[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*)*)(?::([\w][\w.-]{0,127}))?(?:@(sha256:[0-9a-f]{64}))?$/.exec(
@@ -42,10 +43,10 @@ export function familiarName(reference: ImageReference): string {
   return `${reference.repository}:${reference.tag}`;
 }
 
-/** What this world has added to the registry, by `name:tag`. */
+/** The simulation's additions to the registry, by `name:tag`. */
 export interface Registry {
   pushed: Record<string, Image>;
-  /** Names that were given to images on some machine: unless they are pushed, nobody else has them. */
+  /** Names that were tagged locally on some machine. Other machines cannot pull them until they are pushed. */
   own: Record<string, true>;
 }
 
@@ -53,7 +54,7 @@ export function initialRegistry(): Registry {
   return { pushed: {}, own: {} };
 }
 
-/** What a pull of this reference gets; null if there is nothing. */
+/** Returns the image that a pull of this reference gets, or null. */
 export function findInRegistry(registry: Registry, reference: ImageReference): Image | null {
   const name = familiarName(reference);
   const pushed = Object.hasOwn(registry.pushed, name) ? registry.pushed[name]! : null;
@@ -62,13 +63,12 @@ export function findInRegistry(registry: Registry, reference: ImageReference): I
   return existsInRegistry(reference) && !Object.hasOwn(registry.own, name) ? imageOf(reference) : null;
 }
 
-/** Short ids of the layers that an image is sent in. */
+/** Returns the short IDs of an image's layers. */
 export function layersOf({ id, sizeBytes }: Image): string[] {
   const count = sizeBytes < 20_000_000 ? 1 : 3 + (Number.parseInt(id.slice(7, 9), 16) % 4);
   return Array.from({ length: count }, (_, i) => hash64(`layer ${i} of ${id}`).slice(0, 12));
 }
 
-/** Does the registry have it. */
 export function existsInRegistry(reference: ImageReference): boolean {
   return TAG.test(reference.tag) && !ABSENT.test(reference.tag) && !ABSENT.test(reference.repository);
 }
@@ -78,7 +78,7 @@ export function digestOf(reference: ImageReference): string {
   return `sha256:${hash64(familiarName(reference))}`;
 }
 
-/** What a host holds after a pull. */
+/** Returns the image that a host stores after a pull. */
 export function imageOf(reference: ImageReference): Image {
   const entry = metadataOf(reference.repository) ?? UNKNOWN;
   return {
@@ -95,7 +95,7 @@ export function imageOf(reference: ImageReference): Image {
   };
 }
 
-/** When it was built: some weeks before this world began. */
+/** Returns a build time some weeks before the simulation's start. */
 function builtBefore(name: string): Micros {
   const days = 9 + (Number.parseInt(hash64(name).slice(0, 4), 16) % 80);
   return seconds(days * 86_400);

@@ -1,4 +1,4 @@
-/** What the runtime of a machine tells others, and what comes of what it is asked for. */
+/** The runtime's callbacks to its machine, and the results of its operations. */
 import type { Container, LogLine } from './container.ts';
 import type { ContainerNetwork } from './container-network.ts';
 import type { ProcessNetwork } from './programs/program.ts';
@@ -6,7 +6,7 @@ import type { ProcessNetwork } from './programs/program.ts';
 export type RuntimeError = { kind: 'not-found' | 'conflict' | 'invalid' | 'no-space'; message: string };
 export type RuntimeResult<T = null> = { ok: true; value: T } | { ok: false; error: RuntimeError };
 
-/** A thing that happened to a container, image or volume, for `docker events` and for whoever waits. */
+/** A container, image or volume event, for `docker events` and for waiting requests. */
 export interface RuntimeEvent {
   type: 'container' | 'image' | 'volume';
   action: string;
@@ -15,19 +15,19 @@ export interface RuntimeEvent {
 }
 
 export interface RuntimeHost {
-  /** What the containers' processes have of the network. */
+  /** The network that container processes use. */
   readonly network: ProcessNetwork;
   /** Gives containers their interfaces; absent where there is no network. */
   readonly interfaces?: ContainerNetwork;
-  /** How many the machine has. */
+  /** Returns the machine's CPU count. */
   cpus(): number;
-  /** The disk takes nothing more: images and containers cannot be made. */
+  /** Returns true if the disk is full, so that images and containers cannot be created. */
   isDiskFull?(): boolean;
-  /** An operation that was started with `token` has ended; with a value: the exit code of a command. */
+  /** Reports the result of the operation started with `token`. For an exec, the value is its exit code. */
   operationDone(token: string, result: RuntimeResult<number | null>): void;
-  /** A container's main process has written something, whole lines or not. */
+  /** Reports raw output of a container's main process, which may be partial lines. */
   wrote?(container: Container, stream: LogLine['stream'], text: string): void;
-  /** A command that was run with `token` has written something. */
+  /** Reports output of the exec started with `token`. */
   output(token: string, stream: LogLine['stream'], text: string): void;
   /** A container's main process has ended. */
   containerExited(container: Container): void;

@@ -1,11 +1,11 @@
 /**
- * The container runtime of one machine: containers and what runs in them; images and volumes have stores of their own. It creates, starts,
- * stops and removes; each takes virtual time, and ends with `RuntimeHost.operationDone(token, ...)`. What a container does inside is a
- * program.
+ * One machine's container runtime. It creates, starts, stops and removes containers. Each operation takes virtual time
+ * and ends with `RuntimeHost.operationDone(token, ...)`. Images and volumes have their own stores, and `programs/`
+ * simulates what runs inside a container.
  * Source: `moby: daemon/` (create, start, kill, stop, rm).
  *
- * Simplified: containers and images are on the disk at once; only what runs is lost with the power (exit code 255, as a daemon
- * finds it after a crash of the host).
+ * Simplified: containers and images are written to disk instantly. A power loss only ends running containers, with exit
+ * code 255, as the daemon reports after a host crash.
  */
 
 import type { ArchiveEntry } from '../../lib/archive.ts';
@@ -41,14 +41,17 @@ import { ANONYMOUS_VOLUME, VolumeStore } from './volumes.ts';
 
 const ANONYMOUS_NAME = /^[0-9a-f]{64}$/;
 const CREATE_TIME = { least: milliseconds(60), most: milliseconds(180) };
-/** From asking for a start to a network; the rest of the start comes after it. */
+/** Delay from a start request until the container has its network. The rest of the start follows. */
 const WIRE_TIME: Micros = milliseconds(40);
 const START_TIME = { least: milliseconds(120), most: milliseconds(320) };
 const REMOVE_TIME: Micros = milliseconds(30);
 const KILL_TIME: Micros = milliseconds(8);
-/** From a start to the daemon's notice of an end, at least. Measured: three of four updates to `exit 8` show the task running. */
+/**
+ * Minimum delay from a start until the daemon notices an exit. Measured: three of four updates to `exit 8` show the
+ * task running.
+ */
 const NOTICE_TIME: Micros = milliseconds(150);
-/** From asking for a command in a container to its first instruction. */
+/** Delay from an exec request to its first instruction. */
 const EXEC_TIME = { least: milliseconds(25), most: milliseconds(70) };
 /** `moby: container.go defaultStopTimeout` */
 export const DEFAULT_STOP_GRACE: Micros = seconds(10);
@@ -56,19 +59,19 @@ export const DEFAULT_STOP_GRACE: Micros = seconds(10);
 export interface RuntimeState extends ImageState {
   containers: Map<string, Container>;
   volumes: Map<string, Volume>;
-  /** Folders of the host that containers have mounted, by path. */
+  /** Bind-mounted host directories, by path. */
   bound: Record<string, FileTree>;
-  /** Who waits for a container to stop. */
+  /** Operations that wait for a container to stop. */
   stopWaiters: { id: string; token: string }[];
   nextPid: number;
-  /** Commands about to begin, by token. */
+  /** Execs that are about to start, by token. */
   starting: Record<
     string,
     { container: string; run: number; argv: readonly string[]; options: ExecOptions; early: (string | null)[] }
   >;
 }
 
-/** How a command is run beside a container's main process. */
+/** The options of an exec. */
 export interface ExecOptions {
   readonly env: readonly string[];
   /** Empty: the container's. */
@@ -144,8 +147,9 @@ export class Runtime {
   }
 
   /**
-   * The container of a task, if there is one.
-   * Simplified: also one that was renamed; a real agent goes by the name, and leaves such a container running when its task is gone.
+   * Returns a task's container, if it has one.
+   * Simplified: this also finds a renamed container. A real agent looks it up by name, and leaves it running when the
+   * task is gone.
    */
   ofTask(taskId: string): Container | undefined {
     for (const container of this.state.containers.values()) if (container.taskId === taskId) return container;
@@ -154,7 +158,7 @@ export class Runtime {
 
   // ---- containers
 
-  /** Makes a container of an image that the host has. Names are unique. */
+  /** Creates a container from a local image. Its name must be unique. */
   create(config: ContainerConfig, taskId: string | null): RuntimeResult<Container> {
     const image = this.images.find(config.image);
     if (!image) return failed('not-found', `No such image: ${config.image}`);
@@ -201,7 +205,7 @@ export class Runtime {
       listening: [],
       nextProcess: 1,
       layer: {},
-      // Simplified: files of an image that was made here are the container's own.
+      // Simplified: the files of a locally built image are copied into the container's layer.
       files: { ...image.files },
       unfinished: { stdout: '', stderr: '' },
       logs: [],
@@ -212,14 +216,14 @@ export class Runtime {
     return { ok: true, value: container };
   }
 
-  /** Starts a task's container with its secrets and configs; where those cannot be had, the start fails for that reason. */
+  /** Starts a task's container with its secrets and configs. If `files` is an error, the start fails with it. */
   startWith(container: Container, files: ParseResult<MountedFile[]>, token: string): void {
     if (!files.ok) return this.failToRun(container, files.message, 128, token);
     container.config = extended(container.config, { files: files.value });
     this.start(container.id, token);
   }
 
-  /** Starts a container that does not run. */
+  /** Starts a container that is not running. */
   start(id: string, token: string): void {
     const container = this.state.containers.get(id);
     if (!container) return this.host.operationDone(token, failed('not-found', `No such container: ${id}`));
@@ -228,7 +232,9 @@ export class Runtime {
     this.schedule(WIRE_TIME, 'runtime.timer', { id, run: container.run, kind: `${WIRE}${token}` });
   }
 
-  /** The container has its network before its process is made: others may already hear of it while it still starts. */
+  /**
+   * Attaches the network before the process is created, so other nodes may learn of the container while it is starting.
+   */
   private wire(id: string, run: number, token: string): void {
     const container = this.state.containers.get(id);
     if (container?.run !== run) return this.host.operationDone(token, failed('conflict', STOPPED));
@@ -271,7 +277,7 @@ export class Runtime {
     this.host.operationDone(token, done());
   }
 
-  /** Its program cannot be run: the container stays as it was made. */
+  /** Fails a start whose program cannot run. The container stays in its created state. */
   private failToRun(container: Container, why: string, exitCode: number, token: string): void {
     this.giveUpStart(container);
     container.error = why;
@@ -293,7 +299,7 @@ export class Runtime {
     if (container.state === 'running') this.schedule(wait, 'runtime.grace-over', { id, run: container.run });
   }
 
-  /** If it was about to run, it does not any more. */
+  /** Cancels a start in progress. */
   private giveUpStart(container: Container): void {
     container.run++;
     this.host.interfaces?.detach(container);
@@ -313,7 +319,7 @@ export class Runtime {
     return done();
   }
 
-  /** The main process ends right now with this code: something inside went wrong. */
+  /** Makes the main process exit now with this code, as if it had crashed. */
   crash(id: string, exitCode: number): RuntimeResult {
     const container = this.state.containers.get(id);
     if (!container) return failed('not-found', `No such container: ${id}`);
@@ -356,13 +362,13 @@ export class Runtime {
     this.host.operationDone(token, done());
   }
 
-  /** How long making a container takes; its caller waits so long before `create`. */
+  /** Returns how long creating a container takes. The caller waits that long before `create`. */
   createTime(): Micros {
     return this.between('runtime', CREATE_TIME);
   }
 
   /**
-   * Runs a command in a running container. What it writes comes by `RuntimeHost.output(token, ...)`, its exit code by
+   * Runs a command in a running container. Its output goes to `RuntimeHost.output(token, ...)`, its exit code to
    * `operationDone`.
    */
   exec(
@@ -389,7 +395,7 @@ export class Runtime {
     });
   }
 
-  /** Nobody waits for the command any more: it ends. Simplified: docker lets it go on unseen. */
+  /** Ends an exec whose client has disconnected. Simplified: Docker lets it keep running. */
   endExec(token: string): void {
     delete this.state.starting[token];
     for (const container of this.state.containers.values()) {
@@ -398,7 +404,7 @@ export class Runtime {
     }
   }
 
-  /** Somebody writes to a command; null: nothing more will be written. */
+  /** Writes to an exec's stdin. Null means end of input. */
   execInput(token: string, text: string | null): void {
     const starting = this.state.starting[token];
     if (starting) starting.early.push(text);
@@ -407,7 +413,7 @@ export class Runtime {
         if (process.token === token) this.processes.input(container, process, text);
   }
 
-  /** The same for a container's main process. */
+  /** Writes to the stdin of a container's main process. Null means end of input. */
   containerInput(id: string, text: string | null): void {
     const container = this.state.containers.get(id);
     if (!container) return;
@@ -434,12 +440,12 @@ export class Runtime {
     for (const text of starting.early) this.processes.input(container, process, text);
   }
 
-  /** The network has something for a process of this container. */
+  /** Delivers a network message to a process of this container. */
   tell(id: string, message: ProcessMessage): void {
     this.processes.tell(id, message);
   }
 
-  /** The daemon stops in good order: every container ends; those of tasks are removed, also such as had ended before. */
+  /** Stops all containers for a graceful daemon shutdown, and removes all task containers, including exited ones. */
   stopAll(): void {
     for (const container of [...this.state.containers.values()]) {
       if (isUp(container)) this.ended(container, 0);
@@ -447,7 +453,7 @@ export class Runtime {
     }
   }
 
-  /** The daemon has stopped: what it was about to do is not done, nobody waits for it any more. */
+  /** Drops pending operations and their waiters after the daemon has stopped. */
   forgetWork(): void {
     this.state.pulls = {};
     this.state.stopWaiters = [];
@@ -456,7 +462,7 @@ export class Runtime {
       if (container.state === 'removing') container.state = 'dead';
   }
 
-  /** The power went, and is back: what ran is dead, its exit code unknown to the daemon. */
+  /** Marks running containers as exited after a power loss. The daemon does not know their real exit codes. */
   foundAfterPowerLoss(at: Micros): void {
     for (const container of this.state.containers.values()) {
       container.run++;
@@ -470,7 +476,7 @@ export class Runtime {
     }
   }
 
-  /** A timer of a process, or of a command or health check about one. */
+  /** Handles a timer of a process, an exec or a health check. */
   timer(id: string, run: number, kind: string): void {
     if (kind.startsWith(BEGIN)) this.beginExec(kind.slice(BEGIN.length));
     else if (kind.startsWith(WIRE)) this.wire(id, run, kind.slice(WIRE.length));
@@ -478,7 +484,7 @@ export class Runtime {
     else this.processes.timer(id, run, kind);
   }
 
-  /** Other limits, another restart policy. */
+  /** Changes resource limits or the restart policy. */
   update(
     id: string,
     change: Partial<Pick<ContainerConfig, 'memoryBytes' | 'nanoCpus' | 'restart' | 'restartTries'>>,
@@ -497,7 +503,9 @@ export class Runtime {
     return done();
   }
 
-  /** Puts a container on other networks, running or not; on none at all if there are none. Refused, all is as before. */
+  /**
+   * Replaces a container's networks, whether it runs or not. An empty list disconnects it. On error, nothing changes.
+   */
   setNetworks(id: string, networks: ContainerConfig['networks']): RuntimeResult {
     const container = this.state.containers.get(id);
     if (!container) return failed('not-found', `No such container: ${id}`);
@@ -509,7 +517,7 @@ export class Runtime {
     return failed('conflict', trouble);
   }
 
-  /** Freezes or thaws a running container. Simplified: its timers go on. */
+  /** Pauses or unpauses a running container. Simplified: its timers keep running. */
   pause(id: string, paused: boolean): RuntimeResult {
     const container = this.state.containers.get(id);
     if (!container) return failed('not-found', `No such container: ${id}`);
@@ -521,7 +529,7 @@ export class Runtime {
     return done();
   }
 
-  /** What is to be mounted, with names for volumes that have none, and volumes for what the image keeps apart. */
+  /** Returns a container's mounts, naming anonymous volumes and adding the image's `VOLUME`s. */
   private mountsOf(config: ContainerConfig, image: Image): ContainerConfig['mounts'] {
     const kept = image.volumes
       .filter((target) => !config.mounts.some((mount) => mount.target === target))
@@ -535,7 +543,7 @@ export class Runtime {
     return hexId(this.kernel.random('volume-names'));
   }
 
-  /** An empty volume gets what the image has at its place. `moby: daemon/create_unix.go populateVolumes` */
+  /** Creates the volumes and populates empty ones from the image. `moby: daemon/create_unix.go populateVolumes` */
   private makeVolumes(container: Container): void {
     const { config, files } = container;
     const now = this.kernel.now;
@@ -557,7 +565,7 @@ export class Runtime {
     }
   }
 
-  /** A running container has its volumes mounted. */
+  /** Emits the mount or unmount events of a container's volumes. */
   private mountEvents(container: Container, action: 'mount' | 'unmount'): void {
     for (const { type, source, target, readOnly } of container.config.mounts) {
       if (type !== 'volume') continue;
@@ -578,7 +586,7 @@ export class Runtime {
     this.host.healthChanged(container);
   }
 
-  /** What is frozen is thawed, so that it can act on it. `moby: daemon/kill.go killWithSignal` */
+  /** A paused container is resumed, so that it can handle the signal. `moby: daemon/kill.go killWithSignal` */
   private signal(container: Container, name: string): void {
     if (container.state === 'paused') this.pause(container.id, false);
     const signal = signalName(name);
@@ -591,13 +599,13 @@ export class Runtime {
     this.processes.signal(container, signal);
   }
 
-  /** The process has ended. */
+  /** Handles the exit of the main process. */
   exited(id: string, run: number, code: number): void {
     const container = this.state.containers.get(id);
     if (container?.run === run && isUp(container)) this.ended(container, code);
   }
 
-  /** What ends as soon as it has begun is seen to run for a moment all the same. */
+  /** A container that exits immediately is still reported as running for a short time. */
   private noticeEnd(container: Container, code: number): void {
     const left = (container.startedAt ?? 0) + NOTICE_TIME - this.kernel.now;
     if (left <= 0) this.ended(container, code);
@@ -626,7 +634,7 @@ export class Runtime {
     for (const { token } of waiting) this.host.operationDone(token, done());
   }
 
-  /** A process has ended; not told of the main one when its container is ended from outside. */
+  /** Handles a process's exit. It is not called for the main process of a container that is ended from outside. */
   private processEnded(container: Container, process: ProcessState, code: number): void {
     const { token } = process;
     if (token === null) this.noticeEnd(container, code);
@@ -644,7 +652,7 @@ export class Runtime {
     for (const line of logText(container, stream, text, this.kernel.now)) this.host.logged(container, line);
   }
 
-  /** Puts files where containers bind a path of the host. A file that is bound itself has no path below that. */
+  /** Stores the files at a bind-mounted host path. A file that is itself the mount source has no relative path. */
   layFiles(source: string, entries: readonly ArchiveEntry[]): void {
     const tree = (this.state.bound[source] ??= {});
     for (const { path, text, mode } of entries)
@@ -663,14 +671,17 @@ export class Runtime {
     );
   }
 
-  /** What is kept in memory is gone when the container stops. */
+  /** Clears tmpfs mounts when the container stops. */
   private clearTmpfs({ config, files }: Container): void {
     for (const { type, target } of config.mounts)
       if (type === 'tmpfs')
         for (const path of Object.keys(files)) if (path.startsWith(`${target}/`)) delete files[path];
   }
 
-  /** The longest mount above `path` decides. Simplified: what is bound from the host is kept in the container's layer. */
+  /**
+   * The mount with the longest matching prefix holds the data. Simplified: program data on a bind mount is stored in
+   * the container's layer.
+   */
   private storage(container: Container, path: string): Record<string, unknown> {
     const above = ({ target }: { target: string }): boolean => path === target || path.startsWith(`${target}/`);
     const [mount] = container.config.mounts
@@ -706,7 +717,7 @@ export class Runtime {
   }
 }
 
-/** Beginnings of timers and tokens that are no process's own. */
+/** Prefixes of the timers and tokens that do not belong to a process. */
 const BEGIN = 'begin/';
 const WIRE = 'wire/';
 

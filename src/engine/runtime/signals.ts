@@ -1,4 +1,4 @@
-/** Signals as docker takes them: by name, with or without `SIG`, or by number. `moby/sys: signal/signal.go ParseSignal` */
+/** Docker accepts signals by name, with or without `SIG`, or by number. `moby/sys: signal/signal.go ParseSignal` */
 
 const NAMES = new Set(
   'ABRT ALRM BUS CHLD CONT FPE HUP ILL INT IO IOT KILL PIPE POLL PROF PWR QUIT SEGV STKFLT STOP SYS TERM TRAP TSTP TTIN TTOU URG USR1 USR2 VTALRM WINCH XCPU XFSZ'.split(
@@ -11,13 +11,13 @@ export const signalName = (text: string): string => text.toUpperCase().replace(/
 
 const REAL_TIME = /^(RTMIN(\+([1-9]|1[0-5]))?|RTMAX(-([1-9]|1[0-4]))?)$/;
 
-/** One that Linux has. */
+/** Returns true if Linux has this signal. */
 export function isSignal(text: string): boolean {
   const name = signalName(text);
   return NAMES.has(name) || REAL_TIME.test(name) || /^([1-9]|[1-5]\d|6[0-4])$/.test(text);
 }
 
-/** Why a container cannot be stopped by this signal, or null. Empty: the usual one. Any number but 0 is taken on trust. */
+/** Returns an error for an invalid stop signal, or null. Empty means the default. Any number except 0 is accepted. */
 export function stopSignalTrouble(text: string): string | null {
   return text === '' || isSignal(text) || /^[1-9]\d*$/.test(text) ? null : `Invalid signal: ${text}`;
 }

@@ -1,8 +1,9 @@
 /**
- * Runs tasks as containers: the agent's controller. `moby: daemon/cluster/executor/container/controller.go, container.go`
+ * Runs tasks as containers. This is the agent's controller. `moby: daemon/cluster/executor/container/controller.go,
+ * container.go`
  *
- * Shutting down first takes the task out of the load balancers and waits two seconds, so that connections can end, unless it
- * has no swarm network.
+ * If a task is on a swarm network, shutdown first removes it from the load balancers and waits two seconds for
+ * connections to drain.
  */
 
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
@@ -24,16 +25,19 @@ import { taskMountTrouble } from './validate-mounts.ts';
 /** `controller.go Shutdown`: after the service binding is deactivated. */
 const DRAIN_TIME: Micros = seconds(2);
 /**
- * Until it is clear that a container is not there. Measured: an agent that starts after its daemon was stopped in good order hears what
- * is wanted now before that.
+ * Time to find out that a container is missing. Measured: after a graceful daemon restart, the agent receives its
+ * current assignments before that.
  */
 const LOOK_TIME: Micros = milliseconds(150);
-/** `adapter.go waitNodeAttachments`: how often and how long the node's addresses on the task's networks are waited for. */
+/**
+ * The poll interval and timeout while waiting for the node's addresses on a task's networks. `adapter.go
+ * waitNodeAttachments`
+ */
 const ATTACHMENT_POLL: Micros = milliseconds(100);
 const ATTACHMENT_TIMEOUT: Micros = seconds(30);
 const NO_ATTACHMENT = 'node is missing network attachments, ip addresses may be exhausted';
 
-/** What is being done for a task, and since when. */
+/** The operation in progress for a task, and its start time. */
 interface Operation {
   operation: TaskOperation;
   token: string;
@@ -41,7 +45,7 @@ interface Operation {
   since: Micros;
 }
 
-/** Plain data: which operation each task is at, so that late ends of broken-off ones are ignored. */
+/** Each task's current operation, as plain data, so that late results of cancelled operations are ignored. */
 export interface TaskExecutorState {
   operations: Record<string, Operation>;
   nextToken: number;
@@ -97,8 +101,8 @@ export class TaskExecutor implements Executor {
   }
 
   /**
-   * Starts a task's container as soon as its networks are here: a daemon that has just started knows them only after the session
-   * has told. `controller.go Start` makes missing networks and tries again.
+   * Starts a task's container once its networks are present. A restarted daemon learns them only from its new session.
+   * `controller.go Start` creates missing networks and retries.
    */
   startNow(taskId: string, token: string): void {
     const current = this.state.operations[taskId];
@@ -108,7 +112,10 @@ export class TaskExecutor implements Executor {
     this.runtime.startWith(container, this.filesOf(current.task), token);
   }
 
-  /** Whether the task's networks are still missing: the event comes again, or the operation has failed after waiting long. */
+  /**
+   * Returns true if the task's networks are still missing. The event is then rescheduled, or the operation has timed
+   * out.
+   */
   private awaitsNetworks(taskId: string, current: Operation, again: string): boolean {
     if (!this.network || this.network.prepare(current.task)) return false;
     const { machine } = this;
@@ -132,7 +139,7 @@ export class TaskExecutor implements Executor {
     if (!isUp(container) && container.state !== 'created') this.exitedResult(task.id, container);
   }
 
-  /** A container that is waited for was removed. */
+  /** Handles the removal of a container that was being waited for. */
   missed(taskId: string, token: string): void {
     const current = this.state.operations[taskId];
     if (current?.token === token) this.end(taskId, noContainer(current.task));
@@ -170,7 +177,7 @@ export class TaskExecutor implements Executor {
     this.end(task.id, failure(message, null));
   }
 
-  /** The container has left, and the leader knows it; or `trouble` tells why it does not. */
+  /** Handles the leader's response to releasing an attachment. The second argument is its error, if any. */
   placeGivenBack(taskId: string, trouble: string | null): void {
     if (this.state.operations[taskId]?.operation !== 'wait') return;
     this.end(taskId, trouble === null ? this.success(taskId) : failure(trouble, null));
@@ -178,7 +185,7 @@ export class TaskExecutor implements Executor {
 
   // ---- stopping
 
-  /** The drain before a stop is over. */
+  /** Stops the container once the drain period is over. */
   stopNow(taskId: string, token: string): void {
     const current = this.state.operations[taskId];
     const container = this.runtime.ofTask(taskId);
@@ -187,7 +194,7 @@ export class TaskExecutor implements Executor {
     else this.end(taskId, this.success(taskId));
   }
 
-  /** An operation of the runtime has ended. Returns whether the token was one of ours. */
+  /** Handles the result of a runtime operation. Returns true if the token belongs to this executor. */
   operationDone(token: string, result: RuntimeResult<number | null>): boolean {
     if (!token.startsWith('task/')) return false;
     const taskId = token.slice('task/'.length, token.indexOf('/', 'task/'.length));
@@ -195,7 +202,7 @@ export class TaskExecutor implements Executor {
     if (!current || current.token !== token) return true;
     if (!result.ok) {
       const { kind, message } = result.error;
-      // A failing pull is only logged; what the task is told is that the image is not there (moby #41300).
+      // A failed pull is only logged. The task's error says that the image is missing (moby #41300).
       const isPull = current.operation === 'prepare' && kind === 'no-space';
       const said = isPull ? `No such image: ${current.task.spec.container.image}` : message;
       const told = current.operation === 'start' ? `starting container failed: ${said}` : said;
@@ -206,7 +213,7 @@ export class TaskExecutor implements Executor {
     return true;
   }
 
-  /** Goes on after a part of an operation has ended well. */
+  /** Continues an operation after one of its steps succeeded. */
   private proceed(taskId: string, current: { operation: TaskOperation; token: string; task: Task }): void {
     const { operation, token, task } = current;
     const container = this.runtime.ofTask(taskId);
@@ -223,7 +230,7 @@ export class TaskExecutor implements Executor {
     } else this.end(taskId, this.success(task.id));
   }
 
-  /** The image is there: makes the container. */
+  /** Creates the container once its image is present. */
   create(taskId: string, token: string): void {
     const current = this.state.operations[taskId];
     if (!current || current.token !== token) return;
@@ -247,7 +254,7 @@ export class TaskExecutor implements Executor {
     if (operation === 'wait' || operation === 'start') this.exitedResult(taskId, container);
   }
 
-  /** A health check has made up its mind. */
+  /** Handles a change of a container's health status. */
   healthChanged(container: Container): void {
     const { taskId } = container;
     if (!taskId) return;
@@ -263,7 +270,7 @@ export class TaskExecutor implements Executor {
     }
   }
 
-  /** The drain before an unhealthy container is stopped is over. */
+  /** Stops an unhealthy container once the drain period is over. */
   stopUnhealthy(taskId: string): void {
     const current = this.state.operations[taskId];
     const container = this.runtime.ofTask(taskId);
@@ -272,7 +279,10 @@ export class TaskExecutor implements Executor {
     this.runtime.stop(container.id, current?.task.spec.container.stopGracePeriod ?? null, `unhealthy/${taskId}`);
   }
 
-  /** Running, and healthy if that is asked for: done; else the health check will tell. */
+  /**
+   * Completes the start if the container is running and healthy or has no health check. Otherwise the health check
+   * decides.
+   */
   private startedOrWaiting(taskId: string, container: Container): void {
     if (container.config.health && container.health.status !== 'healthy') return;
     this.end(taskId, this.success(taskId));
@@ -310,7 +320,7 @@ export class TaskExecutor implements Executor {
     return container ? { id: container.id, pid: container.pid, exitCode: container.exitCode } : null;
   }
 
-  /** What to run, with templates expanded; or why that cannot be. */
+  /** Returns the container configuration with templates expanded, or an error. */
   private configOf(task: Task): ParseResult<ContainerConfig> {
     const expanded = expandContainerSpec(task, this.agent()?.state.node?.description ?? null);
     if (!expanded.ok) return expanded;
@@ -369,7 +379,10 @@ export class TaskExecutor implements Executor {
     });
   }
 
-  /** `container_operations_unix.go`: secrets lie in `/run/secrets`, configs at the root, unless they have a path of their own. */
+  /**
+   * Unless they have an absolute path, secrets go in `/run/secrets` and configs in the root.
+   * `container_operations_unix.go`
+   */
   private filesOf(task: Task): ParseResult<MountedFile[]> {
     const { container } = task.spec;
     const { secrets = {}, configs = {} } = this.agent()?.state ?? {};
@@ -449,7 +462,7 @@ function carriedBy({ spec }: Task): Readonly<Record<string, unknown>> {
   };
 }
 
-/** Who is on the host's network is on no other one, ingress included. `moby: daemon/container_operations.go` */
+/** The host network cannot be combined with any other, including ingress. `moby: daemon/container_operations.go` */
 function hostNetworkConflict({ networks, endpoint }: Task): string | null {
   if (!networks.some(({ predefined }) => predefined === 'host')) return null;
   const isOnIngress = endpoint?.ports.some(({ publishMode }) => publishMode === 'ingress') ?? false;
@@ -457,7 +470,7 @@ function hostNetworkConflict({ networks, endpoint }: Task): string | null {
   return 'container cannot be disconnected from host network or connected to host network';
 }
 
-/** Accounts of Windows services mean nothing to a Linux daemon. `moby: daemon/daemon_unix.go parseSecurityOpt` */
+/** A Linux daemon rejects Windows credential specs. `moby: daemon/daemon_unix.go parseSecurityOpt` */
 function credentialTrouble({ spec }: Task): string | null {
   const account = (spec.container.carried.Privileges as api.Privileges | undefined)?.CredentialSpec;
   const kind = (['File', 'Registry', 'Config'] as const).find((key) => account?.[key]);
@@ -468,7 +481,7 @@ function mountOf({ options, ...mount }: Mount): ContainerMount {
   return { ...mount, ...volumeOptionsOf((options as api.Mount).VolumeOptions) };
 }
 
-/** `SERVICE.SLOT.TASKID`, with the node's id for slot 0: that of global services, and the first one of a job. */
+/** Returns `SERVICE.SLOT.TASKID`. The node ID replaces slot 0, which global services and a job's first task have. */
 export function containerName(task: Task): string {
   const slot = task.slot > 0 ? String(task.slot) : task.nodeId;
   return task.annotations.name || `${task.serviceAnnotations.name}.${slot}.${task.id}`;

@@ -1,8 +1,8 @@
 /**
- * Who a process is: `USER[:GROUP]`, each a name or a number. `moby/sys: user/user.go GetExecUser`
+ * Resolves a process's `USER[:GROUP]`, each a name or a number. `moby/sys: user/user.go GetExecUser`
  *
- * Simplified: distributions and the images that have a program here know the usual accounts and one of their own name; all other images
- * know every name.
+ * Simplified: distribution images and images with a simulated program have the usual accounts, plus one named after the
+ * image. All other images accept any name.
  */
 import type { Image } from './container.ts';
 import { isPlainServer, metadataOf, repositoryOf } from './image-metadata.ts';
@@ -25,33 +25,33 @@ const LARGEST_ID = 2 ** 31 - 1;
 
 const isNumber = (text: string): boolean => /^\d+$/.test(text);
 
-/** A user or group; without a name if the image knows none for its number. */
+/** A user or group. It has no name if the image has none for its number. */
 export interface Account {
   readonly number: string;
   readonly name: string;
 }
 
-/** A user or group by name or number; empty: root. */
+/** Resolves a user or group by name or number. Empty means root. */
 export function accountOf(text: string): Account {
   const who = text || 'root';
   if (!isNumber(who)) return { number: NUMBERS.get(who) ?? '1000', name: who };
   return { number: who, name: [...NUMBERS].find(([, number]) => number === who)?.[0] ?? '' };
 }
 
-/** The user and its first group. Who is given by number alone is in root's. */
+/** Returns the user and primary group. A user given only by number is in the root group. */
 export function identityOf(text: string): { user: Account; group: Account } {
   const [user = '', group = isNumber(user) ? '0' : user] = text.split(':');
   return { user: accountOf(user), group: accountOf(group) };
 }
 
-/** The home folder of `USER[:GROUP]`; who has no account has none but the root folder. */
+/** Returns the home directory of `USER[:GROUP]`, or `/` for a user without an account. */
 export function homeOf(text: string): string {
   const { name } = identityOf(text).user;
   if (name === 'root') return '/root';
   return name === '' || name === 'nobody' ? '/' : `/home/${name}`;
 }
 
-/** Why no process of this image can be `USER[:GROUP]` and in these further groups, or null. */
+/** Returns an error if the image lacks `USER[:GROUP]` or one of the additional groups, or null. */
 export function userTrouble(image: Image, text: string, groups: readonly string[] = []): string | null {
   if (text.split(':').some((id) => isNumber(id) && Number(id) > LARGEST_ID))
     return `uids and gids must be in range 0-${LARGEST_ID}`;

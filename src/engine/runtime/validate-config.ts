@@ -1,7 +1,7 @@
 /**
- * What a daemon says of containers that it cannot make, or cannot start. Managers look at none of it: they accept the service, and its
- * tasks are rejected or fail on their nodes. `moby: daemon/container.go verifyContainerSettings`, `daemon_unix.go
- * verifyPlatformContainerResources`; `runc: libcontainer/configs/validate`; words as recorded.
+ * The daemon's checks when it creates or starts a container. Managers make none of them, so they accept the service,
+ * and its tasks are rejected or fail on their nodes. `moby: daemon/container.go verifyContainerSettings`,
+ * `daemon_unix.go verifyPlatformContainerResources`; `runc: libcontainer/configs/validate`; messages as recorded.
  */
 import { type ContainerConfig, carriedList, type Image } from './container.ts';
 import { stopSignalTrouble } from './signals.ts';
@@ -23,10 +23,10 @@ const CAPABILITIES = new Set(
   ].flatMap((names) => names.split(' ')),
 );
 
-/** Settings of the kernel of which each container has its own. */
+/** The sysctls that are namespaced per container. */
 const NAMESPACED_SYSCTL = /^(net\.|fs\.mqueue\.|kernel\.(msg|sem$|shm|domainname$))/;
 
-/** Why no such container can be made on a machine with so many CPUs, or null. */
+/** Returns an error if the container cannot be created on a machine with this many CPUs, or null. */
 export function creationTrouble(config: ContainerConfig, cpus: number): string | null {
   const { workingDir, stopSignal, mounts, carried } = config;
   if (workingDir !== '' && !workingDir.startsWith('/'))
@@ -42,7 +42,7 @@ export function creationTrouble(config: ContainerConfig, cpus: number): string |
   );
 }
 
-/** Why the process of such a container cannot be set up, or null. */
+/** Returns an error if the container's process cannot be set up, or null. */
 export function startTrouble(config: ContainerConfig, image: Image): string | null {
   return (
     userTrouble(image, config.user, carriedList(config, 'GroupAdd')) ??
@@ -78,7 +78,7 @@ function hostnameTrouble({ hostname }: ContainerConfig): string | null {
   return runcFailed('unable to start container process: error during container init: sethostname: invalid argument');
 }
 
-/** The daemon's words for what runc has refused. */
+/** Wraps a runc error in the daemon's message. */
 export function runcFailed(why: string): string {
   return `failed to create shim task: OCI runtime create failed: runc create failed: ${why}: unknown`;
 }

@@ -1,15 +1,16 @@
 /**
- * What a daemon says of log drivers and their options. `moby: daemon/logger/factory.go ValidateLogOpts`; words as recorded.
- * Simplified: drivers that send logs elsewhere take any option, and find whom they are told to send to.
+ * The daemon's checks of log drivers and their options. `moby: daemon/logger/factory.go ValidateLogOpts`; messages as
+ * recorded.
+ * Simplified: remote log drivers accept any option, and their destination is always reachable.
  */
 import { type ContainerConfig, logConfigOf } from './container.ts';
 
-/** Of the drivers that write files. */
+/** The options of the drivers that write files. */
 const FILE_OPTION = /^(max-(file|size|buffer-size)|compress|(labels|env)(-regex)?|tag|mode|cache-.+)$/;
 /** `go-units: size.go` */
 const SIZE = /^\d+(\.\d+)? ?([kmgtp]i?)?b?$/i;
 
-/** Why no container can be made with its log driver and options, or null. */
+/** Returns an error if the log driver or its options are invalid, or null. */
 export function logOptionTrouble(config: ContainerConfig): string | null {
   const { driver, options } = logConfigOf(config);
   const { mode } = options;
@@ -23,7 +24,7 @@ export function logOptionTrouble(config: ContainerConfig): string | null {
   return driver === 'local' ? `unknown log opt '${unknown}' for log driver local` : null;
 }
 
-/** Why its log driver does not start, or null. */
+/** Returns an error if the log driver cannot start, or null. */
 export function loggerTrouble(config: ContainerConfig): string | null {
   const { driver, options } = logConfigOf(config);
   const failed = (why: string): string => `failed to initialize logging driver: ${why}`;

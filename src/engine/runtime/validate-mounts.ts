@@ -1,14 +1,15 @@
 /**
- * What a daemon says of mounts that it cannot make. `moby: volume/local/local.go validateName`, `volume/mounts/linux_parser.go`
+ * The daemon's checks of volumes and mounts. `moby: volume/local/local.go validateName`,
+ * `volume/mounts/linux_parser.go`
  *
- * Simplified: a host has every directory, unless its name says that it does not exist (`/no/such`, `/missing` ...).
+ * Simplified: every host directory exists, unless its name says otherwise (`/no/such`, `/missing` ...).
  */
 import type { ContainerMount } from './container.ts';
 
 const NAME = /^[a-zA-Z0-9][a-zA-Z0-9_.-]+$/;
 const ABSENT = /no[/_-]?such|does[/_-]?not[/_-]?exist|nonexist|missing|not[/_-]?found|nowhere/i;
 
-/** Options of the local driver, and which others each one needs. Simplified: they are kept, and mount nothing. */
+/** The local driver's options, and the others that each requires. Simplified: they are stored but mount nothing. */
 const OPTIONS: ReadonlyMap<string, readonly string[]> = new Map([
   ['type', ['device']],
   ['device', ['type']],
@@ -16,7 +17,7 @@ const OPTIONS: ReadonlyMap<string, readonly string[]> = new Map([
   ['size', []],
 ]);
 
-/** Why there can be no local volume of this name (empty: any) with these options, or null. */
+/** Returns an error if a local volume's name or options are invalid, or null. An empty name is valid. */
 export function volumeTrouble(name: string, options: Readonly<Record<string, string>> = {}): string | null {
   const wrongName = name === '' ? null : volumeNameTrouble(name);
   if (wrongName !== null) return wrongName;
@@ -34,7 +35,7 @@ function volumeNameTrouble(name: string): string | null {
   return `create ${name}: "${name}" includes invalid characters for a local volume name, only "[a-zA-Z0-9][a-zA-Z0-9_.-]" are allowed. If you intended to pass a host directory, use absolute path`;
 }
 
-/** Why one of these mounts cannot be made, or null. */
+/** Returns an error for the first invalid mount, or null. */
 export function mountTrouble(mounts: readonly ContainerMount[]): string | null {
   const targets = new Set<string>();
   for (const { type, source, target, readOnly, options, makesSource } of mounts) {
@@ -55,7 +56,10 @@ export function mountTrouble(mounts: readonly ContainerMount[]): string | null {
   return null;
 }
 
-/** What is refused of a task's mounts before the daemon sees them. `moby: daemon/cluster/executor/container/validate.go` */
+/**
+ * The executor's checks of a task's mounts, made before the daemon's. `moby:
+ * daemon/cluster/executor/container/validate.go`
+ */
 export function taskMountTrouble(mounts: readonly ContainerMount[]): string | null {
   for (const { type, source, target } of mounts) {
     const isPath = source.startsWith('/');

@@ -1,10 +1,10 @@
-/** The volumes of one machine. They are its own: of the same name there may be others elsewhere. */
+/** One machine's volumes. They are local: another machine may have a different volume of the same name. */
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Volume } from './container.ts';
 import type { RuntimeHost } from './runtime-host.ts';
 
-/** Marks a volume that nobody has named. */
+/** The label that marks an anonymous volume. */
 export const ANONYMOUS_VOLUME = 'com.docker.volume.anonymous';
 
 export class VolumeStore {
@@ -21,8 +21,8 @@ export class VolumeStore {
   }
 
   /**
-   * The volume with this name; a new one is empty. `objects`: what it is made for. Events tell of its creation also where it is there
-   * already, as dockerd 20.10 does.
+   * Returns the named volume, creating an empty one if needed. `objects` are the objects it is created for. As in
+   * dockerd 20.10, a create event is emitted even if it already exists.
    */
   ensure(
     name: string,
@@ -54,7 +54,7 @@ export class VolumeStore {
     return volume;
   }
 
-  /** The volume of a mount, which is made anew if somebody has taken it away. */
+  /** Returns a mount's volume, recreating it if it was removed. */
   get(name: string): Volume {
     return this.volumes.get(name) ?? this.ensure(name);
   }
@@ -69,7 +69,7 @@ export class VolumeStore {
     this.host.event({ type: 'volume', action: 'destroy', id: name, attributes: { driver: volume.driver } });
   }
 
-  /** A volume is one machine's own: of the same name there may be others elsewhere. */
+  /** The reference includes the machine, because volume names are unique only per machine. */
   private ref(name: string): `volume:${string}` {
     return `volume:${this.machine}/${name}`;
   }

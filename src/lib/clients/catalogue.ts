@@ -1,4 +1,4 @@
-/** The clients by the name they are called by. */
+/** Looks up the network clients by command name. */
 import type { Client } from './client.ts';
 import { curl } from './curl.ts';
 import { dig } from './dig.ts';

@@ -1,6 +1,7 @@
 /**
- * `curl`: asks by HTTP and prints the answer. Messages and exit codes: curl(1), `lib/strerror.c`, as of curl 8.5.
- * Simplified: no TLS, no cookie files, no globs in addresses.
+ * `curl` sends HTTP requests and prints the responses. Messages and exit codes follow curl(1) and `lib/strerror.c` of
+ * curl 8.5.
+ * Simplified: there is no TLS, no cookie files and no URL globbing.
  */
 import type { CallResult, NetworkCall } from '../../protocol/network-call.ts';
 import { type Client, type ClientIo, isAddress, refuse } from './client.ts';
@@ -9,7 +10,7 @@ import { type Options, readOptions } from './options.ts';
 
 const VERSION = '8.5.0';
 
-/** How long Linux tries to connect by itself: six repetitions of SYN. */
+/** Linux's own connect timeout: six SYN retransmissions. */
 const CONNECT_LIMIT_MS = 130_000;
 const NO_LIMIT_MS = 24 * 3600 * 1000;
 const MOST_REDIRECTS = 50;
@@ -39,7 +40,7 @@ interface Settings {
 interface CurlState {
   settings: Settings;
   urls: string[];
-  /** Which of the addresses is being asked. */
+  /** Index of the current URL. */
   at: number;
   url: Url;
   method: string;
@@ -233,7 +234,7 @@ const LONG_NAMES: Readonly<Record<string, string>> = {
   'retry-delay': '--retry-delay',
 };
 
-/** `@file` and `@-` are read, without line ends. */
+/** Reads `@file` and `@-`, removing newlines. */
 function dataOf(io: ClientIo, text: string): string {
   if (!text.startsWith('@')) return text;
   const given = text === '@-' ? io.stdin : (io.readFile(text.slice(1)) ?? '');
@@ -282,7 +283,7 @@ function next(io: ClientIo, state: CurlState): void {
   ask(io, state);
 }
 
-/** `-G` is no part of the settings: with it no content type was set. */
+/** `-G` is not stored in the settings. It shows as a missing content type. */
 function isGet({ headers }: Settings): boolean {
   return headers['Content-Type'] === undefined;
 }
@@ -317,10 +318,10 @@ type Failure = Extract<CallResult, { ok: false }>;
 function answered(io: ClientIo, state: CurlState, result: Answer): void {
   const { settings, url } = state;
   const { status, body } = result.response;
-  // Servers in containers speak no TLS here; those outside of the swarm do.
+  // Simulated servers in containers do not speak TLS, but those on the internet do.
   if (url.scheme === 'https' && result.servedBy)
     return transferFailed(io, state, 35, 'OpenSSL/3.0.13: error:0A00010B:SSL routines::wrong version number');
-  // A port that takes the connection and says nothing: that of a daemon.
+  // A daemon's port accepts the connection and sends nothing.
   if (status === 0 && body === '') return transferFailed(io, state, 52, 'Empty reply from server');
   if (settings.verbose) trace(io, state, result);
   const location = headerOf(result.response.headers, 'location');
@@ -349,7 +350,7 @@ function answered(io: ClientIo, state: CurlState, result: Answer): void {
   next(io, state);
 }
 
-/** Statuses that a `--retry` tries again. */
+/** Statuses that `--retry` retries. */
 const RETRIED = new Set([408, 429, 500, 502, 503, 504]);
 
 function output(io: ClientIo, settings: Settings, text: string, part: 'head' | 'body', url?: Url): void {
@@ -398,7 +399,7 @@ function trace(io: ClientIo, state: CurlState, { response, remote, tried }: Answ
   io.write('stderr', `* Connection #0 to host ${url.host} left intact\n`);
 }
 
-/** The meter of a transfer that went somewhere else than to the terminal. */
+/** Prints the progress meter, for a transfer whose output does not go to the terminal. */
 function meter(io: ClientIo, size: number): void {
   const total = String(size).padStart(5);
   io.write(
@@ -480,7 +481,7 @@ const TRY_WORDS: Readonly<Record<string, string>> = {
   'network unreachable': 'Network is unreachable',
 };
 
-/** Tries once more after a pause, if there are tries left. */
+/** Retries after a delay, if attempts remain. */
 function retry(io: ClientIo, state: CurlState, problem: string): boolean {
   const { settings } = state;
   if (state.left <= 0) return false;

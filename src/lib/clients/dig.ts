@@ -1,4 +1,4 @@
-/** `dig`: asks the resolver and prints the answer as a message of DNS. Source of the layout: BIND 9.18. */
+/** `dig` queries the resolver and prints the DNS message. Source of the layout: BIND 9.18. */
 import type { LookUpResult } from '../../protocol/network-call.ts';
 import { type Client, type ClientIo, refuse } from './client.ts';
 import { reverseName } from './nslookup.ts';
@@ -10,7 +10,7 @@ interface DigState {
   startedMs: number;
 }
 
-/** Docker's resolver gives every answer this many seconds. */
+/** The TTL of every answer from Docker's embedded DNS server, in seconds. */
 const TTL = 600;
 const TYPES = ['A', 'AAAA', 'PTR', 'ANY', 'SRV', 'TXT', 'MX'];
 

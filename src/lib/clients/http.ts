@@ -1,19 +1,19 @@
-/** Facts of HTTP that clients print: reasons, ports, parts of an address. */
+/** HTTP details that the clients share: status texts, default ports and URL parsing. */
 
-/** `http://host:port/path?query`, as a client takes it apart. */
+/** A parsed `http://host:port/path?query`. */
 export interface Url {
   readonly scheme: string;
   readonly host: string;
   readonly port: number;
   /** Path with query. */
   readonly path: string;
-  /** What the `Host` header says. */
+  /** The value of the `Host` header. */
   readonly authority: string;
 }
 
 const PORTS: Readonly<Record<string, number>> = { http: 80, https: 443 };
 
-/** Null if there is no host in it. */
+/** Returns null if the URL has no host. */
 export function parseUrl(text: string): Url | null {
   const match = /^(?:([a-z][a-z0-9+.-]*):\/\/)?(?:[^@/]*@)?([^:/?#]+)(?::(\d*))?([/?][^#]*)?(?:#.*)?$/i.exec(text);
   if (!match) return null;
@@ -31,7 +31,7 @@ export function parseUrl(text: string): Url | null {
   };
 }
 
-/** Where a `Location` header leads, seen from `from`. */
+/** Resolves a `Location` header relative to `from`. */
 export function follow(from: Url, location: string): string {
   if (/^[a-z]+:\/\//i.test(location)) return location;
   const path = location.startsWith('/') ? location : `${from.path.replace(/[^/]*$/, '')}${location}`;

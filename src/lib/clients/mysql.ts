@@ -1,6 +1,6 @@
 /**
- * `mysql -e`: a query to a MySQL or MariaDB, its rows as a table. Source of the layout: mysql 8.0.
- * What is said to the server is as with `psql`. Simplified: only `-e` and standard input, one statement after the other.
+ * `mysql -e` sends a query to MySQL or MariaDB and prints the rows as a table. Source of the layout: mysql 8.0.
+ * It uses the same protocol as `psql`. Simplified: it supports only `-e` and standard input, one statement at a time.
  */
 import type { CallResult } from '../../protocol/network-call.ts';
 import { type Client, type ClientIo, refuse } from './client.ts';
@@ -10,13 +10,13 @@ interface MysqlState {
   host: string;
   port: number;
   user: string;
-  /** Tab-separated, as when the output is no terminal. */
+  /** Tab-separated output, as when stdout is not a terminal. */
   batch: boolean;
-  /** `-N`: no heads. */
+  /** `-N`: no column headers. */
   headless: boolean;
 }
 
-/** `-uroot`, `-u root`, `-psecret` (glued only), `--host=db`, `-e QUERY`. */
+/** Parses `-uroot`, `-u root`, `-psecret` (never with a space), `--host=db` and `-e QUERY`. */
 function readArguments(args: readonly string[]): { values: Record<string, string>; operands: string[] } {
   const values: Record<string, string> = {};
   const operands: string[] = [];

@@ -1,4 +1,7 @@
-/** `nc`: does anybody listen on a port, or what does it answer to a line. Words of OpenBSD's nc on hosts, busybox's in containers. */
+/**
+ * `nc` tests whether a port is open, or sends it a line. Messages follow OpenBSD's nc on hosts and busybox in
+ * containers.
+ */
 import type { CallResult } from '../../protocol/network-call.ts';
 import { type Client, type ClientIo, isAddress, refuse } from './client.ts';
 import { readOptions } from './options.ts';
@@ -75,7 +78,7 @@ function answered(io: ClientIo, state: NcState, result: CallResult): void {
   const protocol = state.udp ? 'udp' : 'tcp';
   const address = result.remote?.address ?? '';
   const place = isAddress(state.host) ? state.host : `${state.host} (${address})`;
-  // A datagram that nobody refuses counts as received.
+  // A datagram that is not refused counts as received.
   const open = result.ok || (result.reason === 'timed out' && (result.connected || state.udp));
   if (open) {
     state.code = 0;

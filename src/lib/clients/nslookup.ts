@@ -1,4 +1,4 @@
-/** `nslookup`: asks the resolver for a name or, backwards, for an address. Busybox's words in containers, those of BIND on hosts. */
+/** `nslookup` resolves a name, or an address in reverse. Output follows busybox in containers and BIND on hosts. */
 import type { LookUpResult } from '../../protocol/network-call.ts';
 import { type Client, type ClientIo, isAddress, refuse } from './client.ts';
 
@@ -40,7 +40,7 @@ function print(io: ClientIo, name: string, result: LookUpResult): void {
   }
   io.write('stdout', 'Non-authoritative answer:\n');
   if (busybox) {
-    // One question for IPv6 addresses, which there are none of, one for IPv4.
+    // It sends one query for IPv6 addresses, of which there are none, and one for IPv4.
     io.write(
       'stdout',
       `\nNon-authoritative answer:\n${result.addresses.map((a) => `Name:\t${name}\nAddress: ${a}\n`).join('')}\n`,

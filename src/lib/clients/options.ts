@@ -1,4 +1,7 @@
-/** Options of a command line, as `getopt_long` takes them apart: letters that may be joined, values with or without a space. */
+/**
+ * Command-line options, parsed as by `getopt_long`: short options may be combined, and values may follow with or
+ * without a space.
+ */
 
 export interface Options {
   has(name: string): boolean;
@@ -9,11 +12,11 @@ export interface Options {
 }
 
 export interface OptionNames {
-  /** Letters without a value. */
+  /** Short options without a value. */
   readonly flags: string;
-  /** Letters with one. */
+  /** Short options with a value. */
   readonly valued: string;
-  /** Long names, to a letter or to a name of their own; a name that ends with `=` takes a value. */
+  /** Maps long options to a short option or to their own name. A name that ends with `=` takes a value. */
   readonly long?: Readonly<Record<string, string>>;
 }
 

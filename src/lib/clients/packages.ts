@@ -1,8 +1,9 @@
 /**
- * `apk`, `apt-get` and `apt`: what a tutorial types in a container before it uses `curl` or `ping`. They need the internet, as the real ones do.
+ * `apk`, `apt-get` and `apt`, which tutorials run in a container before they use `curl` or `ping`. Like the real ones,
+ * they need the internet.
  *
- * Simplified: every container has its tools already, so that nothing is unpacked, and the package managers of all distributions; packages
- * whose tools are not modelled do not exist.
+ * Simplified: every container already has all tools and every distribution's package manager, so nothing is installed.
+ * Packages whose tools are not modelled do not exist.
  */
 import { type Client, type ClientIo, refuse } from './client.ts';
 
@@ -86,7 +87,7 @@ function unreachable(io: ClientIo, { manager, isUpdate, names }: PackagesState):
     return;
   }
   const what = `Could not resolve '${PLACES[manager]}'`;
-  // Old lists are used instead: that is no failure.
+  // It falls back to the old package lists, which is not an error.
   if (isUpdate)
     io.write(
       'stdout',

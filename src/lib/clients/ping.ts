@@ -1,4 +1,4 @@
-/** `ping`: one ICMP echo after the other. Busybox's words in containers, those of iputils on hosts. */
+/** `ping` sends ICMP echo requests. Output follows busybox in containers and iputils on hosts. */
 import type { CallResult } from '../../protocol/network-call.ts';
 import { type Client, type ClientIo, isAddress, refuse } from './client.ts';
 import { readOptions } from './options.ts';
@@ -6,7 +6,7 @@ import { readOptions } from './options.ts';
 interface PingState {
   host: string;
   address: string;
-  /** null: without end. */
+  /** Null means unlimited. */
   count: number | null;
   size: number;
   intervalMs: number;
@@ -20,7 +20,7 @@ interface PingState {
   startedMs: number;
 }
 
-/** The way through the kernel of one host takes this long, and no time in the simulation. */
+/** The round trip through one host's kernel, which takes no time in the simulation. */
 const LEAST_MS = 0.052;
 
 export const ping: Client<PingState | null> = {

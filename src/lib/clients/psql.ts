@@ -1,13 +1,14 @@
 /**
- * `psql -c` and `pg_isready`: a query to a postgres, its rows as a table. Source of the layout: psql 15.
- * What is said to the server: a line `startup user=U database=D password=P`, then the query; the answer is JSON (`SqlAnswer`).
- * Simplified: one exchange instead of PostgreSQL's messages, only `-c` and standard input.
+ * `psql -c` and `pg_isready` send a query to postgres, and `psql` prints the rows as a table. Source of the layout:
+ * psql 15.
+ * A request is a line `startup user=U database=D password=P` followed by the query. The response is JSON (`SqlAnswer`).
+ * Simplified: one exchange replaces PostgreSQL's protocol, and only `-c` and standard input are supported.
  */
 import type { CallResult } from '../../protocol/network-call.ts';
 import { type Client, type ClientIo, refuse } from './client.ts';
 import { readOptions } from './options.ts';
 
-/** What a simulated SQL server answers. */
+/** The response of a simulated SQL server. */
 export type SqlAnswer =
   | { ok: true; tag: string; columns: string[]; rows: (string | number | null)[][] }
   | { ok: false; severity: 'FATAL' | 'ERROR'; message: string };
@@ -114,7 +115,7 @@ function centred(text: string, width: number): string {
   return text.padStart(text.length + left).padEnd(width);
 }
 
-/** `pg_isready`: does a postgres take connections. */
+/** `pg_isready` checks whether postgres accepts connections. */
 export const pgIsReady: Client<PsqlState | null> = {
   name: 'pg_isready',
   start(io, args) {

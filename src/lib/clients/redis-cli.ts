@@ -1,4 +1,4 @@
-/** `redis-cli`: one command to a redis, its answer (RESP) in words. Source: `redis: src/redis-cli.c`. */
+/** `redis-cli` sends one command and prints the RESP reply in readable form. Source: `redis: src/redis-cli.c`. */
 import type { CallResult } from '../../protocol/network-call.ts';
 import { type Client, type ClientIo, refuse } from './client.ts';
 import { readOptions } from './options.ts';
@@ -75,7 +75,7 @@ export type RespValue =
   | { kind: 'nil' }
   | { kind: 'list'; items: RespValue[] };
 
-/** Reads one value of redis' protocol. */
+/** Parses one RESP value. */
 export function parseResp(text: string): RespValue {
   const lines = text.split('\r\n');
   let at = 0;

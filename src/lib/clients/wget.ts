@@ -1,6 +1,7 @@
 /**
- * `wget`: fetches a file by HTTP. Two versions: GNU's on hosts, busybox's in containers.
- * Source of the words: wget 1.21, `busybox: networking/wget.c`. Simplified: one address at a time, no repetition.
+ * `wget` fetches a file by HTTP. It imitates GNU wget on hosts and busybox in containers.
+ * Source of the messages: wget 1.21, `busybox: networking/wget.c`. Simplified: it takes one URL at a time and does not
+ * retry.
  */
 import type { CallResult } from '../../protocol/network-call.ts';
 import { type Client, type ClientIo, isAddress, refuse } from './client.ts';

@@ -1,5 +1,5 @@
 /**
- * Executes a parsed template on a value. Errors name the place and the part of the template, in Go's words:
+ * Executes a parsed template on a value. Errors give the position and the failing part, with Go's wording:
  * `template: :1:2: executing "" at <.Nope>: can't evaluate field Nope in type *service.serviceContext`.
  * Source: Go `text/template: exec.go`.
  */
@@ -28,16 +28,15 @@ import { type Command, nodeText, type Operand, type Pipeline, type TemplateNode 
 import { ownValue } from './own-value.ts';
 import type { Trees } from './parser.ts';
 
-/** What was written, also before an error. */
+/** The output, including any that was written before an error. */
 export type Execution = { ok: true; text: string } | { ok: false; text: string; message: string };
 
-/** What a template runs with. */
 export interface ExecuteOptions {
   name: string;
   source: string;
   trees: Trees;
   functions: TemplateFunctions;
-  /** `missingkey=error`: a key that a map has not is an error, not `<no value>`. */
+  /** `missingkey=error`: a missing map key is an error instead of `<no value>`. */
   missingKeyIsError?: boolean;
 }
 
@@ -53,16 +52,16 @@ export function executeTemplate(options: ExecuteOptions, dot: MaybeValue): Execu
   }
 }
 
-/** No arguments. Rows of long tables go through here many thousand times, so that each list that is not made counts. */
+/** A shared empty argument list. Long tables run this code thousands of times, so each avoided allocation counts. */
 const NONE: readonly never[] = [];
 
-/** Leaves the execution from any depth; never leaves this file. */
+/** Aborts the execution from any depth. It is always caught in this file. */
 class ExecutionFault extends Error {}
 
-/** `{{break}}` and `{{continue}}` on their way to the loop. */
+/** A `{{break}}` or `{{continue}}` that is propagating to its loop. */
 type Jump = 'break' | 'continue' | null;
 
-/** Nested calls end here, as in Go built for small machines. */
+/** The maximum depth of nested calls, as in Go on small platforms. */
 const deepest = 1000;
 
 interface Variable {
@@ -220,7 +219,7 @@ class Executor {
     return this.#variables.findLast((variable) => variable.name === name);
   }
 
-  /** `final` is what the command before it in the pipeline made; undefined if there is none. */
+  /** `final` is the result of the previous command in the pipeline, or undefined if there is none. */
   #command(dot: MaybeValue, command: Command, final: MaybeValue | undefined): MaybeValue {
     const word = command.words[0]!;
     const args = command.words.length === 1 ? NONE : command.words.slice(1);

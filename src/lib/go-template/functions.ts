@@ -25,11 +25,11 @@ import {
 } from './go-value.ts';
 import { type ParseResult, parsed, unparsable } from './parse-result.ts';
 
-/** A function: the types of its fixed parameters, whether more may follow, what it does. */
+/** A template function: its fixed parameter types, whether it is variadic, and its implementation. */
 export interface TemplateFunction {
   parameters: readonly ('any' | 'string' | 'int' | '[]string')[];
   variadic?: boolean;
-  /** `words` are the arguments as they are written. */
+  /** `words` holds the source text of the arguments. */
   call(args: readonly MaybeValue[], words: readonly string[]): ParseResult<MaybeValue>;
 }
 
@@ -64,7 +64,7 @@ export const builtins: TemplateFunctions = {
   ge: compare((a, b) => negate(less(a, b))),
 };
 
-/** All functions in rows and in `inspect`. */
+/** The functions available in table rows and in `inspect`. */
 export const dockerFunctions: TemplateFunctions = {
   ...builtins,
   json: { parameters: ['any'], call: ([value]) => parsed(stringValue(toJson(value ?? null))) },
@@ -89,7 +89,7 @@ export const dockerFunctions: TemplateFunctions = {
   },
 };
 
-/** Functions while the header of a table is written: docker's leave the column's name alone. */
+/** The functions used for a table's header, where Docker's own return the column name unchanged. */
 export const headerFunctions: TemplateFunctions = {
   ...dockerFunctions,
   ...Object.fromEntries((['json', 'title', 'lower', 'upper'] as const).map((name) => [name, passThrough(['string'])])),
@@ -127,7 +127,7 @@ function sizeOf(item: GoValue): number | null {
   return item.type.kind === 'string' ? byteLength(String(item.value)) : null;
 }
 
-/** Bytes of a text in UTF-8. */
+/** Returns the length of a string in UTF-8 bytes. */
 function byteLength(value: string): number {
   let bytes = 0;
   for (const character of value) {
@@ -196,7 +196,7 @@ function slice(value: MaybeValue, bounds: readonly MaybeValue[]): ParseResult<Ma
   return parsed({ type: item.type, value: part });
 }
 
-/** Nothing in docker's data is a function that could be called. */
+/** Docker's data contains no callable values. */
 function call(value: MaybeValue, word: string): ParseResult<MaybeValue> {
   return unparsable(value ? `non-function ${word} of type ${typeName(value.type)}` : 'call of nil');
 }
@@ -223,7 +223,7 @@ function equalsAny(first: MaybeValue, rest: readonly MaybeValue[]): ParseResult<
   return parsed(boolValue(false));
 }
 
-/** Comparisons look inside interfaces, not behind pointers. */
+/** Comparisons unwrap interfaces but do not follow pointers. */
 function indirectBasic(value: MaybeValue): MaybeValue {
   return unwrapInterface(value);
 }

@@ -10,7 +10,7 @@ export function toJson(value: MaybeValue): string {
   const { type } = value;
   switch (type.kind) {
     case 'string':
-      // Bytes that are not there are a slice that is nil.
+      // Absent bytes are a nil slice.
       if (type.name === '[]uint8' && (value.value ?? '') === '') return 'null';
       return type.name === 'json.Number' ? String(value.value) : jsonString(String(value.value));
     case 'bool':
@@ -31,12 +31,12 @@ export function toJson(value: MaybeValue): string {
   }
 }
 
-/** What Go's client holds after decoding, as it would write it: absent fields have the zero value of their type. */
+/** Returns JSON as Go's client would re-encode it after decoding, with absent fields set to their zero values. */
 export function decodeJson<T>(type: GoType, json: unknown): T {
   return toPlain({ type, value: json }) as T;
 }
 
-/** What `toJson` writes, as a value: a list of fifty nodes need not become a text and be read again. */
+/** Returns the result of `toJson` as a value, which avoids serializing and reparsing long lists. */
 function toPlain(value: GoValue): unknown {
   const { type } = value;
   switch (type.kind) {
@@ -54,7 +54,7 @@ function toPlain(value: GoValue): unknown {
     case 'float':
       return value.value;
     case 'string':
-      // Bytes and the digits of numbers are written otherwise.
+      // Byte slices and `json.Number` have their own encodings.
       return type.name === '[]uint8' || type.name === 'json.Number' ? JSON.parse(toJson(value)) : String(value.value);
     case 'interface':
       return JSON.parse(toJson(value));
@@ -66,7 +66,7 @@ function plainObject(entries: readonly { key: string; value: GoValue }[]): unkno
   return Object.fromEntries(entries.map(({ key, value }) => [key, toPlain(value)]));
 }
 
-/** A string in JSON, with `<`, `>` and `&` escaped too where `escaped`: as Go does by default. */
+/** Encodes a JSON string. With `escaped`, it also escapes `<`, `>` and `&`, as Go does by default. */
 export function jsonString(text: string, escaped = false): string {
   const json = JSON.stringify(text).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029');
   return escaped ? escapeHtml(json) : json;
@@ -77,7 +77,7 @@ export function escapeHtml(json: string): string {
   return json.replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
 }
 
-/** Decoded JSON of no known type: maps with sorted keys. */
+/** Encodes untyped JSON, with sorted keys. */
 function plainJson(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(plainJson).join(',')}]`;
   if (typeof value === 'string') return jsonString(value);
@@ -99,7 +99,7 @@ function structEntries(value: GoValue): { key: string; value: GoValue }[] {
   });
 }
 
-/** Go's notion of empty for `omitempty`: structs never are. */
+/** Returns true if `omitempty` omits the value. Structs are never empty. */
 function isEmpty(value: GoValue): boolean {
   switch (value.type.kind) {
     case 'struct':

@@ -4,7 +4,7 @@
  */
 import { elementsOf, entriesOf, fieldValue, fromJson, type GoValue, isNil, type MaybeValue } from './go-value.ts';
 
-/** Where pointers inside structures would be printed as addresses: there are none here, so all show one. */
+/** Go prints nested pointers as addresses. There are no real ones here, so all print this. */
 const address = '0xc000012345';
 
 /** Options of the verb. */
@@ -41,7 +41,7 @@ export function printValue(value: MaybeValue, options: PrintOptions = {}, depth 
   }
 }
 
-/** `fmt.Sprint` of several: blanks between two that are both no strings. */
+/** Implements `fmt.Sprint`, which adds a space between operands when neither is a string. */
 export function sprint(values: readonly MaybeValue[]): string {
   let text = '';
   values.forEach((value, index) => {

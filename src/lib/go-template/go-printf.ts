@@ -1,5 +1,5 @@
 /**
- * Go's `fmt.Sprintf`: verbs with flags, width and precision, and its complaints (`%!d(string=hi)`, `%!s(MISSING)`).
+ * Go's `fmt.Sprintf`: verbs with flags, width and precision, and its error markers (`%!d(string=hi)`, `%!s(MISSING)`).
  * Source: Go `fmt: print.go, format.go`.
  */
 
@@ -7,7 +7,7 @@ import { printFloat, printValue } from './go-print.ts';
 import { quote } from './go-strconv.ts';
 import { elementsOf, entriesOf, fieldValue, type GoValue, type MaybeValue, stringValue, typeName } from './go-value.ts';
 
-/** A verb with what stands between it and the percent sign. */
+/** A verb with its flags, width and precision. */
 interface Verb {
   letter: string;
   flags: string;
@@ -25,7 +25,7 @@ export function sprintf(format: string, args: readonly MaybeValue[]): string {
         written === undefined ? null : written === '*' ? Number(args[next++]?.value ?? 0) : Number(written);
       const [columns, places] = [size(width), size(precision)];
       const [isTooWide, isTooPrecise] = [isTooLarge(columns), isTooLarge(places)];
-      // Go names what it does not take, and prints the value without it.
+      // Go marks an invalid width or precision, and prints the value without it.
       const bad = (isTooWide ? '%!(BADWIDTH)' : '') + (isTooPrecise ? '%!(BADPREC)' : '');
       const verb: Verb = {
         letter,
@@ -50,7 +50,7 @@ function isTooLarge(size: number | null): boolean {
   return size !== null && !(Math.abs(size) <= LARGEST);
 }
 
-/** The platform gives no more places than this; Go's further ones are nearly always zeros. */
+/** JavaScript formats at most this many decimal places. Go's further digits are nearly always zeros. */
 const MOST_PLACES = 100;
 
 function withPlaces(places: number, write: (places: number) => string): string {
@@ -69,7 +69,7 @@ function formatVerb(verb: Verb, arg: MaybeValue): string {
   return padText(verb, body);
 }
 
-/** Lists, maps and structs: the verb goes to each element. */
+/** Applies the verb to each element of a slice, map or struct. */
 function formatComposite(verb: Verb, arg: GoValue): string | null {
   const format = (value: GoValue) => formatVerb(verb, value);
   if (arg.type.kind === 'slice') return `[${elementsOf(arg).map(format).join(' ')}]`;
@@ -177,7 +177,7 @@ function padText(verb: Verb, text: string): string {
   return verb.flags.includes('-') ? text + ' '.repeat(missing) : ' '.repeat(missing) + text;
 }
 
-/** Bytes of a text in UTF-8. */
+/** Encodes a string as UTF-8. */
 function utf8(text: string): number[] {
   return [...unescapePercent(encodeURIComponent(text))].map((character) => character.charCodeAt(0));
 }

@@ -1,5 +1,5 @@
 /**
- * Go's conversions from text to numbers and back, with Go's error lines: what `--replicas abc` is answered with.
+ * Go's conversions between strings and numbers, with Go's error messages, such as the one for `--replicas abc`.
  * Source: Go `strconv`: `ParseUint`, `ParseInt`, `ParseBool`, `ParseFloat`, `Quote`.
  */
 import { type ParseResult, parsed, unparsable } from './parse-result.ts';

@@ -1,18 +1,18 @@
 /**
- * Go's values and types, as far as templates can tell them apart: a JSON value together with the type Go would give it.
- * Types decide what a template sees of absent fields (zero values), what it prints (`map[a:b]`, `5s`) and how it complains
- * (`can't evaluate field X in type swarm.Service`). JSON of unknown type is `interface {}`, as in Go.
+ * Go's values and types, as far as templates can distinguish them: a JSON value paired with the type Go would give it.
+ * Types determine absent fields (zero values), printing (`map[a:b]`, `5s`) and errors (`can't evaluate field X in type
+ * swarm.Service`). JSON of unknown type is `interface {}`, as in Go.
  * Source: Go `reflect`, `encoding/json`.
  */
 
-/** A Go type. Maps have string keys: JSON knows no others. */
+/** A Go type. Maps have string keys, as in JSON. */
 export type GoType =
   | {
       kind: 'string' | 'bool' | 'int' | 'uint' | 'float';
       name: string;
-      /** How `fmt` prints it with `%v`, if not as what it is. */
+      /** Overrides how `fmt` prints it with `%v`. */
       print?: (value: unknown) => string;
-      /** What `%s`, `%q` and `%x` see of it, if that is another text than the value (bytes). */
+      /** Overrides the text that `%s`, `%q` and `%x` format (used for bytes). */
       text?: (value: unknown) => string;
     }
   | { kind: 'slice'; element: GoType }
@@ -21,7 +21,7 @@ export type GoType =
   | GoStruct
   | { kind: 'interface'; read?: GoReader };
 
-/** How a type with `UnmarshalJSON()` reads its JSON: the value, or its own words for what is wrong. */
+/** A type's `UnmarshalJSON()`. Returns the value or the type's own error message. */
 export type GoReader = (
   json: unknown,
 ) => { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly message: string };
@@ -40,18 +40,17 @@ export interface GoStruct {
   json?: (value: unknown) => string;
 }
 
-/** A field of a struct. */
 export interface GoField {
   name: string;
   type: GoType;
   /** Its key in JSON, if that is not the name. */
   key?: string;
   omitEmpty?: boolean;
-  /** An embedded struct: its fields are also fields of the outer one, in JSON they stand among them. */
+  /** True for an embedded struct, whose fields are promoted to the outer struct and inlined in JSON. */
   embedded?: boolean;
 }
 
-/** A method: what it makes of its receiver and arguments. Arguments are strings: docker's methods take no others. */
+/** A method. Its arguments are strings, because Docker's methods take no others. */
 export interface GoMethod {
   parameters: number;
   call(receiver: unknown, args: readonly string[]): GoValue;
@@ -117,12 +116,12 @@ export function fromJson(value: unknown): MaybeValue {
   return { type: Array.isArray(value) ? sliceOf(goInterface) : mapOf(goInterface), value };
 }
 
-/** The thing inside an `interface {}`; other values as they are. */
+/** Unwraps an `interface {}`. Other values are returned unchanged. */
 export function unwrapInterface(value: MaybeValue): MaybeValue {
   return value?.type.kind === 'interface' ? fromJson(value.value) : value;
 }
 
-/** Follows pointers and interfaces to what they point at; invalid if there is nothing. */
+/** Dereferences pointers and interfaces. Returns the invalid value for nil. */
 export function indirect(value: MaybeValue): MaybeValue {
   let at = value;
   while (at && (at.type.kind === 'pointer' || at.type.kind === 'interface')) {
@@ -132,12 +131,12 @@ export function indirect(value: MaybeValue): MaybeValue {
   return at;
 }
 
-/** Is it a nil pointer, slice, map or interface? */
+/** Returns true for a nil pointer, slice, map or interface. */
 export function isNil(value: GoValue): boolean {
   return value.value === null || value.value === undefined;
 }
 
-/** Go's truth: neither zero, empty nor nil. Structs always are true. */
+/** Go's template truth: not zero, empty or nil. Structs are always true. */
 export function isTrue(value: MaybeValue): boolean {
   if (!value) return false;
   switch (value.type.kind) {

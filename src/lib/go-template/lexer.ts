@@ -1,6 +1,6 @@
 /**
- * Cuts a template into tokens: text between actions, and what stands inside `{{ }}`.
- * Trimming (`{{- -}}`) and comments are settled here. An error is a token, the last one.
+ * Splits a template into tokens: the text between actions, and the contents of `{{ }}`.
+ * Trimming (`{{- -}}`) and comments are handled here. An error becomes the last token.
  * Source: Go `text/template/parse: lex.go`.
  */
 import { quote } from './go-strconv.ts';
@@ -30,7 +30,7 @@ export type TokenKind =
   | 'nil'
   | Keyword;
 
-/** Words that steer: `{{if}}`, `{{end}}`. */
+/** Control keywords, such as `{{if}}` and `{{end}}`. */
 export type Keyword = 'block' | 'break' | 'continue' | 'define' | 'else' | 'end' | 'if' | 'range' | 'template' | 'with';
 
 const keywords: readonly string[] = [
@@ -48,7 +48,7 @@ const keywords: readonly string[] = [
 
 export interface Token {
   kind: TokenKind;
-  /** Source text; of an error its message. */
+  /** The source text, or an error token's message. */
   text: string;
   /** Offset in the template. */
   at: number;
@@ -128,7 +128,7 @@ class Lexer {
     }
   }
 
-  /** The closing delimiter if it stands here, with the trim mark. */
+  /** Returns the closing delimiter at this position, including its trim mark, or null. */
   #rightDelim(): string | null {
     return /^(?:[ \t\r\n]-)?\}\}/.exec(this.#source.slice(this.#at, this.#at + 4))?.[0] ?? null;
   }
@@ -138,7 +138,7 @@ class Lexer {
     if (right.length > 2) this.#at += /^[ \t\r\n]*/.exec(this.#source.slice(this.#at))![0].length;
   }
 
-  /** One token inside an action; true after an error. */
+  /** Scans one token inside an action. Returns true after an error. */
   #insideAction(): boolean {
     const rest = this.#source.slice(this.#at);
     const first = rest[0];
@@ -204,7 +204,7 @@ class Lexer {
     return this.#fail(`unrecognized character in action: ${unicode(firstCharacter(this.#source.slice(this.#at)))}`);
   }
 
-  /** Names must be followed by a blank, a sign of the grammar or the end. */
+  /** A name must be followed by whitespace, punctuation or the end of input. */
   #atTerminator(length: number): boolean {
     const next = this.#source[this.#at + length];
     return next === undefined || /[ \t\r\n.,|:)(]/.test(next) || this.#source.startsWith('}}', this.#at + length);
@@ -236,7 +236,7 @@ class Lexer {
   #counted = { at: 0, line: 1 };
 
   #lineAt(at: number): number {
-    // Tokens come in order: only what lies since the last one is counted.
+    // Tokens come in order, so only the text since the last one is counted.
     if (at < this.#counted.at) this.#counted = { at: 0, line: 1 };
     let { line } = this.#counted;
     const next = (from: number): number => this.#source.indexOf('\n', from);

@@ -1,4 +1,4 @@
-/** `table[key]` as of a map of Go, for keys that users choose: `constructor` and the like, which every object inherits, are not in it. */
+/** Looks up a user-supplied key as in a Go map, ignoring inherited properties such as `constructor`. */
 export function ownValue<T>(table: Readonly<Record<string, T>> | null | undefined, key: string): T | undefined {
   return table && Object.hasOwn(table, key) ? table[key] : undefined;
 }

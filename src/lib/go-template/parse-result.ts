@@ -1,14 +1,14 @@
-/** What came of reading a text: a value, or the reason why there is none. */
+/** The result type of parsers. */
 
-/** A value made from text, or why not, in Go's words. */
+/** A parsed value, or an error with Go's wording. */
 export type ParseResult<T> = { ok: true; value: T } | { ok: false; message: string };
 
-/** Shorthand for a good result. */
+/** Returns a successful result. */
 export function parsed<T>(value: T): ParseResult<T> {
   return { ok: true, value };
 }
 
-/** Shorthand for a bad result. */
+/** Returns a failed result. */
 export function unparsable(message: string): { ok: false; message: string } {
   return { ok: false, message };
 }

@@ -1,6 +1,6 @@
 /**
- * Parses a template's tokens into its tree and the templates it defines. The first error ends it, in Go's words,
- * with the line of the token last read: `template: :1: unclosed action`.
+ * Parses a template's tokens into its tree and the templates it defines. It stops at the first error, which has Go's
+ * wording and the line of the last token read: `template: :1: unclosed action`.
  * Source: Go `text/template/parse: parse.go`.
  */
 import { quote } from './go-strconv.ts';
@@ -24,10 +24,10 @@ export function parseTemplate(name: string, source: string, functions: ReadonlyS
   }
 }
 
-/** Leaves the parser from any depth; never leaves this file. */
+/** Aborts the parse from any depth. It is always caught in this file. */
 class SyntaxFault extends Error {}
 
-/** What ends a list of nodes: `{{end}}` or `{{else}}`, the latter with what follows the word. */
+/** The terminator of a node list: `{{end}}`, or `{{else}}` with whatever follows the keyword. */
 type Ending = { kind: 'end' } | { kind: 'else'; chained: 'if' | 'with' | null };
 
 class Parser {
@@ -170,7 +170,7 @@ class Parser {
     return { kind, at: pipeline.at ?? token.at, pipeline, body, otherwise };
   }
 
-  /** What follows `{{else}}`. `{{else if}}` is an `if` inside, which shares the `{{end}}`. */
+  /** Parses the branch after `{{else}}`. `{{else if}}` is a nested `if` that shares the `{{end}}`. */
   #otherwise(kind: 'if' | 'range' | 'with', ending: Extract<Ending, { kind: 'else' }>): TemplateNode[] {
     if (ending.chained !== null) {
       const token = this.#takeNonSpace();
@@ -285,7 +285,7 @@ class Parser {
     return command;
   }
 
-  /** A term with fields behind it. */
+  /** Parses a term and the fields that follow it. */
   #operand(): Operand | null {
     const term = this.#term();
     if (!term || this.#peek().kind !== 'field') return term;

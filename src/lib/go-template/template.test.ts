@@ -1,4 +1,7 @@
-/** Templates as the real client 28.2.2 executed them: on a typed object (`node inspect`) and on plain JSON (`inspect`). */
+/**
+ * Compares templates with recordings of the real client 28.2.2, on a typed object (`node inspect`) and on plain JSON
+ * (`inspect`).
+ */
 import { describe, expect, it } from 'vitest';
 import type { CommandGroup } from '../../cli/docker/command.ts';
 import { dockerCommands } from '../../cli/docker/docker.ts';

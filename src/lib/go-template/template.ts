@@ -7,11 +7,10 @@ import { dockerFunctions, headerFunctions } from './functions.ts';
 import type { MaybeValue } from './go-value.ts';
 import { parseTemplate } from './parser.ts';
 
-/** How to execute. */
 export interface TemplateOptions {
-  /** A key that a map has not is an error instead of `<no value>`. */
+  /** A missing map key is an error instead of `<no value>`. */
   missingKeyIsError?: boolean;
-  /** The value is a table's header: docker's functions leave names alone. */
+  /** The value is a table's header, so Docker's functions return names unchanged. */
   header?: boolean;
 }
 
@@ -22,7 +21,9 @@ export interface Template {
 
 export type TemplateResult = { ok: true; template: Template } | { ok: false; message: string };
 
-/** Parses docker's template text; error lines carry its `name`. The message has Go's words, without docker's `template parsing error: `. */
+/**
+ * Parses a template. Errors include `name` and have Go's wording, without Docker's prefix `template parsing error: `.
+ */
 export function createTemplate(source: string, name = ''): TemplateResult {
   const parsed = withinLimits(
     () => parseTemplate(name, source, new Set(Object.keys(dockerFunctions))),
@@ -39,7 +40,7 @@ export function createTemplate(source: string, name = ''): TemplateResult {
   return { ok: true, template: { execute } };
 }
 
-/** A `RangeError` is the platform's word for a template that is nested too deeply, or for a text that grows too long. */
+/** JavaScript throws a `RangeError` if a template nests too deeply or its output grows too long. */
 function withinLimits<Result>(run: () => Result, tooMuch: (message: string) => Result): Result {
   try {
     return run();

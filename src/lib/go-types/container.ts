@@ -1,6 +1,7 @@
 /**
- * Go's type of an inspected container, as far as the daemon here tells of one: a template that asks for more sees the JSON as it
- * came. Source: `moby: api/types/container/container.go, network_settings.go`, `api/types/network/endpoint.go`.
+ * Go's type of an inspected container, limited to the fields that this daemon reports. A template that uses other
+ * fields sees the raw JSON. Source: `moby: api/types/container/container.go, network_settings.go`,
+ * `api/types/network/endpoint.go`.
  */
 import {
   type GoType,

@@ -5,7 +5,7 @@ import { secretSpec, serviceSpec, swarmSpec } from './swarm.ts';
 
 const container = (fields: object) => ({ TaskTemplate: { ContainerSpec: fields } });
 
-describe('what fits', () => {
+describe('valid values', () => {
   it.each([
     ['null', null, undefined],
     ['nothing', undefined, undefined],
@@ -31,7 +31,7 @@ describe('what fits', () => {
     expect(decode(serviceSpec, json)).toEqual({ ok: true, value });
   });
 
-  it('one word or several', () => {
+  it('a string or a list of strings', () => {
     expect(decode(containerCreateRequest, { Cmd: 'ls', Entrypoint: ['sh', '-c'] })).toEqual({
       ok: true,
       value: { Cmd: 'ls', Entrypoint: ['sh', '-c'] },
@@ -39,8 +39,8 @@ describe('what fits', () => {
   });
 });
 
-/** As Go 1.24 says it. */
-describe('what does not', () => {
+/** The messages are those of Go 1.24. */
+describe('invalid values', () => {
   it.each([
     ['web', 'string into Go value of type swarm.ServiceSpec'],
     [[], 'array into Go value of type swarm.ServiceSpec'],
@@ -104,11 +104,11 @@ describe('what does not', () => {
     });
   });
 
-  it.each(['', 'AA==', 'AAA=', 'AAAA', 'AA\nAA', 'AA==\n'])('but bytes %j do', (data) => {
+  it.each(['', 'AA==', 'AAA=', 'AAAA', 'AA\nAA', 'AA==\n'])('accepts the bytes %j', (data) => {
     expect(decode(secretSpec, { Data: data }).ok).toBe(true);
   });
 
-  it('numbers of settings', () => {
+  it('numeric settings', () => {
     expect(decode(swarmSpec, { Raft: { SnapshotInterval: 'often' } })).toEqual({
       ok: false,
       message: 'json: cannot unmarshal string into Go struct field RaftConfig.Raft.SnapshotInterval of type uint64',

@@ -1,14 +1,15 @@
 /**
- * Reads a JSON value into a type as Go's decoder does: keys in any case, unknown ones passed over, `null` as if it were not
- * there; and Go's words for what does not fit. Fields that are not given stay absent: readers fill in zero values.
- * Source: Go `encoding/json: decode.go`. Simplified: numbers are JavaScript's, so the last digits of those above 2^53 are lost.
+ * Decodes a JSON value into a type as Go does: keys are case-insensitive, unknown keys are ignored, `null` counts as
+ * absent, and errors have Go's wording. Absent fields stay absent, and callers fill in zero values.
+ * Source: Go `encoding/json: decode.go`. Simplified: numbers are JavaScript's, so those above 2^53 lose their last
+ * digits.
  */
 import { type GoField, type GoStruct, type GoType, typeName } from '../go-template/go-value.ts';
 
-/** The value, or what Go says about the first thing in it that does not fit. */
+/** The decoded value, or Go's error for the first mismatch. */
 export type Decoded = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly message: string };
 
-/** Reads `json` (already parsed; `undefined`: there was none) into `type`. */
+/** Decodes `json` into `type`. `json` is already parsed, or `undefined` if there was none. */
 export function decode(type: GoType, json: unknown): Decoded {
   try {
     return { ok: true, value: read(type, json, { struct: '', path: [] }) };
@@ -18,10 +19,10 @@ export function decode(type: GoType, json: unknown): Decoded {
   }
 }
 
-/** Thrown from the depths of a value to `decode`, never further. */
+/** Aborts decoding from any depth. `decode` always catches it. */
 class Unfit extends Error {}
 
-/** Where in the value we are: the innermost struct, and the fields that lead here. */
+/** The position in the value: the innermost struct and the field path. */
 interface Place {
   readonly struct: string;
   readonly path: readonly string[];
@@ -125,7 +126,7 @@ function readText(name: string, text: string): string {
   return text;
 }
 
-/** Where Go's base64 decoder gives up; it reads four digits at a time and passes over line breaks. */
+/** Returns the offset at which Go's base64 decoder fails. It reads four characters at a time and skips line breaks. */
 function firstWrongByte(text: string): number | null {
   let digits = 0;
   for (let i = 0; i < text.length; i++) {
@@ -175,7 +176,7 @@ function isObject(json: unknown): json is Record<string, unknown> {
 
 const knownFields = new WeakMap<GoStruct, ReturnType<typeof fieldsOf>>();
 
-/** `fieldsOf`, worked out once for each type. */
+/** Caches `fieldsOf` for each type. */
 function knownFieldsOf(type: GoStruct): ReturnType<typeof fieldsOf> {
   let fields = knownFields.get(type);
   if (!fields) knownFields.set(type, (fields = fieldsOf(type)));

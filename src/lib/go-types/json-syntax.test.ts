@@ -1,4 +1,4 @@
-/** The words are those of a real daemon for the same bodies. */
+/** The expected messages are a real daemon's for the same bodies. */
 import { expect, test } from 'vitest';
 import { syntaxError } from './json-syntax.ts';
 
@@ -25,10 +25,10 @@ test.each([
   expect(syntaxError(text)).toBe(words);
 });
 
-test('nothing is wrong with a whole value, whatever follows it', () => {
+test('accepts a complete value, whatever follows it', () => {
   expect(syntaxError(' {"a": [1, -2.5e+3, true, null, {}, []], "b\\n\\u00e4": {"c": false}} x')).toBeNull();
 });
 
-test('no nesting is too deep', () => {
+test('handles any nesting depth', () => {
   expect(syntaxError('['.repeat(200_000))).toBe('unexpected EOF');
 });

@@ -1,22 +1,30 @@
-/** What Go's `encoding/json` says of a text that is no JSON: the first character that cannot be there, and what was looked for. */
+/**
+ * Reproduces the syntax errors of Go's `encoding/json`, which name the first invalid character and what was expected.
+ */
 import { quote } from '../go-template/go-strconv.ts';
 
-/** The text ends in the midst of a value. */
+/** The error for input that ends inside a value. */
 const CUT_OFF = 'unexpected EOF';
 const SPACE = /[ \t\r\n]*/y;
 const DIGITS = /\d+/y;
 const PLAIN_TEXT = /[^"\\\x00-\x1f]*/y;
 
-/** What is wrong with the first value of a text, or null if that is whole: what follows it is not looked at, as by a `json.Decoder`. */
+/**
+ * Returns the syntax error in the first value of a text, or null. Like `json.Decoder`, it ignores what follows that
+ * value.
+ */
 export function syntaxError(text: string): string | null {
   return new Scanner(text).firstValue();
 }
 
-/** Each method reads on, and gives the error or null. Nesting is kept in a list: a body may be deeper than any stack of calls. */
+/**
+ * Each method advances and returns an error or null. Nesting is tracked in a list, because a body may nest deeper than
+ * the call stack.
+ */
 class Scanner {
   private readonly text: string;
   private at = 0;
-  /** What closes the arrays and objects that are open, the innermost last. */
+  /** The closing characters of the open arrays and objects, innermost last. */
   private readonly open: (']' | '}')[] = [];
 
   constructor(text: string) {
@@ -31,7 +39,7 @@ class Scanner {
     return null;
   }
 
-  /** To the end of the next value that has no parts. */
+  /** Advances to the end of the next scalar or empty value. */
   private descend(): string | null {
     for (;;) {
       const closer = this.mark('[') ? ']' : this.mark('{') ? '}' : null;
@@ -43,7 +51,7 @@ class Scanner {
     }
   }
 
-  /** Out of all that ends here, to where the next value begins. */
+  /** Closes everything that ends here and advances to the next value. */
   private ascend(): string | null {
     for (let closer = this.open.at(-1); closer; closer = this.open.at(-1)) {
       if (this.mark(',')) return closer === '}' ? this.key() : null;
@@ -87,7 +95,7 @@ class Scanner {
     }
   }
 
-  /** Passes blanks, and the character if it comes next. */
+  /** Skips whitespace, and then the character if it is next. */
   private mark(character: string): boolean {
     this.take(SPACE);
     if (this.text[this.at] !== character) return false;
@@ -108,7 +116,7 @@ class Scanner {
   }
 }
 
-/** Go goes by bytes: of a character beyond ASCII it names the first in UTF-8, as if that were one. */
+/** Go scans bytes, so for a non-ASCII character it reports the first UTF-8 byte as a character. */
 function quoted(code: number): string {
   if (code >= 0x80)
     return String.fromCharCode(

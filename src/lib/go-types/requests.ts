@@ -1,5 +1,5 @@
 /**
- * Go's types of what clients send besides specs: the bodies of requests. What the daemon does not look at is left out.
+ * Go's types of request bodies other than specs. Fields that the daemon ignores are omitted.
  * Source: `moby: api/types/swarm/swarm.go`, `api/types/network/network.go`, `api/types/container`, `api/types/volume`,
  * `api/types/strslice/strslice.go`.
  */
@@ -96,7 +96,7 @@ export const networkConnectRequest = struct('network.ConnectOptions', {
 /** `POST /networks/{id}/disconnect`. */
 export const networkDisconnectRequest = struct('network.DisconnectOptions', { Container: goString, Force: goBool });
 
-/** One word or several, as Dockerfiles have them. */
+/** A string or a list of strings, as in Dockerfiles. */
 const words: GoType = {
   kind: 'interface',
   read: (json) => {
@@ -107,7 +107,6 @@ const words: GoType = {
 
 const portSet = mapOf(struct('struct {}', {}));
 
-/** Anything. */
 const any: GoType = { kind: 'interface' };
 
 const restartPolicy = struct('container.RestartPolicy', {
@@ -202,7 +201,7 @@ export const containerCreateRequest = struct('container.CreateRequest', {
   NetworkingConfig: optional(
     struct('network.NetworkingConfig', { EndpointsConfig: mapOf(pointerTo(endpointSettings)) }),
   ),
-  // Of this world alone (`protocol/archive.ts`).
+  // This field exists only in the simulator (`lib/archive.ts`).
   HostFiles: optional({ kind: 'interface' }),
 });
 

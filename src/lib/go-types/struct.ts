@@ -15,7 +15,7 @@ import {
   sliceOf,
 } from '../go-template/go-value.ts';
 
-/** A type, or a type with what its tag says. */
+/** A type, optionally with its struct tag. */
 type FieldNotation = GoType | { tagged: Omit<GoField, 'name'> };
 
 /** A struct with these fields. */
@@ -39,7 +39,7 @@ export function embed(type: GoType): FieldNotation {
   return { tagged: { type, embedded: true } };
 }
 
-/** `json:"key"`, with `omitempty` if so. */
+/** `json:"key"`, optionally with `omitempty`. */
 export function keyed(key: string, type: GoType, omitEmpty = false): FieldNotation {
   return { tagged: { type, key, omitEmpty } };
 }
@@ -59,7 +59,7 @@ export const goBytes: GoType = {
   text: (value) => decodeBase64Text(String(value)),
 };
 
-/** A kind of string with a name of its own, such as `swarm.NodeRole`. */
+/** A named string type, such as `swarm.NodeRole`. */
 export function stringType(name: string): GoType {
   return { kind: 'string', name };
 }

@@ -1,5 +1,5 @@
 /**
- * Go's types of `docker info` and `docker version`: what the daemon says together with what the client knows of itself.
+ * Go's types of `docker info` and `docker version`, which combine the daemon's response with the client's own details.
  * Source: `moby: api/types/system/info.go`, `docker/cli: cli/command/system/info.go, version.go`.
  */
 import {
@@ -125,14 +125,14 @@ const clientFields = {
 /** The client's part of `docker info` alone. */
 export const clientInfoType: GoStruct = struct('system.sparseInfo', clientFields);
 
-/** What templates of `docker info` see. */
+/** The value passed to templates of `docker info`. */
 export const infoType: GoStruct = struct('system.dockerInfo', {
   Info: embed(serverInfo),
   ServerErrors: omit(strings),
   ...clientFields,
 });
 
-/** What templates of `docker version` see. */
+/** The value passed to templates of `docker version`. */
 export const versionType: GoStruct = struct('system.versionInfo', {
   Client: clientVersion,
   Server: pointerTo(

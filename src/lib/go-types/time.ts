@@ -15,13 +15,13 @@ import {
 const MONTHS = 'January February March April May June July August September October November December'.split(' ');
 const DAYS = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
 
-/** When Go's clock is zero. */
+/** Go's zero time. */
 const ZERO = '0001-01-01T00:00:00Z';
 
 const monthType: GoType = { kind: 'int', name: 'time.Month', print: (value) => MONTHS[Number(value) - 1]! };
 const weekdayType: GoType = { kind: 'int', name: 'time.Weekday', print: (value) => DAYS[Number(value)]! };
 
-/** A moment, taken apart. */
+/** The calendar fields of a time. */
 interface Moment {
   year: number;
   month: number;
@@ -104,7 +104,7 @@ function timeText(value: unknown): string {
 
 const two = (value: number, pad = '0'): string => String(value).padStart(2, pad);
 
-/** What a layout's pieces stand for: they say how the moment `Mon Jan 2 15:04:05 MST 2006` would be written. */
+/** The elements of a layout, each written as it appears in the reference time `Mon Jan 2 15:04:05 MST 2006`. */
 const PIECES: Readonly<Record<string, (moment: Moment) => string>> = {
   January: ({ month }) => MONTHS[month - 1]!,
   Jan: ({ month }) => MONTHS[month - 1]!.slice(0, 3),
@@ -151,7 +151,7 @@ const LAYOUT = new RegExp(
   'g',
 );
 
-/** `time.Format`: the time as the layout writes its own reference time. */
+/** Implements `time.Format`. */
 function formatTime(value: unknown, layout: string): string {
   const moment = momentOf(value);
   return layout.replace(LAYOUT, (piece) => {

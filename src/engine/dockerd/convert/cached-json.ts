@@ -1,7 +1,7 @@
-/** Objects of the store are replaced, never edited: their JSON is right as long as they are there, and so written once. */
+/** Store objects are immutable, so their JSON can be cached for as long as they exist. */
 import type { EpochMs } from './time.ts';
 
-/** `write`, which remembers what it has written of an object last. */
+/** Wraps `write` so that it caches its last result for each object. */
 export function keptJson<Source extends object, Json>(
   write: (source: Source, epochMs: EpochMs) => Json,
 ): (source: Source, epochMs: EpochMs) => Json {

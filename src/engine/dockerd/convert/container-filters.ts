@@ -1,4 +1,4 @@
-/** What `GET /containers/json` can be asked to leave out. Source: `moby: daemon/list.go` (`foldFilter`, `includeContainerInList`). */
+/** The filters of `GET /containers/json`. Source: `moby: daemon/list.go` (`foldFilter`, `includeContainerInList`). */
 import type * as api from '../../../protocol/engine-api.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { Filters } from '../../manager/controlapi/control-request.ts';
@@ -30,14 +30,14 @@ const KEYS = [
 const STATES = ['created', 'dead', 'exited', 'paused', 'removing', 'restarting', 'running'];
 const HEALTH = ['starting', 'healthy', 'unhealthy', 'none'];
 
-/** Which containers are wanted, and whether some that do not run may be among them. */
+/** Selects containers, and says whether stopped ones may match. */
 export interface ContainerFilter {
   readonly ok: true;
   readonly asksState: boolean;
   readonly passes: (container: Container) => boolean;
 }
 
-/** Reads the filters; a value that means nothing is refused. */
+/** Parses the filters and rejects invalid values. */
 export function containerFilter(
   text: string | undefined,
   daemon: Daemon,
@@ -99,7 +99,7 @@ function isOnNetwork(container: Container, { network: wanted }: Filters): boolea
   );
 }
 
-/** By its name, or by the path where it is. */
+/** Matches a volume by name or mount path. */
 function hasVolume({ config }: Container, { volume: wanted }: Filters): boolean {
   return (
     !wanted?.length || config.mounts.some(({ source, target }) => wanted.includes(source) || wanted.includes(target))
@@ -111,10 +111,10 @@ function isBetween(createdAt: Micros, { since, before }: Filters, { host }: Daem
   return (since ?? []).every((ref) => createdAt > made(ref)) && (before ?? []).every((ref) => createdAt < made(ref));
 }
 
-/** Ports as `first` to `last`, with their protocol; null: any. */
+/** Port ranges with their protocol. Null matches any port. */
 type PortsWanted = readonly { first: number; last: number; protocol: string }[] | null;
 
-/** `80`, `53/udp`, `8000-8010/tcp`; or what is wrong with one. `go-connections: nat/parse.go` */
+/** Parses `80`, `53/udp` or `8000-8010/tcp`, or returns an error. `go-connections: nat/parse.go` */
 function portsAskedFor(filters: Filters, key: 'publish' | 'expose'): PortsWanted | string {
   const wanted: { first: number; last: number; protocol: string }[] = [];
   for (const text of filters[key] ?? []) {

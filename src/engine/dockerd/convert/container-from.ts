@@ -1,4 +1,7 @@
-/** From `POST /containers/create` to what the runtime runs. `moby: api/types/container`. What the engine does not act on is dropped. */
+/**
+ * Converts the body of `POST /containers/create` to a runtime configuration, dropping fields that the engine ignores.
+ * `moby: api/types/container`
+ */
 import type { HostFiles } from '../../../lib/archive.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import { seconds } from '../../kernel/time.ts';
@@ -47,11 +50,11 @@ export interface GivenContainer {
     Memory?: number;
     NanoCpus?: number;
   };
-  /** What lies on the host where the container binds it. */
+  /** The host's files at the paths that the container bind-mounts. */
   HostFiles: HostFiles;
 }
 
-/** What inspect tells as it was given. */
+/** Fields that inspect reports unchanged. */
 const CARRIED = [
   ...['Binds', 'Mounts', 'CapAdd', 'CapDrop', 'Dns', 'DnsOptions', 'DnsSearch', 'ExtraHosts', 'GroupAdd', 'Init'],
   ...[
@@ -117,7 +120,7 @@ export function containerConfigFrom(given: Partial<GivenContainer>, name: string
   });
 }
 
-/** The first one is the mode's; others may follow. On the default bridge there are no names, so nothing to say of it. */
+/** The network of `NetworkMode` comes first. The default bridge has no DNS names, so it needs no entry. */
 function networksFrom(
   mode: string,
   given: GivenContainer['NetworkingConfig'] | undefined,
@@ -160,7 +163,7 @@ function healthFrom(given: api.HealthConfig | null | undefined): ContainerConfig
   };
 }
 
-/** `source:target[:ro,nocopy]`: a path is bound, a name is a volume. */
+/** Parses `source:target[:ro,nocopy]`. A path gives a bind mount, a name gives a volume. */
 function bindFrom(text: string): ContainerMount {
   const [source = '', target = '', mode = ''] = text.split(':');
   const modes = mode.split(',');

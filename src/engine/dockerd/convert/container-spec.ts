@@ -1,11 +1,14 @@
-/** The container of a service's tasks, both ways. `moby: daemon/cluster/convert/container.go`, `api/types/swarm/container.go` */
+/**
+ * Converts a service's container spec to and from Docker's JSON. `moby: daemon/cluster/convert/container.go`,
+ * `api/types/swarm/container.go`
+ */
 import type * as api from '../../../protocol/engine-api.ts';
 import type { ContainerSpec, FileReference, HealthConfig, Mount } from '../../store/objects.ts';
 import { filled, list, sortedMap, struct } from '../go-json.ts';
 import { type Conversion, converted, unfit } from './conversion.ts';
 import { fromNanos, nanos } from './time.ts';
 
-/** Fields that the engine only carries, in Docker's spelling. */
+/** Fields that the engine stores in Docker's spelling without interpreting them. */
 const CARRIED = [
   'Privileges',
   'DNSConfig',
@@ -61,7 +64,7 @@ export function containerSpecFrom(given: api.ContainerSpec): Conversion<Containe
   });
 }
 
-/** It has to name exactly one place. */
+/** A credential spec must name exactly one source. */
 function credentialTrouble(spec: api.CredentialSpec): string | null {
   const places = (['Config', 'File', 'Registry'] as const).flatMap((key) =>
     spec[key] ? `"${key.toLowerCase()}"` : [],
@@ -120,7 +123,7 @@ function fileFrom(id: string, name: string, file: api.FileTarget | undefined): F
   };
 }
 
-/** `defaults` fills in what the spec leaves open, as `?insertDefaults=true` asks for. */
+/** `defaults` fills in unset fields, as `?insertDefaults=true` requests. */
 export function containerSpecJson(spec: ContainerSpec, defaults?: { stopGracePeriod: number }): api.ContainerSpec {
   const { carried } = spec;
   const grace = spec.stopGracePeriod ?? defaults?.stopGracePeriod;
@@ -181,7 +184,7 @@ function targetJson({ target, uid, gid, mode }: FileReference): api.FileTarget {
   return { Name: target, UID: uid, GID: gid, Mode: mode };
 }
 
-/** A config without a file is one for the runtime (a credential spec). */
+/** A config without a file target is a runtime config (a credential spec). */
 function configReferenceJson(file: FileReference): api.ConfigReference {
   const reference = { ConfigID: file.id, ConfigName: file.name };
   return file.isNoFile ? { Runtime: {}, ...reference } : { File: targetJson(file), ...reference };

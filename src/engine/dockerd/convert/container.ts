@@ -28,13 +28,13 @@ export function containerSummary(container: Container, daemon: Daemon): api.Cont
   };
 }
 
-/** What a container takes of the disk: what was written in its own layer, and with its image. */
+/** Returns a container's disk usage: its writable layer alone, and together with its image. */
 export function sizesOf(container: Container, daemon: Daemon): { SizeRw: number; SizeRootFs: number } {
   const written = Object.values(container.files).reduce((sum, { text }) => sum + (text?.length ?? 0), 0);
   return { SizeRw: written, SizeRootFs: written + (imageOf(container, daemon)?.sizeBytes ?? 0) };
 }
 
-/** The column STATUS of `docker ps`. */
+/** Formats the STATUS column of `docker ps`. */
 export function statusText(container: Container, now: number): string {
   const { state, health, exitCode } = container;
   const since = (at: number | null) => humanDuration(now - (at ?? now));
@@ -58,7 +58,7 @@ export function statusText(container: Container, now: number): string {
   }
 }
 
-/** Does a name or an ID mean the image of this container, as the host knows images? */
+/** Returns true if a name or ID resolves to this container's image on this host. */
 export function isImage(name: string, { imageId }: Container, { host }: Daemon): boolean {
   return host.runtime.images.find(name)?.id === imageId || imageId === name || imageId.startsWith(`sha256:${name}`);
 }
@@ -68,14 +68,14 @@ function imageOf(container: Container, daemon: Daemon): Image | undefined {
   return named?.id === container.imageId ? named : undefined;
 }
 
-/** What runs: the container's own words, else the image's. */
+/** Returns the container's command line, falling back to the image's. */
 function commandLine({ config }: Container, image: Image | undefined): string[] {
   const entrypoint = config.entrypoint.length > 0 ? config.entrypoint : (image?.entrypoint ?? []);
   const isOwn = config.command.length > 0 || config.entrypoint.length > 0;
   return [...entrypoint, ...(isOwn ? config.command : (image?.command ?? []))];
 }
 
-/** Ports as `docker ps` shows them: those open on the host, then those that only the container has. */
+/** Lists ports as `docker ps` does: published ones first, then those that are only exposed. */
 export function ports(container: Container, daemon: Daemon): api.ContainerPort[] {
   if (container.state !== 'running' && container.state !== 'paused') return [];
   const published = boundPorts(container).flatMap((port) => {
@@ -93,17 +93,17 @@ export function ports(container: Container, daemon: Daemon): api.ContainerPort[]
   ];
 }
 
-/** The image's and its own (`--expose`), as `80/tcp`. */
+/** Returns the ports exposed by the image and by `--expose`, as `80/tcp`. */
 function exposedPorts({ config }: Container, image: Image | undefined): string[] {
   return [...new Set([...(image?.exposed ?? []), ...(config.exposed ?? [])])].sort();
 }
 
-/** Host ports as they are bound. */
+/** Returns the host ports that are actually bound. */
 function boundPorts({ attached }: Container): ContainerConfig['ports'] {
   return attached.ports;
 }
 
-/** Asked for on no address in particular, a port is bound on all of both families. */
+/** A port without a host address is bound on all IPv4 and IPv6 addresses. */
 function addressesOf({ ip }: { ip: string }): string[] {
   return ip === '' || ip === '0.0.0.0' ? ['0.0.0.0', '::'] : [ip];
 }
@@ -151,7 +151,7 @@ function endpointSettings(
   };
 }
 
-/** What is said of the default bridge in a second place. */
+/** Returns the legacy top-level fields that repeat the default bridge's endpoint. */
 function defaultBridge(container: Container, daemon: Daemon): object {
   const { bridge } = endpoints(container, daemon);
   return {
@@ -225,7 +225,7 @@ export function containerInspect(container: Container, daemon: Daemon): api.Cont
   } as api.ContainerInspect;
 }
 
-/** Of a task's container `restart` is nothing: swarm starts another one instead. */
+/** A task's container has no restart policy, because the swarm replaces it instead. */
 function hostConfig(container: Container): Record<string, unknown> {
   const { config, taskId } = container;
   const { LogConfig, ...carried } = config.carried ?? {};
@@ -248,7 +248,7 @@ function hostConfig(container: Container): Record<string, unknown> {
   };
 }
 
-/** What inspect tells where nothing was asked for. `moby: api/types/container/hostconfig.go` */
+/** The values that inspect reports for unset fields. `moby: api/types/container/hostconfig.go` */
 const UNSET_HOST_CONFIG = {
   VolumeDriver: '',
   VolumesFrom: null,
@@ -358,7 +358,7 @@ function configJson({ config }: Container, image: Image | undefined): api.Contai
   }) as api.ContainerInspect['Config'];
 }
 
-/** Published ports; with an image also those it exposes, unbound. */
+/** Returns the published ports. Given an image, also returns its exposed ports, unbound. */
 function portBindings(
   ports: ContainerConfig['ports'],
   image?: Image,
@@ -373,7 +373,7 @@ function portBindings(
   return sortedMap(bindings);
 }
 
-/** Ports as they were asked for; those of `--publish-all` were not. */
+/** Returns the bindings as requested, which excludes those from `--publish-all`. */
 function wantedBindings(ports: ContainerConfig['ports']): Record<string, { HostIp: string; HostPort: string }[]> {
   const bindings: Record<string, { HostIp: string; HostPort: string }[]> = {};
   for (const { target, published, last, protocol, ip } of ports) {

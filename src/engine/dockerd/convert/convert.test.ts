@@ -1,4 +1,4 @@
-/** The small conversions as tables: times, spans, Go's empty values, filters, events of the swarm. */
+/** Table tests for the small conversions: timestamps, durations, Go's empty values, filters and swarm events. */
 import { describe, expect, it } from 'vitest';
 import { seconds } from '../../kernel/time.ts';
 import { parseFilters } from '../filters.ts';
@@ -38,12 +38,12 @@ describe('times', () => {
     expect(parseMoment(EPOCH, text)).toBe(expected);
   });
 
-  it('in whole seconds are cut off', () => {
+  it('are truncated to whole seconds', () => {
     expect(unixSeconds(EPOCH, 1_999_999)).toBe(1_795_219_201);
   });
 });
 
-describe('spans', () => {
+describe('durations', () => {
   it.each([
     [0, 'Less than a second'],
     [seconds(1), '1 second'],
@@ -63,12 +63,12 @@ describe('spans', () => {
 });
 
 describe('Go', () => {
-  it('leaves out what is empty', () => {
+  it('omits empty values', () => {
     expect(['', 0, false, null, [], {}].map(filled)).toEqual(Array(6).fill(undefined));
     expect(['a', 1, true, [0], { a: '' }].map(filled)).toEqual(['a', 1, true, [0], { a: '' }]);
   });
 
-  it('writes fields in order of the struct and maps in order of their keys', () => {
+  it('writes struct fields in declaration order and map keys sorted', () => {
     expect(JSON.stringify(struct({ b: 1, a: undefined, c: sortedMap({ z: 1, y: 2 }) }))).toBe(
       '{"b":1,"c":{"y":2,"z":1}}',
     );
@@ -89,13 +89,13 @@ describe('filters', () => {
   });
 });
 
-it('a MAC address follows from the address', () => {
+it('a MAC address is derived from the IP address', () => {
   expect(macAddress('10.0.1.3/24')).toBe('02:42:0a:00:01:03');
   expect(macAddress('')).toBe('');
 });
 
-describe('settings of the swarm', () => {
-  it('go out and come back the same', () => {
+describe('swarm settings', () => {
+  it('survive a round trip', () => {
     const spec = mergeSwarmSpec({
       Orchestration: { TaskHistoryRetentionLimit: 7 },
       Raft: { ElectionTick: 10, HeartbeatTick: 1, SnapshotInterval: 500 },
@@ -105,7 +105,7 @@ describe('settings of the swarm', () => {
     expect(mergeSwarmSpec(swarmSpecJson(spec))).toEqual(spec);
   });
 
-  it('that are left out or zero stay as they are', () => {
+  it('keep their value when omitted or zero', () => {
     const spec = mergeSwarmSpec({ Dispatcher: { HeartbeatPeriod: 0 }, Orchestration: {} });
     expect([spec.dispatcherHeartbeat, spec.taskHistoryLimit]).toEqual([seconds(5), 5]);
   });

@@ -1,9 +1,9 @@
-/** Where a container hangs on a network: addresses, and ids that follow from names, so that they need no memory. */
+/** A container's network endpoints. IDs and MAC addresses are derived, so they need no state. */
 import { parseAddress } from '../../manager/controlapi/cidr.ts';
 import type { Container } from '../../runtime/container.ts';
 import { hash64 } from '../../runtime/registry.ts';
 
-/** Networks of a container, with the addresses it has there; without any it is on the host's default bridge. */
+/** Returns a container's networks and its addresses on them. A container without networks is on the default bridge. */
 export function attachmentsOf(container: Container): Container['config']['networks'] {
   const { networks, offline } = container.config;
   const { interfaces } = container.attached;
@@ -24,7 +24,7 @@ export function macAddress(address: string): string {
   return ['02', '42', ...[24, 16, 8, 0].map((shift) => hex2(Math.floor(ip / 2 ** shift) % 256))].join(':');
 }
 
-/** 64 hex digits that follow from a text. */
+/** Derives 64 hex digits from a string. */
 export function derivedHex(text: string): string {
   return hash64(text);
 }

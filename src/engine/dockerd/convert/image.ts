@@ -53,11 +53,11 @@ function digests({ tags, digest, localTags = [] }: NamedImage): string[] {
 
 /** An image with all its names. */
 export interface NamedImage extends Image {
-  /** Names that no registry knows. */
+  /** Tags that exist in no registry. */
   localTags?: readonly string[];
 }
 
-/** Images of a host, each once, with all names that it has there. */
+/** Lists each image of a host once, with all its tags. */
 export function namedImages({ state }: RuntimeHost): NamedImage[] {
   const byId = new Map<string, NamedImage>();
   for (const image of state.images.values()) {

@@ -8,13 +8,13 @@ import { ENGINE_VERSION, KERNEL_VERSION, OPERATING_SYSTEM } from '../version.ts'
 import { clusterInfoJson, EMPTY_CLUSTER_INFO } from './swarm.ts';
 import { rfc3339 } from './time.ts';
 
-/** Docker's own words, for two managers. */
+/** Docker's warning for a swarm with two managers. */
 const TWO_MANAGERS = `WARNING: Running Swarm in a two-manager configuration. This configuration provides
          no fault tolerance, and poses a high risk to lose control over the cluster.
          Refer to https://docs.docker.com/engine/swarm/admin_guide/ to configure the
          Swarm for fault-tolerance.`;
 
-/** `asked` is null on workers, and where the control API did not answer: then `error` says why. */
+/** `asked` is null on workers, and when the control API failed. In that case `error` gives the reason. */
 export function swarmInfoJson(host: DockerdHost, asked: ControlInfo | null, error: string): api.SwarmInfo {
   const { swarm } = host;
   const remotes = swarm.remoteManagers.map(({ nodeId, address }) => ({ NodeID: nodeId, Addr: address }));

@@ -1,4 +1,7 @@
-/** Networks as their host knows them: with the containers attached here. `moby: daemon/network.go buildNetworkResource` */
+/**
+ * Converts networks to Docker's JSON, with the containers attached on this host. `moby: daemon/network.go
+ * buildNetworkResource`
+ */
 import type * as api from '../../../protocol/engine-api.ts';
 import type { NetworkServiceInfo } from '../../network/network-inspect.ts';
 import type { Network } from '../../store/objects.ts';
@@ -8,7 +11,7 @@ import type { LocalNetwork } from '../state.ts';
 import { attachmentsOf, derivedHex, macAddress } from './endpoint.ts';
 import { networkJson } from './network.ts';
 
-/** A swarm network that this host takes part in. */
+/** Converts a swarm network that is present on this host. */
 export function hereNetworkJson(network: Network, daemon: Daemon, verbose = false): api.Network {
   const { name } = network.spec.annotations;
   const peers = daemon.host.swarm.peers?.(network.id) ?? [];
@@ -44,7 +47,7 @@ function servicesJson(services: readonly NetworkServiceInfo[]): Record<string, a
   );
 }
 
-/** A network of this host alone. */
+/** Converts a local-scope network. */
 export function localNetworkJson(network: LocalNetwork, daemon: Daemon): api.Network {
   const { subnet, gateway } = network;
   return {
@@ -72,7 +75,7 @@ export function localNetworkJson(network: LocalNetwork, daemon: Daemon): api.Net
   };
 }
 
-/** Who goes out by docker_gwbridge: the ingress sandbox, and containers on overlays; known by their sandboxes. */
+/** Lists the sandboxes on docker_gwbridge: the ingress sandbox and containers on overlays. */
 function gatewaysOn(network: LocalNetwork, daemon: Daemon): Record<string, api.NetworkContainer> {
   const mask = network.subnet.split('/')[1] ?? '16';
   const attached: Record<string, api.NetworkContainer> = {};

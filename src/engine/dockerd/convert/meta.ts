@@ -1,11 +1,11 @@
-/** What every swarm object carries: version, times, name and labels. */
+/** The fields common to all swarm objects: version, timestamps, name and labels. */
 
 import type * as api from '../../../protocol/engine-api.ts';
 import type { Annotations, Meta, StoreObject } from '../../store/objects.ts';
 import { filled, sortedMap, struct } from '../go-json.ts';
 import { type EpochMs, rfc3339 } from './time.ts';
 
-/** First fields of an object. */
+/** Returns the leading fields of an object. */
 export function head({ id, meta }: StoreObject, epochMs: EpochMs): { ID: string } & api.Meta {
   return { ID: id, ...metaJson(meta, epochMs) };
 }
@@ -18,7 +18,7 @@ function metaJson(meta: Meta, epochMs: EpochMs): api.Meta {
   };
 }
 
-/** First fields of a spec. */
+/** Returns the leading fields of a spec. */
 export function annotationsJson({ name, labels }: Annotations): api.Annotations {
   return struct({ Name: filled(name), Labels: sortedMap(labels) });
 }

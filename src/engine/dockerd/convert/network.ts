@@ -1,4 +1,7 @@
-/** Swarm networks between the store and Docker's JSON. `moby: daemon/cluster/convert/network.go`, `api/types/network` */
+/**
+ * Converts swarm networks between the store and Docker's JSON. `moby: daemon/cluster/convert/network.go`,
+ * `api/types/network`
+ */
 import type * as api from '../../../protocol/engine-api.ts';
 import type { IpamConfig, Network, NetworkSpec } from '../../store/objects.ts';
 import { filled, list, sortedMap, struct } from '../go-json.ts';
@@ -7,7 +10,7 @@ import { type EpochMs, rfc3339 } from './time.ts';
 
 const VXLAN_IDS = 'com.docker.network.driver.overlay.vxlanid_list';
 
-/** What a manager knows of a network: as `GET /networks` shows it. Who is attached on this host is added by the daemon. */
+/** Converts a manager's view of a network for `GET /networks`. The daemon adds the local containers. */
 export function networkJson(network: Network, epochMs: EpochMs): api.Network {
   const { spec, allocated } = network;
   return {
@@ -32,7 +35,7 @@ export function networkJson(network: Network, epochMs: EpochMs): api.Network {
   };
 }
 
-/** A network as tasks carry it. */
+/** Converts a network to the form that is embedded in tasks. */
 export function swarmNetworkJson(network: Network, epochMs: EpochMs): api.SwarmNetwork {
   const { spec, allocated } = network;
   return struct(head(network, epochMs), {

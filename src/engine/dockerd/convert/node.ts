@@ -1,4 +1,6 @@
-/** Nodes between the store and Docker's JSON. `moby: daemon/cluster/convert/node.go`, `api/types/swarm/node.go` */
+/**
+ * Converts nodes between the store and Docker's JSON. `moby: daemon/cluster/convert/node.go`, `api/types/swarm/node.go`
+ */
 import type * as api from '../../../protocol/engine-api.ts';
 import type { NodeWithStatus } from '../../manager/controlapi/control-request.ts';
 import type { Availability, GenericResource, NodeDescription, NodeRole, NodeSpec } from '../../store/objects.ts';
@@ -59,7 +61,7 @@ function descriptionJson(description: NodeDescription | null): api.NodeDescripti
   });
 }
 
-/** One generic resource, counted or named. */
+/** Converts one discrete or named generic resource. */
 export function genericJson({ kind, value }: GenericResource): api.GenericResource {
   return typeof value === 'number'
     ? { DiscreteResourceSpec: struct({ Kind: filled(kind), Value: filled(value) }) }

@@ -1,6 +1,7 @@
 /**
- * From Docker's JSON to a service spec. `moby: daemon/cluster/convert/service.go ServiceSpecToGRPC`
- * Network targets are ids already. `present` notes which optional groups were there, so that an answer leaves out the others.
+ * Converts Docker's JSON to a service spec. `moby: daemon/cluster/convert/service.go ServiceSpecToGRPC`
+ * Network targets must already be IDs. `present` records which optional groups were given, so that responses omit the
+ * others.
  */
 import type * as api from '../../../protocol/engine-api.ts';
 import { DEFAULT_RESTART, DEFAULT_UPDATE, NO_PLACEMENT, NO_RESOURCES } from '../../manager/controlapi/defaults.ts';
@@ -20,10 +21,10 @@ import { type Conversion, converted, unfit } from './conversion.ts';
 import { genericFrom } from './node.ts';
 import { fromNanos } from './time.ts';
 
-/** What a client may leave out, it may: all of Go's fields have zero values. */
+/** A client may omit any field, because every Go field has a zero value. */
 export type GivenServiceSpec = Partial<api.ServiceSpec>;
 
-/** `name` is what a service without one is called. */
+/** `name` is used if the spec has none. */
 export function serviceSpecFrom(given: GivenServiceSpec, name: string): Conversion<ServiceSpec> {
   const task = taskSpecFrom(given.TaskTemplate ?? { ForceUpdate: 0 });
   if (!task.ok) return task;
@@ -125,7 +126,7 @@ function placementFrom(given: api.Placement | undefined | null): Placement {
   };
 }
 
-/** Simplified: a monitor of 0 is stored as the default that it stands for, so answers always show it. */
+/** Simplified: a monitor period of 0 is stored as the default it stands for, so responses always show it. */
 function updateConfigFrom(given: Partial<api.UpdateConfig> | undefined | null): Conversion<UpdateConfig | null> {
   if (!given) return converted(null);
   const failureAction: string = given.FailureAction || 'pause';
@@ -150,7 +151,7 @@ function endpointFrom(given: api.EndpointSpec | undefined | null): Conversion<En
   return converted({ mode, ports: (given.Ports ?? []).map(portFrom) });
 }
 
-/** Unknown words fall back to the first of their kind, as Go's enum tables do. */
+/** Unknown enum values fall back to the first value, as in Go's enum tables. */
 function portFrom(given: api.PortConfig): PortConfig {
   const protocol: string = (given.Protocol ?? '').toLowerCase();
   return {

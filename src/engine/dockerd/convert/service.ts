@@ -23,9 +23,9 @@ import { type EpochMs, nanos, rfc3339 } from './time.ts';
 
 export interface ServiceJsonOptions {
   readonly epochMs: EpochMs;
-  /** `?insertDefaults=true`: show what holds where the spec says nothing. */
+  /** `?insertDefaults=true`: show the defaults of unset fields. */
   readonly insertDefaults?: boolean;
-  /** `?status=true`: show the counts of tasks. */
+  /** `?status=true`: show task counts. */
   readonly status?: boolean;
 }
 
@@ -59,7 +59,7 @@ export function serviceSpecJson(spec: ServiceSpec, insertDefaults = false): api.
   });
 }
 
-/** A task's spec; a service's template has `Runtime` besides. */
+/** Converts a task spec. A service's task template also has `Runtime`. */
 export function taskSpecJson(task: TaskSpec, insertDefaults = false): api.TaskSpec {
   const has = (group: string) => insertDefaults || task.present.includes(group);
   const defaults = insertDefaults ? { stopGracePeriod: DEFAULT_STOP_GRACE } : undefined;

@@ -1,4 +1,7 @@
-/** The cluster object between the store and Docker's JSON. `moby: daemon/cluster/convert/swarm.go`, `api/types/swarm/swarm.go` */
+/**
+ * Converts the cluster object between the store and Docker's JSON. `moby: daemon/cluster/convert/swarm.go`,
+ * `api/types/swarm/swarm.go`
+ */
 import type * as api from '../../../protocol/engine-api.ts';
 import { issuerOf } from '../../manager/ca/root-rotation.ts';
 import { DEFAULT_CLUSTER_SPEC } from '../../manager/controlapi/defaults.ts';
@@ -7,7 +10,7 @@ import { filled, list, sortedMap, struct } from '../go-json.ts';
 import { annotationsJson, head } from './meta.ts';
 import { type EpochMs, fromNanos, nanos } from './time.ts';
 
-/** The pool that is meant when none was given; `docker info` shows none then. */
+/** The default address pool, which `docker info` does not show. */
 const BUILT_IN_POOL = '10.0.0.0/8';
 
 export function swarmJson(cluster: Cluster, epochMs: EpochMs): api.Swarm {
@@ -30,7 +33,9 @@ export function clusterInfoJson(cluster: Cluster, epochMs: EpochMs): api.Cluster
   };
 }
 
-/** What `/info` has for a cluster that could not be asked for: Go's zero values. `moby: daemon/cluster/swarm.go Info` */
+/**
+ * Go's zero values, which `/info` reports when the cluster could not be queried. `moby: daemon/cluster/swarm.go Info`
+ */
 export const EMPTY_CLUSTER_INFO: api.ClusterInfo = {
   ID: '',
   Version: { Index: 0 },
@@ -87,7 +92,7 @@ export function tlsInfoJson({ trustRoot, issuer }: TlsInfo): api.TlsInfo {
   });
 }
 
-/** A client's spec laid over another: what it leaves out or gives as 0 stays as it was. `MergeSwarmSpecToGRPC` */
+/** Merges a client's spec into the current one. Omitted and zero fields keep their value. `MergeSwarmSpecToGRPC` */
 export function mergeSwarmSpec(given: Partial<api.SwarmSpec>, base: ClusterSpec = DEFAULT_CLUSTER_SPEC): ClusterSpec {
   const { Raft: raft, Dispatcher: dispatcher, CAConfig: ca } = given;
   return {

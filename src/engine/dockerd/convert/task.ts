@@ -16,13 +16,16 @@ import { genericJson } from './node.ts';
 import { portJson, taskSpecJson } from './service.ts';
 import { type EpochMs, rfc3339 } from './time.ts';
 
-/** `networks` holds those that the tasks are attached to. Tasks of one service version share what is the same in all of them. */
+/**
+ * `networks` must hold the networks that the tasks are attached to. Tasks of one service version share their common
+ * JSON.
+ */
 export function tasksJson(tasks: readonly Task[], networks: readonly Network[], epochMs: EpochMs): api.Task[] {
   const byId = new Map(networks.map((network) => [network.id, network]));
   return tasks.map((task) => taskJson(task, byId, epochMs));
 }
 
-/** What a task was written from, besides itself, and what came of it. */
+/** A task's cached JSON and the other inputs it was made from. */
 interface WrittenTask {
   epochMs: EpochMs;
   networks: readonly (Network | undefined)[];
@@ -46,7 +49,7 @@ function taskJson(task: Task, byId: ReadonlyMap<string, Network>, epochMs: Epoch
   return json;
 }
 
-/** `networks`: those of its attachments, in their order. */
+/** `networks` holds the network of each attachment, in order. */
 function writeTask(task: Task, networks: readonly (Network | undefined)[], epochMs: EpochMs): api.Task {
   return struct(head(task, epochMs), annotationsJson(task.annotations), {
     Spec: specJson(task.spec, epochMs),
@@ -67,7 +70,10 @@ function writeTask(task: Task, networks: readonly (Network | undefined)[], epoch
   });
 }
 
-/** Agents tell of a container from Starting on, and then always: an empty one if there is none. `swarmkit: agent/exec/controller.go Do` */
+/**
+ * From Starting on, agents always report a container status, which is empty if there is no container. `swarmkit:
+ * agent/exec/controller.go Do`
+ */
 function containerTold({ state, container, appliedAt }: TaskStatus): TaskStatus['container'] {
   if (state < TaskState.starting) return null;
   return container ?? (appliedAt === null ? null : { id: '', pid: 0, exitCode: 0 });

@@ -1,6 +1,7 @@
 /**
- * Virtual time as Docker writes it: RFC 3339 with the fraction's trailing zeros cut off (`time.RFC3339Nano`), UTC.
- * Calendar arithmetic of its own, for the engine has no `Date`. Source: Howard Hinnant, `chrono-compatible low-level date algorithms`.
+ * Formats virtual time as Docker does: RFC 3339 in UTC without trailing zeros (`time.RFC3339Nano`).
+ * The engine may not use `Date`, so this has its own calendar arithmetic. Source: Howard Hinnant, `chrono-compatible
+ * low-level date algorithms`.
  */
 import type { Micros } from '../../../protocol/events.ts';
 
@@ -12,7 +13,7 @@ export type EpochMs = number;
 
 const SECONDS_PER_DAY = 86_400;
 
-/** A moment of virtual time. */
+/** Formats a virtual time. */
 export function rfc3339(epochMs: EpochMs, at: Micros): string {
   const wholeMs = Math.floor(at / 1000);
   const ms = epochMs + wholeMs;
@@ -24,14 +25,14 @@ export function rfc3339(epochMs: EpochMs, at: Micros): string {
   return `${civilDate(day)}T${two(Math.floor(rest / 3600))}:${two(Math.floor(rest / 60) % 60)}:${two(rest % 60)}${fraction}Z`;
 }
 
-/** Nanoseconds in a span of virtual time. */
+/** Converts a duration to nanoseconds. */
 export function nanos(span: Micros): number {
   return span * 1000;
 }
 
 /**
- * A span of virtual time from nanoseconds. One that is not 0 does not become it: limits and signs are checked afterwards.
- * Simplified: durations are kept in whole microseconds.
+ * Converts nanoseconds to a duration. A non-zero value never rounds to 0, because limits and signs are checked later.
+ * Simplified: durations are stored in whole microseconds.
  */
 export function fromNanos(span: number): Micros {
   return Math.trunc(span / 1000) || Math.sign(span);
@@ -42,7 +43,7 @@ export function unixSeconds(epochMs: EpochMs, at: Micros): number {
   return Math.floor((epochMs + at / 1000) / 1000);
 }
 
-/** Virtual time of a moment given as Docker's clients do: seconds with a fraction since the epoch, or RFC 3339. Null if it is neither. */
+/** Parses fractional Unix seconds or RFC 3339 into virtual time. Returns null for anything else. */
 export function parseMoment(epochMs: EpochMs, text: string): Micros | null {
   if (/^-?\d+(\.\d+)?$/.test(text)) return Math.round((Number(text) * 1000 - epochMs) * 1000);
   const match = /^(\d{4})-(\d\d)-(\d\d)(?:T(\d\d):(\d\d)(?::(\d\d(?:\.\d+)?))?)?(Z|[+-]\d\d:\d\d)?$/.exec(text);
@@ -84,7 +85,7 @@ function daysSinceEpoch(year: number, month: number, date: number): number {
   return era * 146_097 + dayOfEra - 719_468;
 }
 
-/** A fraction of `digits` digits without the zeros at its end. */
+/** Formats a fraction of `digits` digits without trailing zeros. */
 function decimals(fraction: number, digits: number): string {
   if (fraction % 10 === 0) return decimals(fraction / 10, digits - 1);
   return String(fraction).padStart(digits, '0');

@@ -1,7 +1,8 @@
 /**
- * `POST /build`: an image made of a Dockerfile, told step by step. `moby: builder/dockerfile` (the classic builder).
- * Simplified: a build keeps what the Dockerfile says of the image (commands, ports, variables, folder, labels, volumes) and the files that it copies.
- * `RUN` takes its time and prints nothing; what was built once stays in the cache.
+ * `POST /build`: builds an image from a Dockerfile and reports each step. `moby: builder/dockerfile` (the classic
+ * builder).
+ * Simplified: a build records the image's metadata (commands, ports, variables, working directory, labels, volumes) and
+ * the copied files. `RUN` takes time and prints nothing. The build cache is never evicted.
  */
 import { type ArchiveEntry, isArchive } from '../../../lib/archive.ts';
 import { hexId } from '../../kernel/ids.ts';
@@ -16,13 +17,13 @@ import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
 import { withCopied } from './copied-files.ts';
 
-/** What is known of a build between two steps: plain data. */
+/** The state of a build between two steps, as plain data. */
 interface Build {
   readonly instructions: readonly Instruction[];
   readonly files: readonly ArchiveEntry[];
   readonly tags: readonly string[];
   readonly isQuiet: boolean;
-  /** Steps that have been gone through before are not gone through again. */
+  /** Cached steps are skipped. */
   readonly usesCache: boolean;
   next: number;
   image: Image | null;
@@ -85,7 +86,7 @@ export const buildImage: Route = {
   },
 };
 
-/** Comma-separated here: one parameter carries all tags. Null: one of them is no name. */
+/** Parses the comma-separated tags, which arrive in one parameter here. Returns null if one is invalid. */
 function namesOf(text: string): string[] | null {
   const names: string[] = [];
   for (const tag of text.split(',').filter((one) => one !== '')) {
@@ -127,7 +128,7 @@ function nextStep(daemon: Daemon, call: Call): void {
     );
   const isCopy = instruction.name === 'COPY' || instruction.name === 'ADD';
   const container = isCopy ? '' : hexId(daemon.host.random('build')).slice(0, 12);
-  // What a command does without the cache may be something else each time.
+  // Without the cache, a command may give a different result each time.
   build.image = changed(daemon, build, instruction, build.usesCache ? daemon.state.disk.id : container);
   const isKnown = build.usesCache && isStepKnown(daemon, build.image.id);
   if (isKnown) say(daemon, call, ' ---> Using cache\n');
@@ -139,7 +140,7 @@ function nextStep(daemon: Daemon, call: Call): void {
   proceed(daemon, call, build, isKnown ? CACHED_TIME : instruction.name === 'RUN' ? RUN_TIME : STEP_TIME);
 }
 
-/** Has a build led to this image before? From now on one has. */
+/** Returns true if this step's image is in the build cache, and adds it if not. */
 function isStepKnown({ state: { disk } }: Daemon, id: string): boolean {
   disk.buildSteps ??= [];
   if (disk.buildSteps.includes(id)) return true;
@@ -154,7 +155,7 @@ function proceed(daemon: Daemon, call: Call, build: Build, after: number): void 
 
 // ---- stages
 
-/** `FROM image [AS name]`, with variables in it. */
+/** Returns the base image of `FROM image [AS name]`, with variables expanded. */
 function currentBase(build: Build): string {
   const words = (build.instructions[build.next]?.words ?? []).filter((word) => !word.startsWith('--'));
   return expand(words[0] ?? '', build.variables);
@@ -226,7 +227,7 @@ function closeStage(build: Build): void {
 
 // ---- instructions
 
-/** A source of `COPY` or `ADD` that is not in the context. */
+/** Finds a source of `COPY` or `ADD` that is missing from the build context. */
 function missingSource(build: Build, { name, words }: Instruction): string | null {
   if (name !== 'COPY' && name !== 'ADD') return null;
   if (words.some((word) => word.startsWith('--from='))) return null;
@@ -247,7 +248,7 @@ function setArgument(build: Build, { words }: Instruction): void {
   }
 }
 
-/** The image after an instruction; its id follows from what it is made of, and from where a command was run. */
+/** Returns the image after an instruction. Its ID is derived from its inputs and from where a command ran. */
 function changed(daemon: Daemon, build: Build, instruction: Instruction, place: string): Image {
   const image = build.image!;
   const { now } = daemon.host;
@@ -258,7 +259,7 @@ function changed(daemon: Daemon, build: Build, instruction: Instruction, place: 
         .map(([path, { text }]) => `${path}\n${text}`)
         .join('\n')
     : '';
-  // Other arguments may make other things of the same words.
+  // The same instruction may give a different result with other build arguments.
   const given = JSON.stringify(build.variables);
   const own = isCopy ? content : instruction.name === 'RUN' ? `${place} ${given}` : given;
   const id = `sha256:${hash64(`${image.id} ${instruction.original} ${own}`)}`;

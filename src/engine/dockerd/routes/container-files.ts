@@ -1,6 +1,6 @@
 /**
- * Files of containers: `diff`, `cp`, `export`. `moby: daemon/archive.go`, `daemon/changes.go`.
- * Simplified: of what images bring little is there, so an export holds little more than what was written.
+ * Routes for container files: `diff`, `cp` and `export`. `moby: daemon/archive.go`, `daemon/changes.go`.
+ * Simplified: images contain few files, so an export holds little more than what the container wrote.
  */
 
 import { ARCHIVE_TYPE, type ArchiveEntry, FOLDER_BIT, isArchive, PATH_STAT_HEADER } from '../../../lib/archive.ts';
@@ -25,12 +25,12 @@ export const containerChanges: Route = {
   },
 };
 
-/** What was written in the container's own layer, and the folders above it. */
+/** Lists the files written in the container's layer, and their parent directories. */
 function changesOf({ files, createdAt }: Container, seen: ContainerFiles): { Path: string; Kind: number }[] {
   const kinds = new Map<string, number>();
   for (const path of Object.keys(files)) {
     const { gone, writtenAt } = files[path]!;
-    // What is older came with an image that was built here.
+    // Older files came from a locally built image.
     if (writtenAt < createdAt) continue;
     kinds.set(path, gone ? DELETED : seen.brings(path) ? MODIFIED : ADDED);
     for (let above = parentOf(path); above !== '/'; above = parentOf(above))
@@ -44,7 +44,7 @@ function parentOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/')) || '/';
 }
 
-/** `HEAD`: what is there; `GET`: it and all below it, as an archive. */
+/** `HEAD` describes the path. `GET` returns it and everything below it as an archive. */
 export const getArchive: Route = {
   start(daemon, call) {
     const found = findFiles(daemon, call);
@@ -92,7 +92,7 @@ function entriesOf(files: ContainerFiles, path: string, name: string): ArchiveEn
   return name === '/' ? below : [own, ...below];
 }
 
-/** Puts an archive into a folder of a container. */
+/** Extracts an archive into a directory of a container. */
 export const putArchive: Route = {
   body: 'archive',
   start(daemon, call) {

@@ -58,7 +58,7 @@ export const createContainer: Route = {
     const config = containerConfigFrom(daemon.body<GivenContainer>(call), name);
     if (!config.ok) return daemon.refuse(call, { status: 400, message: config.message });
     const image = daemon.host.runtime.images.find(config.value.image);
-    // No refusal that is told: who hears it pulls the image and asks again.
+    // This is not recorded as a rejection, because the client pulls the image and retries.
     if (!image) return daemon.reply(call, { message: `No such image: ${withTag(config.value.image)}` }, 404);
     if (wanted && !NAME.test(wanted))
       return daemon.refuse(call, {
@@ -92,7 +92,7 @@ function warningsOf({ HostConfig: host = {}, NetworkingConfig: networking = {} }
   ];
 }
 
-/** Fields of the host's configuration that the engine does not act on, and what they are about. */
+/** `HostConfig` fields that the engine ignores, each with a description. */
 const NOT_MODELLED: Readonly<Record<string, string>> = {
   BlkioWeight: 'Weights of block I/O are',
   BlkioWeightDevice: 'Weights of block I/O are',
@@ -127,7 +127,7 @@ function portWarnings(host: NonNullable<Partial<GivenContainer>['HostConfig']>):
   return host.NetworkMode === 'host' && publishes ? ['Published ports are discarded when using host network mode'] : [];
 }
 
-/** `--publish-all`: every exposed port at a port of the host's choice. */
+/** Implements `--publish-all`: publishes every exposed port on an ephemeral host port. */
 function withAllPorts(
   config: ContainerConfig,
   given: Partial<GivenContainer>,
@@ -162,11 +162,11 @@ export const startContainer: Route = {
   failed: { started: notStarted },
 };
 
-/** `moby: daemon/start.go`: a container that is to be removed at its end is removed now. */
+/** Handles a failed start. A container with `--rm` is removed now. `moby: daemon/start.go` */
 function notStarted(daemon: Daemon, call: Call, { status, message }: Failure): void {
   const container = daemon.host.runtime.state.containers.get(call.partial as string);
   if (container?.config.autoRemove) daemon.host.runtime.remove(container.id, true, 'auto-remove', true);
-  // What the network cannot give is the daemon's failure, not a conflict.
+  // A networking error is a server error, not a conflict.
   daemon.refuse(call, { status: status === 409 ? 500 : status, message });
 }
 
@@ -182,7 +182,7 @@ export const stopContainer: Route = {
   stages: { stopped: (daemon, call) => daemon.reply(call, null, 204) },
 };
 
-/** `t` seconds until the kill; null: the container's own. -1 waits for ever. */
+/** Returns the grace period from `t` (seconds, -1 for no limit), or null to use the container's own. */
 function grace({ request }: Call): number | null {
   const t = request.query?.t;
   if (t === undefined || t === '' || !/^-?\d+$/.test(t)) return null;
@@ -194,7 +194,7 @@ export const restartContainer: Route = {
     const container = findContainer(daemon, call);
     if (!container) return;
     call.partial = container.id;
-    // What ends it now is no reason for its policy to start it.
+    // This stop must not trigger the restart policy.
     container.stoppedByUser = true;
     if (isUp(container)) daemon.host.runtime.stop(container.id, grace(call), daemon.token(call, 'stopped'));
     else begin(daemon, container, daemon.token(call, 'started'));
@@ -238,7 +238,7 @@ export const killContainer: Route = {
   stages: { look: waitForEnd },
 };
 
-/** SIGKILL is answered once the process is gone. */
+/** The response to SIGKILL is sent once the process has exited. */
 function waitForEnd(daemon: Daemon, call: Call): void {
   const container = daemon.host.runtime.state.containers.get(call.partial as string);
   if (container?.state === 'running') daemon.later(call, 'look', KILL_LOOK);
@@ -261,7 +261,7 @@ export const removeContainer: Route = {
   stages: { removed: (daemon, call) => daemon.reply(call, null, 204) },
 };
 
-/** Removes what does not run, one after the other. */
+/** Removes stopped containers one at a time. */
 export const pruneContainers: Route = {
   start(daemon, call) {
     const filter = pruneFilter(call.request.query?.filters, daemon, ['until']);
@@ -332,7 +332,8 @@ export const updateContainer: Route = {
           .map((known) => `'${known}'`)
           .join(', ')}, or '${RESTARTS.at(-1)}'`,
       });
-    // With a limit of memory comes one of twice as much for memory and swap; without one there is none, which counts as the smallest.
+    // A memory limit implies a memory-plus-swap limit of twice that. With no limit, the swap limit is unset and counts
+    // as the smallest.
     if ((given.Memory ?? 0) > container.config.memoryBytes * 2 && !given.MemorySwap)
       return daemon.refuse(call, {
         status: 409,
@@ -385,7 +386,7 @@ export const waitContainer: Route = {
     if (!container) return;
     const condition = call.request.query?.condition || 'not-running';
     const isOver = container.state === 'exited' || container.state === 'dead' || container.state === 'created';
-    // The head comes at once: clients begin to wait before they start the container.
+    // The headers are sent at once, because clients begin to wait before they start the container.
     daemon.stream(call);
     if (condition === 'not-running' && isOver) return daemon.endWait(call.id, container.exitCode);
     daemon.state.waits.set(call.id, { container: container.id, condition, exitCode: container.exitCode });
@@ -393,8 +394,8 @@ export const waitContainer: Route = {
 };
 
 /**
- * A client sees what the container writes from now on, and writes to it. `moby: daemon/attach.go`.
- * `detachKeys` are the client's own affair here: it closes the connection.
+ * Connects a client to the container's input and future output. `moby: daemon/attach.go`.
+ * Here the client handles `detachKeys` itself, by closing the connection.
  */
 export const attachContainer: Route = {
   start(daemon, call) {

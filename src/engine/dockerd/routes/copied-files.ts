@@ -1,11 +1,17 @@
-/** What `COPY` and `ADD` put into an image. `moby: builder/dockerfile/copy.go`. Simplified: `ADD` fetches and unpacks nothing. */
+/**
+ * Computes the files that `COPY` and `ADD` put into an image. `moby: builder/dockerfile/copy.go`. Simplified: `ADD`
+ * neither downloads nor extracts.
+ */
 import type { ArchiveEntry } from '../../../lib/archive.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Image } from '../../runtime/container.ts';
 import { ContainerFiles, type FileTree } from '../../runtime/container-files.ts';
 import { filesOfImage } from '../../runtime/programs/image-files.ts';
 
-/** The image's files with those of `entries` that `sources` name (`.`, a file, a folder, a pattern) at `target`. */
+/**
+ * Returns the image's files plus the `entries` that match `sources` (`.`, a file, a directory or a pattern), placed at
+ * `target`.
+ */
 export function withCopied(
   image: Image,
   entries: readonly ArchiveEntry[],
@@ -31,7 +37,7 @@ export function withCopied(
   return tree;
 }
 
-/** `./a/` as `a`, `.` and `/` as nothing: the whole context. */
+/** Normalizes `./a/` to `a`. `.` and `/` become empty, meaning the whole context. */
 function trimmed(source: string): string {
   return source
     .replace(/^(\.?\/)+/, '')
@@ -41,9 +47,9 @@ function trimmed(source: string): string {
 
 interface Found {
   entry: ArchiveEntry;
-  /** Of the copy, below the target. */
+  /** The path of the copy, relative to the target. */
   name: string;
-  /** It is part of a folder, of which the contents are copied. */
+  /** True if it lies in a directory whose contents are copied. */
   inside: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** `/events`: what has happened since a moment, then what happens until another. `moby: daemon/server/router/system/system_routes.go` */
+/**
+ * `/events`: sends past events from `since`, then streams new ones up to `until`. `moby:
+ * daemon/server/router/system/system_routes.go`
+ */
 import { parseMoment } from '../convert/time.ts';
 import type { Daemon } from '../daemon.ts';
 import { eventMatches, eventMessage } from '../event-log.ts';

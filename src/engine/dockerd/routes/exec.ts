@@ -1,4 +1,4 @@
-/** Commands in running containers. `moby: daemon/exec.go`. Simplified: they end with their client. */
+/** Routes for `docker exec`. `moby: daemon/exec.go`. Simplified: an exec ends when its client disconnects. */
 
 import { execCreateRequest, execStartRequest } from '../../../lib/go-types/requests.ts';
 import type * as api from '../../../protocol/engine-api.ts';
@@ -73,7 +73,7 @@ export const startExec: Route = {
   },
 };
 
-/** An event of the command's container, if that is still there. */
+/** Logs an event for the exec's container, if that still exists. */
 function tell(daemon: Daemon, execID: string, action: string, more: Record<string, string> = {}): void {
   const id = daemon.state.execs.get(execID)?.container ?? '';
   const container = daemon.host.runtime.state.containers.get(id);
@@ -106,5 +106,5 @@ export const inspectExec: Route = {
   },
 };
 
-/** A terminal's size: there is nothing to resize in a command that has ended. */
+/** Accepts a TTY resize and ignores it. */
 export const resize: Route = { start: (daemon, call) => daemon.reply(call, null) };

@@ -1,10 +1,10 @@
-/** Containers by full id, name or unique id prefix. `moby: daemon/container.go GetContainer` */
+/** Finds containers by full ID, name or unique ID prefix. `moby: daemon/container.go GetContainer` */
 import type { Container } from '../../runtime/container.ts';
 import type { Daemon } from '../daemon.ts';
 import type { RuntimeHost } from '../host.ts';
 import type { Call } from '../state.ts';
 
-/** The container that the call's path names; if there is none, the call is refused and the result is undefined. */
+/** Returns the container named in the call's path. If there is none, rejects the call and returns undefined. */
 export function findContainer(daemon: Daemon, call: Call, prefix = ''): Container | undefined {
   const ref = call.params.id!;
   const container = daemon.host.runtime.find(ref);

@@ -1,7 +1,8 @@
 /**
- * Images as archives, and of containers: `save`, `load`, `import`, `commit`; and the search for them.
+ * Routes for `save`, `load`, `import`, `commit` and `search`.
  * Source: `moby: image/tarexport/save.go, load.go`, `daemon/commit.go`, `daemon/images/image_import.go`.
- * Simplified: an archive holds an image's description and what was written in containers it was made of; what images bring is not there.
+ * Simplified: an archive holds the image's metadata and the files committed from containers, but not the base image's
+ * files.
  */
 import { ARCHIVE_TYPE, type Archive, isArchive } from '../../../lib/archive.ts';
 import { familiarString, parseImageReference } from '../../manager/controlapi/image-reference.ts';
@@ -129,7 +130,7 @@ export const commitContainer: Route = {
   },
 };
 
-/** `docker import`: an image of nothing but files. */
+/** `docker import`: creates an image that contains only the given files. */
 export function importImage(daemon: Daemon, call: Call): void {
   const { repo = '', tag = '', fromSrc = '', message = '', changes = '' } = call.request.query ?? {};
   const { body } = call.request;
@@ -171,7 +172,7 @@ function emptyImage(): Image {
   };
 }
 
-/** Null: it gets no name; false: that is none. */
+/** Returns null if no name was given, and false if the name is invalid. */
 function nameOf(repo: string, tag: string): string | null | false {
   if (repo === '') return null;
   const reference = parseImageReference(tag === '' ? repo : `${repo}:${tag}`);
@@ -190,7 +191,7 @@ function keep(daemon: Daemon, image: Image, name: string | null, what: string, c
   return id;
 }
 
-/** Instructions that say how a container of it runs, one per line. */
+/** Parses Dockerfile instructions, one per line, that change the image's run configuration. */
 function changesIn(text: string): Partial<Image> {
   const changed: Partial<Image> = {};
   for (const line of text.split('\n')) {

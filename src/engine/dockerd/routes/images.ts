@@ -47,7 +47,10 @@ export const listImages: Route = {
   },
 };
 
-/** Patterns are for the whole name, with its tag or without; `*` does not go beyond a slash. `distribution/reference: helpers.go` */
+/**
+ * Patterns match the whole name, with or without its tag. `*` does not match a slash. `distribution/reference:
+ * helpers.go`
+ */
 function isReferred({ reference: patterns }: Filters, tag: string): boolean {
   const names = [tag, tag.replace(/[:@][^/]*$/, '')];
   return !patterns?.length || patterns.some((pattern) => names.some((name) => matchesPath(pattern, name)));
@@ -70,7 +73,7 @@ export const inspectImage: Route = {
   },
 };
 
-/** By name, by id, or by a prefix of the id; refuses the call if there is none. */
+/** Finds an image by name, ID or ID prefix. Rejects the call if there is none. */
 function findImage(daemon: Daemon, call: Call, prefix = ''): NamedImage | undefined {
   const ref = call.params.name!;
   const { runtime } = daemon.host;
@@ -126,7 +129,7 @@ export const pullImage: Route = {
   failed: {
     pulled(daemon, call, { status, message }) {
       const { named } = call.partial as Pulling;
-      // The disk, not the registry: that has already begun to answer.
+      // A disk error comes after the registry has responded, so it goes into the stream.
       if (status === 500) return daemon.endStream(call, message);
       const reference = parseReference(named);
       daemon.refuse(call, { status, message: reference ? absent(reference) : 'invalid reference format' });
@@ -145,14 +148,14 @@ function tellLayers(daemon: Daemon, call: Call, status: string): void {
     daemon.host.chunk(call.id, { json: { status, progressDetail: {}, id } });
 }
 
-/** Docker Hub's answer for a repository that is not there, and for a tag. */
+/** Returns Docker Hub's error for a missing repository or tag. */
 function absent({ repository, tag }: { repository: string; tag: string }): string {
   if (!existsInRegistry({ repository, tag: 'latest', digest: null }))
     return `pull access denied for ${repository}, repository does not exist or may require 'docker login': denied: requested access to the resource is denied`;
   return `manifest for ${repository}:${tag} not found: manifest unknown: manifest unknown`;
 }
 
-/** `moby: daemon/images/image_delete.go`: by a name that is not its only one, an image loses the name alone. */
+/** Removing one of several tags only untags the image. `moby: daemon/images/image_delete.go` */
 export const removeImage: Route = {
   start(daemon, call) {
     const image = findImage(daemon, call);
@@ -186,7 +189,7 @@ export const removeImage: Route = {
   },
 };
 
-/** Removes an image with all its names; returns what clients are told. */
+/** Removes an image and all its tags. Returns the entries for the response. */
 function deleteImage(daemon: Daemon, image: NamedImage): Removed[] {
   const removed: Removed[] = [];
   for (const name of image.tags) {
@@ -216,7 +219,7 @@ export const tagImage: Route = {
   },
 };
 
-/** Steps of what was built here; of others what their configuration tells. */
+/** Lists the steps of a locally built image. For other images, the steps are derived from their configuration. */
 export const imageHistory: Route = {
   start(daemon, call) {
     const image = findImage(daemon, call);
@@ -244,7 +247,7 @@ export const imageHistory: Route = {
   },
 };
 
-/** Unused images: those without a name, or with `dangling=false` all. `moby: daemon/images/image_prune.go` */
+/** Removes unused untagged images, or all unused images with `dangling=false`. `moby: daemon/images/image_prune.go` */
 export const pruneImages: Route = {
   start(daemon, call) {
     const filter = pruneFilter(call.request.query?.filters, daemon, ['dangling', 'until']);
@@ -266,7 +269,7 @@ export const pruneImages: Route = {
   },
 };
 
-/** Time that sending an image takes. */
+/** Duration of a push. */
 const PUSH_TIME = milliseconds(600);
 
 export const pushImage: Route = {
@@ -306,7 +309,7 @@ export const pushImage: Route = {
   },
 };
 
-/** Docker Hub takes images from whoever is logged in under the name they begin with; other registries take all. */
+/** Docker Hub accepts a push only into the logged-in user's namespace. Other registries accept any push. */
 function mayPush(call: Call, { domain, path }: { domain: string; path: string }): boolean {
   if (domain !== 'docker.io') return true;
   const auth = readAuth(call.request.headers?.['X-Registry-Auth']);
@@ -322,7 +325,7 @@ function readAuth(header: string | undefined): { username?: string } | null {
   }
 }
 
-/** `docker login`. Simplified: any name and password are right. */
+/** `docker login`. Simplified: any user name and password are accepted. */
 export const login: Route = {
   body: authRequest,
   start(daemon, call) {
@@ -342,7 +345,7 @@ interface LoginRequest {
   serveraddress: string;
 }
 
-/** Which digest the registry has for a name: the command line pins services to it. */
+/** Returns the registry's digest for a name. The CLI pins services to it. */
 export const distribution: Route = {
   start(daemon, call) {
     const text = call.params.name!;

@@ -1,6 +1,8 @@
 /**
- * A log line as the API sends it: time stamp, details, text, newline. Source: `moby: daemon/server/httputils/write_log_stream.go`.
- * Details are sorted `key=value` pairs in query encoding; a swarm's are node, service and task, from which the command line makes its prefixes.
+ * Formats a log line as the API sends it: timestamp, details, text, newline. Source: `moby:
+ * daemon/server/httputils/write_log_stream.go`.
+ * Details are sorted, query-encoded `key=value` pairs. Swarm logs add the node, service and task, from which the CLI
+ * builds its prefixes.
  */
 import type { LogLine } from '../../runtime/container.ts';
 import { type EpochMs, rfc3339 } from '../convert/time.ts';
@@ -36,7 +38,7 @@ function detailsText({ details = [] }: LogLine, more: readonly string[]): string
   return `${[...details, ...more].sort().join(',')} `;
 }
 
-/** Always nine digits of fraction. */
+/** The fraction always has nine digits. */
 function stamp(line: LogLine, wanted: boolean, epochMs: EpochMs): string {
   if (!wanted) return '';
   const [seconds, fraction = ''] = rfc3339(epochMs, line.at).slice(0, -1).split('.') as [string, string?];

@@ -60,7 +60,7 @@ export const taskLogs: Route = {
   },
 };
 
-/** Lines come as the nodes send them: `Daemon.logLine`. */
+/** Lines arrive through `Dockerd.logLine` as the nodes send them. */
 function subscribe(daemon: Daemon, call: Call, serviceIds: string[], taskIds: string[]): void {
   const options = logOptions(daemon, call);
   if ('message' in options) return daemon.refuse(call, options);
@@ -82,7 +82,7 @@ function subscribe(daemon: Daemon, call: Call, serviceIds: string[], taskIds: st
   });
 }
 
-/** For services and tasks a number must be one; for a container anything else means all. */
+/** For services and tasks, `tail` must be a valid number. For containers, an invalid value means all lines. */
 function checkTail(call: Call): Failure | null {
   const { tail } = call.request.query ?? {};
   if (!tail || tail === 'all') return null;

@@ -1,5 +1,5 @@
 /**
- * `/networks`: what this host has of its own, what it has of the swarm's, and (on managers) the rest of the swarm's.
+ * `/networks`: the host's local networks, the swarm networks present on it and, on managers, all other swarm networks.
  * `moby: daemon/server/router/network/network_routes.go`, `daemon/network.go`, `daemon/cluster/networks.go`
  */
 
@@ -80,15 +80,15 @@ function list(daemon: Daemon, call: Call, fromManager: readonly Network[]): void
 }
 
 /**
- * What managers are asked for: names in full, whatever their case, else beginnings of ids. So a part of a name finds networks of
- * the swarm only on hosts that take part in them. `moby: daemon/cluster/networks.go GetNetworks`, `swarmkit: controlapi/network.go`
+ * Managers match full names case-insensitively, or else ID prefixes. A partial name therefore finds a swarm network
+ * only on hosts where it is present. `moby: daemon/cluster/networks.go GetNetworks`, `swarmkit: controlapi/network.go`
  */
 function isToldOf(filters: Filters, id: string, name: string): boolean {
   if (filters.name?.length) return filters.name.some((wanted) => wanted.toLowerCase() === name.toLowerCase());
   return !filters.id?.length || filters.id.some((prefix) => id.startsWith(prefix));
 }
 
-/** Networks of this host, those of the swarm included that it takes part in. */
+/** Lists this host's networks, including the swarm networks present on it. */
 function hostNetworks(daemon: Daemon, verbose = false): api.Network[] {
   return [
     ...daemon.host.swarm.networks.map((network) => hereNetworkJson(network, daemon, verbose)),
@@ -106,7 +106,7 @@ function passes(network: api.Network, filters: Filters): boolean {
     exactly(filters, 'scope', network.Scope) &&
     exactly(filters, 'type', isBuiltin ? 'builtin' : 'custom') &&
     hasLabels(filters, 'label', network.Labels ?? {}) &&
-    // A list does not look at who uses a network: only the predefined ones count as used.
+    // Listing does not check for attached containers, so only predefined networks count as in use.
     (dangling === undefined || isTrue(dangling) === !isBuiltin)
   );
 }
@@ -143,7 +143,7 @@ function byPrefix(daemon: Daemon, call: Call, otherwise: string): void {
 
 // ---- create and remove
 
-/** Names that a swarm's store has from the start; no name at all is the same as any. */
+/** Names that are already taken in every swarm's store. The empty name counts as taken too. */
 const IN_EVERY_SWARM: readonly string[] = ['bridge', 'host', ''];
 
 export const createNetwork: Route = {
@@ -187,7 +187,7 @@ function taken(daemon: Daemon, call: Call, name: string): void {
 const FROM_WORKER =
   'Cannot create a multi-host network from a worker node. Please create the network from a manager node.';
 
-/** Overlays are the swarm's; so is whatever is asked for with that scope. */
+/** Overlays, and any network with swarm scope, are created in the swarm. */
 function create(daemon: Daemon, call: Call): void {
   const body = daemon.body<api.NetworkCreateRequest>(call);
   const driver = body.Driver ?? '';
@@ -244,7 +244,7 @@ function localNetwork(daemon: Daemon, body: Partial<api.NetworkCreateRequest>): 
   };
 }
 
-/** Subnets of this host's networks, and of the swarm's that it takes part in. */
+/** Returns the subnets of the local networks and of the swarm networks present on this host. */
 function usedSubnets(daemon: Daemon): Subnet[] {
   const local = daemon.state.disk.networks.map(({ subnet }) => subnet);
   const swarm = daemon.host.swarm.networks.flatMap(
@@ -253,7 +253,10 @@ function usedSubnets(daemon: Daemon): Subnet[] {
   return [...local, ...swarm].filter((subnet) => subnet !== '').map(parseSubnet);
 }
 
-/** Docker's local pools: 172.17.0.0/16 and up, then 192.168.0.0/20 and up; not the one that the machines are in. */
+/**
+ * Allocates from Docker's local pools (172.17.0.0/16 and up, then 192.168.0.0/20 and up), skipping the machines' own
+ * subnet.
+ */
 function freeSubnet(daemon: Daemon): string {
   const used = [...usedSubnets(daemon), parseSubnet(`${daemon.host.address}/24`)];
   const isFree = (subnet: string): boolean => !used.some((other) => overlaps(other, parseSubnet(subnet)));
@@ -314,9 +317,7 @@ function removeLocal(daemon: Daemon, call: Call, network: LocalNetwork): void {
   daemon.reply(call, null, 204);
 }
 
-/**
- * Those of this host that no container is on; on a manager then those of the swarm that nothing uses. `moby: daemon/prune.go`
- */
+/** Removes unused local networks and then, on a manager, unused swarm networks. `moby: daemon/prune.go` */
 export const pruneNetworks: Route = {
   start(daemon, call) {
     const filter = pruneFilter(call.request.query?.filters, daemon, ['until']);
@@ -350,7 +351,7 @@ export const pruneNetworks: Route = {
   },
   failed: {
     swarm: (daemon, call) => pruned(daemon, call, call.partial as string[]),
-    // In use: it stays.
+    // The network is in use, so it stays.
     removed: (daemon, call) => pruneNext(daemon, call, false),
   },
 };
@@ -361,7 +362,7 @@ function pruned(daemon: Daemon, call: Call, names: readonly string[]): void {
 }
 
 interface Pruning {
-  /** Networks of this host; they are told of last. */
+  /** Local networks, which are reported last. */
   local: string[];
   deleted: string[];
   left: { id: string; name: string }[];
@@ -385,7 +386,7 @@ interface ConnectRequest {
   EndpointConfig?: { Aliases?: readonly string[] | null; IPAMConfig?: { IPv4Address?: string } | null } | null;
 }
 
-/** A running container gets its place on a network of the swarm now; any other when it starts. */
+/** A running container is attached to a swarm network now, any other when it starts. */
 export const connectNetwork: Route = {
   body: networkConnectRequest,
   start(daemon, call) {
@@ -458,7 +459,10 @@ function containerOf(daemon: Daemon, call: Call): Container | null {
 
 const HOST_MODE = 'container cannot be disconnected from host network or connected to host network';
 
-/** `moby: daemon/container_operations.go updateNetworkSettings`: host and none go with nothing else. */
+/**
+ * `host` and `none` cannot be combined with other networks. `moby: daemon/container_operations.go
+ * updateNetworkSettings`
+ */
 function modeConflict(container: Container, name: string): Failure | null {
   const others = attachmentsOf(container).map((one) => one.name);
   if (name === 'host' || others.includes('host')) return { status: 403, message: HOST_MODE };
@@ -477,7 +481,7 @@ function isConnected(container: Container, id: string, name: string): boolean {
   return attachmentsOf(container).some((one) => one.id === id || one.name === name);
 }
 
-/** The network's name, if this host takes part in it. */
+/** Returns the swarm network's name if it is present on this host. */
 function swarmName(daemon: Daemon, ref: string): string {
   const network = daemon.host.swarm.networks.find(({ id }) => id === ref);
   return network?.spec.annotations.name ?? ref;
@@ -492,7 +496,7 @@ function endpointOf(daemon: Daemon, call: Call): { address: string; aliases: str
   return { address: IPAMConfig?.IPv4Address ?? '', aliases: [...(Aliases ?? [])] };
 }
 
-/** What a container's configuration says, the default bridge included. */
+/** Returns the networks in a container's configuration, including the default bridge. */
 function networksOf({ config }: Container): ContainerConfig['networks'] {
   if (config.networks.length > 0 || config.offline) return config.networks;
   return [{ id: 'bridge', name: 'bridge', address: '', aliases: [] }];

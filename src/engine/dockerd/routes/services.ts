@@ -1,4 +1,7 @@
-/** `/services`. `moby: daemon/cluster/services.go`. Names of networks become ids before the spec is read, as there. */
+/**
+ * `/services`. `moby: daemon/cluster/services.go`. As in Docker, network names are resolved to IDs before the spec is
+ * converted.
+ */
 import { serviceSpec } from '../../../lib/go-types/swarm.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import type { ServiceWithCounts } from '../../manager/controlapi/control-request.ts';
@@ -118,7 +121,7 @@ export const removeService: Route = {
 
 type Next = (daemon: Daemon, call: Call, given: GivenServiceSpec) => void;
 
-/** Asks for one network after the other; ids found so far are the call's `partial`. */
+/** Resolves the networks one at a time, collecting their IDs in the call's `partial`. */
 function resolveNetworks(daemon: Daemon, call: Call, next: Next): void {
   const found = (call.partial ?? []) as readonly string[];
   const networks = wantedNetworks(call);
@@ -130,7 +133,7 @@ function resolveNetworks(daemon: Daemon, call: Call, next: Next): void {
   next(daemon, call, { ...given, TaskTemplate: { ForceUpdate: 0, ...given.TaskTemplate, Networks } });
 }
 
-/** The task template's networks, else those that old clients give for the whole service. */
+/** Returns the task template's networks, or else the service-level ones that old clients send. */
 function wantedNetworks({ request }: Call): readonly api.NetworkAttachmentConfig[] {
   const spec = (request.body ?? {}) as GivenServiceSpec & { Networks?: api.NetworkAttachmentConfig[] };
   const ofTasks = spec.TaskTemplate?.Networks ?? [];
@@ -142,13 +145,13 @@ function takeNetwork(daemon: Daemon, call: Call, network: Network, next: Next): 
   resolveNetworks(daemon, call, next);
 }
 
-/** The swarm has no such network. If this host has one, it is told why it will not do. */
+/** Handles a network that the swarm lacks. If it exists locally, the error explains why it cannot be used. */
 function networkMissing(daemon: Daemon, call: Call, failure: Failure): void {
   const found = (call.partial ?? []) as readonly string[];
   const target = wantedNetworks(call)[found.length]?.Target ?? '';
   const local = daemon.state.disk.networks.find(({ id, name }) => name === target || id === target);
   if (!local || failure.status !== 404) return daemon.refuse(call, failure);
-  // Asked for by this host's id: the swarm has one of its own with that name.
+  // It was requested by its local ID, but the swarm has its own network of that name.
   if (local.predefined && target !== local.name && failure.message !== `network ${local.name} not found`)
     return daemon.control(call, 'network', { op: 'network.get', ref: local.name });
   if (local.predefined)

@@ -1,6 +1,6 @@
 /**
- * What containers use. `moby: daemon/stats.go`, `api/types/container/stats.go`.
- * Simplified: programs here take no processor time and no memory; their number and their limits are what is known.
+ * Container resource usage. `moby: daemon/stats.go`, `api/types/container/stats.go`.
+ * Simplified: programs use no CPU time or memory, so only the process count and the limits are real.
  */
 import { seconds } from '../../kernel/time.ts';
 import type { Container } from '../../runtime/container.ts';
@@ -13,7 +13,7 @@ import { findContainer } from './find-container.ts';
 
 const PERIOD = seconds(1);
 
-/** One reading, or one a second until the client goes away or the container is removed. */
+/** Sends one reading, or one per second until the client disconnects or the container is removed. */
 export const containerStats: Route = {
   start(daemon, call) {
     const container = findContainer(daemon, call);
@@ -40,7 +40,7 @@ function last(daemon: Daemon, call: Call): void {
   daemon.endStream(call);
 }
 
-/** False: there is no such container any more. */
+/** Returns false if the container no longer exists. */
 function tell(daemon: Daemon, call: Call): boolean {
   const container = daemon.host.runtime.state.containers.get(call.partial as string);
   if (container) daemon.host.chunk(call.id, { json: reading(container, daemon) });

@@ -1,8 +1,9 @@
 /**
- * The addresses of `swarm init` and `swarm join`: each is an IP address or the name of one of the host's interfaces.
+ * Resolves the addresses of `swarm init` and `swarm join`. Each is an IP address or an interface name.
  * Source: `moby: daemon/cluster/listen_addr.go`.
  *
- * Simplified: managers are reached on port 2377 whatever port they listen on, and traffic of containers always goes over `eth0`.
+ * Simplified: managers are reached on port 2377 whichever port they listen on, and container traffic always uses
+ * `eth0`.
  */
 import { parseAddress, parseCidr } from '../../manager/controlapi/cidr.ts';
 import type { Daemon } from '../daemon.ts';
@@ -17,19 +18,19 @@ const BAD_ADVERTISE_ADDRESS =
 const BAD_DATA_PATH_ADDRESS =
   'data path address must be a non-zero IP address or network interface (without a port number)';
 
-/** An address as it is used, or why it cannot be. */
+/** A resolved address, or an error. */
 export type Resolved<T = string> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly message: string };
 
-/** Where the manager listens: `ip:port`. */
+/** Resolves the manager's listen address to `ip:port`. */
 export function resolveListenAddress(given: string | undefined, daemon: Daemon): Resolved {
   const [host, port] = splitPort(given || '0.0.0.0');
   const ip = resolveHost(host, daemon);
   return ip === null ? { ok: false, message: BAD_LISTEN_ADDRESS } : ok(`${ip}:${port || SWARM_PORT}`);
 }
 
-/** Nobody can listen on an address that the host does not have. */
+/** The listen address must belong to the host. */
 export function checkOwnAddress(listenAddress: string, daemon: Daemon): string | null {
   const [host] = splitPort(listenAddress);
   const own = [
@@ -42,7 +43,7 @@ export function checkOwnAddress(listenAddress: string, daemon: Daemon): string |
   return `manager stopped: failed to listen on remote API address: listen tcp ${listenAddress}: bind: cannot assign requested address`;
 }
 
-/** What the others are told: `ip:port`; the machine's own address and the port it listens on unless others were given. */
+/** Resolves the advertised `ip:port`. It defaults to the machine's address and the listen port. */
 export function resolveAdvertiseAddress(given: string | undefined, listenAddress: string, daemon: Daemon): Resolved {
   const [host, port] = splitPort(given || daemon.host.address);
   const ip = resolveHost(host, daemon);
@@ -50,7 +51,7 @@ export function resolveAdvertiseAddress(given: string | undefined, listenAddress
   return ok(`${ip}:${port || splitPort(listenAddress)[1]}`);
 }
 
-/** Whether traffic of containers can go by this address. */
+/** Checks that container traffic can use this address. */
 export function checkDataPathAddress(given: string | undefined, daemon: Daemon): string | null {
   if (!given) return null;
   const ip = resolveHost(given, daemon);
@@ -63,13 +64,13 @@ export function resolveDataPathPort(given: number | undefined): Resolved<number>
   return { ok: false, message: `Datapath port number is not in valid range (1024-49151) : ${given}` };
 }
 
-/** The mask length of networks cut from the pools. */
+/** Resolves the prefix length of the subnets allocated from the pools. */
 export function resolveSubnetSize(
   pools: readonly string[] | null | undefined,
   size: number | undefined,
 ): Resolved<number> {
   const bits = size || SUBNET_SIZE;
-  // An empty list is checked too: the command line always sends one.
+  // An empty list is checked too, because the CLI always sends one.
   if (!pools) return ok(bits);
   if (bits > 29) return { ok: false, message: `subnet size is out of range: ${bits}` };
   for (const pool of pools) {
@@ -84,13 +85,13 @@ export function resolveSubnetSize(
   return ok(bits);
 }
 
-/** A manager to join at: the swarm's port unless another was given. */
+/** Adds the default swarm port to a manager's address that has none. */
 export function withSwarmPort(address: string): string {
   const [host, port] = splitPort(address);
   return `${host}:${port || SWARM_PORT}`;
 }
 
-/** An interface's address, or the address that was given; null if it is neither. */
+/** Resolves an interface name or IP address. Returns null for anything else. */
 function resolveHost(host: string, daemon: Daemon): string | null {
   if (host === 'eth0') return daemon.host.address;
   if (host === 'lo') return '127.0.0.1';
@@ -101,7 +102,7 @@ function resolveHost(host: string, daemon: Daemon): string | null {
   return parseAddress(host) === null ? null : host;
 }
 
-/** Host and port; 0 if there is none. */
+/** Splits host and port. A missing port is 0. */
 function splitPort(address: string): [string, number] {
   const at = address.lastIndexOf(':');
   return at < 0 ? [address, 0] : [address.slice(0, at), Number(address.slice(at + 1)) || 0];

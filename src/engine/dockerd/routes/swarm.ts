@@ -48,7 +48,8 @@ export const initSwarm: Route = {
   },
   stages: {
     ready(daemon, call, nodeId: string) {
-      // A cluster made by force has its object already: what was asked for is laid over it. `swarm.go initClusterSpec`
+      // A forced new cluster already has its cluster object, so the request is merged into it. `swarm.go
+      // initClusterSpec`
       if (daemon.body<api.SwarmInitRequest>(call).ForceNewCluster)
         daemon.control(call, 'cluster', { op: 'cluster.get' });
       else daemon.reply(call, nodeId);
@@ -66,7 +67,7 @@ export const initSwarm: Route = {
   },
 };
 
-/** What is asked for with all addresses resolved; or what is wrong with it, in the daemon's order of looking. */
+/** Resolves the request's addresses, or returns the first error in the order that Docker checks. */
 function readInit(body: Partial<api.SwarmInitRequest>, daemon: Daemon): Resolved<SwarmInit> {
   const name = body.Spec?.Name;
   if (name && name !== 'default') return { ok: false, message: 'swarm spec must be named "default"' };
@@ -119,11 +120,11 @@ function readJoin(body: Partial<api.SwarmJoinRequest>, daemon: Daemon): Resolved
   const wrongPath = checkDataPathAddress(body.DataPathAddr, daemon);
   if (wrongPath !== null) return { ok: false, message: wrongPath };
   const token = body.JoinToken ?? '';
-  // Without a token it is for the managers to refuse.
+  // A missing token is left for the managers to reject.
   if (token !== '' && !JOIN_TOKEN.test(token)) return { ok: false, message: 'invalid join token' };
   if (!AVAILABILITIES.includes(availability(body.Availability)))
     return { ok: false, message: `invalid Availability: ${JSON.stringify(body.Availability)}` };
-  // An address that cannot be used is no reason to refuse: the managers see where the node comes from.
+  // An unusable address is not an error, because the managers see the node's source address.
   const advertise = resolveAdvertiseAddress(body.AdvertiseAddr, listen.value, daemon);
   const own = resolveAdvertiseAddress(undefined, listen.value, daemon);
   return {
@@ -131,7 +132,7 @@ function readJoin(body: Partial<api.SwarmJoinRequest>, daemon: Daemon): Resolved
     value: {
       listenAddress: listen.value,
       advertiseAddress: advertise.ok ? advertise.value : own.ok ? own.value : '',
-      // Only the first is asked, as there.
+      // As in Docker, only the first address is tried.
       remoteAddresses: remotes.slice(0, 1).map(withSwarmPort),
       token,
       availability: availability(body.Availability),
@@ -166,7 +167,7 @@ const AS_MANAGER = 'You are attempting to leave the swarm on a node that is part
 const ONLY_WAY =
   'The only way to restore a swarm that has lost consensus is to reinitialize it with `--force-new-cluster`. Use `--force` to suppress this message.';
 
-/** What a manager that leaves without `--force` is told, by how many managers would stay. */
+/** Returns the error for a manager that leaves without `--force`. It depends on how many managers would remain. */
 export function leavingManager(nodes: readonly NodeWithStatus[], own: string): string {
   const managers = nodes.filter(({ manager }) => manager !== null);
   const reachable = managers.filter(({ manager }) => manager!.reachability === 'reachable');
@@ -199,7 +200,8 @@ export const updateSwarm: Route = {
     daemon.control(call, 'updated', {
       op: 'cluster.update',
       version,
-      // An update brings the whole spec: 0 is kept, and stands for the usual period and expiry, and for no snapshots.
+      // An update replaces the whole spec. 0 is stored, and means the default heartbeat period and expiry, and no
+      // snapshots.
       spec: mergeSwarmSpec(spec, {
         ...DEFAULT_CLUSTER_SPEC,
         dispatcherHeartbeat: 0,

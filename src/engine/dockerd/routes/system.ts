@@ -7,7 +7,7 @@ import { volumeJson } from '../convert/volume.ts';
 import type { Route } from '../route.ts';
 import { API_VERSION, ENGINE_VERSION, KERNEL_VERSION, MIN_API_VERSION } from '../version.ts';
 
-/** Says what this daemon is before anything is asked of it: its headers carry versions and its place in the swarm. */
+/** Clients call this first. Its headers carry the versions and the node's swarm status. */
 export const ping: Route = {
   start(daemon, call) {
     const { localState, isManager } = daemon.host.swarm;
@@ -57,7 +57,7 @@ export const version: Route = {
   },
 };
 
-/** Answers also while the swarm does not: then it says why. */
+/** Responds even if the swarm does not, and then includes the error. */
 export const info: Route = {
   start(daemon, call) {
     if (daemon.host.swarm.controlAvailable) return daemon.control(call, 'swarm', { op: 'info' });
@@ -102,7 +102,7 @@ export const diskUsage: Route = {
   },
 };
 
-/** Nothing of builds is kept. */
+/** There is no build data to prune. */
 export const pruneBuilds: Route = {
   start: (daemon, call) => daemon.reply(call, { CachesDeleted: null, SpaceReclaimed: 0 }),
 };

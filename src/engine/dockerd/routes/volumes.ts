@@ -89,7 +89,7 @@ export const removeVolume: Route = {
   },
 };
 
-/** Volumes with a name stay unless `all` is asked for. */
+/** Named volumes are pruned only with `all`. */
 export const pruneVolumes: Route = {
   start(daemon, call) {
     const filter = pruneFilter(call.request.query?.filters, daemon, ['all']);

@@ -5,7 +5,7 @@ import type { FabricState, Flow, Walk } from './flow-state.ts';
 import type { HopRecorder } from './hop-recorder.ts';
 import { header, pathFrom, startWalk } from './packets.ts';
 
-/** Failures after which a client takes the next address. */
+/** Failures after which a client tries the next address. */
 const UNREACHED: ReadonlySet<FlowFailureReason> = new Set([
   'connection refused',
   'host unreachable',
@@ -32,7 +32,7 @@ export class AddressFallback {
     this.limitTry(flow);
   }
 
-  /** An address with others behind it gets half of the time that is left. `curl: lib/connect.c timeleft_per_addr` */
+  /** Gives an address half of the remaining time if more addresses follow. `curl: lib/connect.c timeleft_per_addr` */
   private limitTry(flow: Flow): void {
     const { choice, id } = flow;
     if (!choice || choice.left.length === 0) return;
@@ -41,7 +41,7 @@ export class AddressFallback {
     this.kernel.schedule(Math.floor(left / 2), 'flow.next', 'world', data, flow.event);
   }
 
-  /** The client takes the next address of the name. False: there is none, or the connection was made. */
+  /** Tries the name's next address. Returns false if there is none, or if the connection was already established. */
   tryNext(flow: Flow, reason: FlowFailureReason): boolean {
     const { choice, remote } = flow;
     const [address, ...left] = choice?.left ?? [];

@@ -1,4 +1,4 @@
-/** Names with several addresses: what a client does when one of them cannot be reached. */
+/** Tests how a client falls back when one of a name's addresses is unreachable. */
 import { describe, expect, it } from 'vitest';
 import { NetworkWorld } from '../../../testing/fixtures/network-world.ts';
 
@@ -14,7 +14,7 @@ function worldWithTwo(): NetworkWorld {
 }
 
 describe('a name with several addresses', () => {
-  it('is tried to the end: after a refusal comes the next address', () => {
+  it('falls back to the next address after a refusal', () => {
     const world = worldWithTwo();
     const tries = Array.from({ length: 12 }, () => world.ask(world.within('client'), 'x', 80));
     expect(tries.every((result) => result.ok && result.servedBy?.machine === 'node1')).toBe(true);
@@ -23,7 +23,7 @@ describe('a name with several addresses', () => {
     expect(tries.some(({ tried }) => tried === undefined)).toBe(true);
   });
 
-  it('has each hop of each try in its ledger, and the change between them', () => {
+  it('records the hops of every attempt and the switch between them', () => {
     const world = worldWithTwo();
     for (let i = 0; i < 12; i++) {
       if (world.ask(world.within('client'), 'x', 80).tried) break;
@@ -43,14 +43,14 @@ describe('a name with several addresses', () => {
     expect(late!.took / 1e6).toBeCloseTo(2, 1);
   });
 
-  it('fails as its last address does', () => {
+  it('fails with the error of its last address', () => {
     const world = worldWithTwo();
     const result = world.ask(world.within('client'), 'x', 81);
     expect(result).toMatchObject({ ok: false, reason: 'connection refused' });
     expect(result.tried).toHaveLength(1);
   });
 
-  it('is one address for programs that look no further', () => {
+  it('uses only the first address for programs without fallback', () => {
     const world = worldWithTwo();
     const seen = new Set<boolean>();
     for (let i = 0; i < 16; i++) seen.add(world.ask(world.within('client'), 'x', 80, { firstAddressOnly: true }).ok);

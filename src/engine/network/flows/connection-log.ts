@@ -1,6 +1,6 @@
 /**
- * Counts requests by who sent them and where to. The log only observes: it emits no event, schedules nothing and draws no random
- * number, so it cannot change the course of a simulation.
+ * Counts requests by source and target. The log only observes: it emits no event, schedules nothing and draws no random
+ * number, so it cannot affect the simulation.
  */
 import type { ConnectionFailure, ConnectionView, HopEnd, Workload } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';

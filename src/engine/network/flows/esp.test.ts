@@ -1,4 +1,4 @@
-/** Encrypted overlays: keys that all nodes have, what a packet looks like between machines, and who cannot read it any more. */
+/** Tests encrypted overlays: key distribution, ESP encapsulation, and nodes that lack the current key. */
 import { describe, expect, it } from 'vitest';
 import { NetworkWorld } from '../../../testing/fixtures/network-world.ts';
 import type { NetworkKey } from '../../store/objects.ts';
@@ -18,7 +18,7 @@ const capsules = (world: NetworkWorld) =>
     room === 'wire' && encapsulation ? [{ machine, way, encrypted: encapsulation.encrypted }] : [],
   );
 
-/** What the leader would tell after so many changes of keys. */
+/** Returns the keys that the leader would distribute after this many rotations. */
 function rotated(keys: readonly NetworkKey[], times: number): NetworkKey[] {
   let ring = [...keys];
   for (let i = 0; i < times; i++) {
@@ -32,7 +32,7 @@ function rotated(keys: readonly NetworkKey[], times: number): NetworkKey[] {
 }
 
 describe('security parameter indices', () => {
-  it('are those that a daemon gave to its kernel, between 192.168.99.101 and .102 with keys 55097 to 55099', () => {
+  it('match those of a real daemon, between 192.168.99.101 and .102 with keys 55097 to 55099', () => {
     const [one, two] = ['192.168.99.101', '192.168.99.102'] as const;
     expect(espSpi(one, 55_098, two)).toBe('0a018819');
     expect([55_097, 55_098, 55_099].map((key) => espSpi(two, key, one))).toEqual(['4333748c', '163d940d', 'fde34892']);
@@ -40,7 +40,7 @@ describe('security parameter indices', () => {
 });
 
 describe('an encrypted overlay', () => {
-  it('wraps what goes between machines in ESP, with the primary key of who sends', () => {
+  it("wraps traffic between machines in ESP with the sender's primary key", () => {
     const world = encryptedWorld();
     expect(world.who(world.within('client'), 'web', 80)).toBe('node2/web.1');
     const key = world.cluster.machine('node1')!.network.espKey;
@@ -51,7 +51,7 @@ describe('an encrypted overlay', () => {
     ]);
   });
 
-  it('goes on while one node is one change of keys behind', () => {
+  it('keeps working while a node is one key rotation behind', () => {
     const world = encryptedWorld();
     const { network } = world.cluster.machine('node2')!;
     network.keysChanged(rotated(network.state.keys, 1), 4789);
@@ -60,7 +60,7 @@ describe('an encrypted overlay', () => {
     expect(back!.encrypted!.key).toBeGreaterThan(there!.encrypted!.key!);
   });
 
-  it('is unreadable for who has missed two: the packet is dropped where the key lacks', () => {
+  it('drops packets at a node that missed two key rotations', () => {
     const world = encryptedWorld();
     const { network } = world.cluster.machine('node2')!;
     network.keysChanged(rotated(network.state.keys, 2), 4789);
@@ -71,7 +71,7 @@ describe('an encrypted overlay', () => {
     });
   });
 
-  it('has no capsule on one machine', () => {
+  it('does not encapsulate traffic within one machine', () => {
     const world = encryptedWorld();
     world.service('near', { networks: ['vault'], constraints: ['node.hostname==node1'] });
     expect(world.who(world.within('client'), 'near', 80)).toBe('node1/near.1');
@@ -80,7 +80,7 @@ describe('an encrypted overlay', () => {
 });
 
 describe('gossip', () => {
-  it('is unreadable, too, for who has missed two changes of keys: each side believes the other gone', () => {
+  it('is unreadable after two missed key rotations, so each side marks the other as failed', () => {
     const world = encryptedWorld();
     const [one, two] = world.cluster.machines.map(({ network }) => network);
     two!.keysChanged(rotated(two!.state.keys, 2), 4789);
@@ -96,7 +96,7 @@ describe('gossip', () => {
   });
 });
 
-it('sends over the port that the swarm was made with', () => {
+it('uses the data path port that the swarm was created with', () => {
   const world = encryptedWorld();
   for (const { network } of world.cluster.machines) network.keysChanged(network.state.keys, 4790);
   expect(world.who(world.within('client'), 'web', 80)).toBe('node2/web.1');

@@ -1,10 +1,11 @@
 /**
- * IPsec between the machines of an encrypted overlay: which security association a packet belongs to.
- * Source: `moby: daemon/libnetwork/drivers/overlay/encryption.go buildSPI`: FNV-1a over source, tag of the key, destination.
+ * Computes the IPsec security association of a packet on an encrypted overlay.
+ * Source: `moby: daemon/libnetwork/drivers/overlay/encryption.go buildSPI`: FNV-1a over source, key tag and
+ * destination.
  */
 import { hex32 } from '../../kernel/ids.ts';
 
-/** The security parameter index of what `src` sends to `dst` with the key of this tag, as eight hex digits. */
+/** Returns the security parameter index for traffic from `src` to `dst` with this key, as eight hex digits. */
 export function espSpi(src: string, keyTag: number, dst: string): string {
   let hash = 0x811c9dc5;
   for (const byte of [...mapped(src), ...bytesOf(keyTag), ...mapped(dst)])
@@ -12,7 +13,7 @@ export function espSpi(src: string, keyTag: number, dst: string): string {
   return hex32(hash);
 }
 
-/** An IPv4 address as an IPv6 one has it: `::ffff:192.168.99.101`. */
+/** Returns the bytes of an IPv4-mapped IPv6 address: `::ffff:192.168.99.101`. */
 function mapped(address: string): number[] {
   return [...Array<number>(10).fill(0), 0xff, 0xff, ...address.split('.').map(Number)];
 }

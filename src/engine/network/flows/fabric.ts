@@ -1,13 +1,14 @@
 /**
- * The packet engine of the world: carries every flow room by room and machine by machine, and remembers the way it took
- * (conntrack), so that answers come back and held connections stay with their task. What a packet meets is decided by
- * `explorer.ts`; wires are the hardware's, so that cuts, closed ports and losses apply to it.
+ * The packet engine. It moves every flow hop by hop and remembers its route (conntrack), so that responses return and
+ * held connections stay with their task. `routing.ts` routes a flow's first packet, and `wires.ts` carries packets
+ * between machines.
  *
- * A traced flow makes one `packet.hop` event per room, each the cause of the next, some microseconds apart; an untraced one takes
- * the same decisions at once and is only counted. All state is plain data.
+ * A traced flow emits one `packet.hop` event per hop, a few microseconds apart, each caused by the previous one. An
+ * untraced flow takes the same route without those delays and is only counted. All state is plain data.
  *
- * Simplified: TCP is one packet for a question and one for the answer; a lost one is sent again after a second (later packets
- * of a connection: 200 ms), doubling; who gets no answer gives up at its own time-out.
+ * Simplified: TCP uses one packet for the request and one for the response. A lost packet is retransmitted after one
+ * second (200 ms later in the connection), doubling each time. A client that gets no response gives up at its own
+ * timeout.
  */
 
 import type { Micros } from '../../../protocol/events.ts';
@@ -42,22 +43,22 @@ import { RequestTraces } from './request-traces.ts';
 import { explore, type Go, type HopInfo, type RoutingContext } from './routing.ts';
 import { Wires } from './wires.ts';
 
-/** Between two rooms of one machine, for flows that are watched. */
+/** Delay between two hops within one machine, for traced flows. */
 const HOP_TIME: Micros = 10;
 /** Limits on the flows in flight and on the ended flows that are remembered. */
 const FLOWS_KEPT = 20_000;
 const RECENT_KEPT = 64;
 const MINUTE: Micros = 60_000_000;
 
-/** The rest of the world as the packets need it. */
+/** The parts of the cluster that the packet engine depends on. */
 export interface FabricHost {
   node(machine: string): NodeNetwork;
   machines(): readonly { readonly name: string; readonly address: string }[];
-  /** Has something for the processes of a container. */
+  /** Delivers a message to a container's processes. */
   tell(machine: string, container: string, message: ProcessMessage): void;
-  /** The container, as far as packets go. */
+  /** Returns the container's state and listening ports. */
   container(machine: string, id: string): Pick<Container, 'state' | 'listening'> | undefined;
-  /** The machine's own process that listens on a port, as `dockerd`; null: none. */
+  /** Returns the host process that listens on a port, such as `dockerd`, or null. */
   hostProcess(machine: string, port: number, protocol: Transport): string | null;
   /** Returns the targets of the ambient load, given those it has now. */
   clientTargets: ClientTargets;
@@ -65,9 +66,9 @@ export interface FabricHost {
 
 export class Fabric implements FabricApi, RoutingContext {
   readonly state: FabricState;
-  /** What is done right now is part of a flow that is watched: so are the flows that it opens. */
+  /** True while a traced flow is being handled. Flows opened meanwhile are traced too. */
   tracing = false;
-  /** The watched flow that is being handled right now. */
+  /** The traced flow that is being handled. */
   private handling: number | null = null;
   readonly connections: ConnectionLog;
   readonly traces: RequestTraces;
@@ -79,7 +80,7 @@ export class Fabric implements FabricApi, RoutingContext {
   private readonly wires: Wires;
   private readonly fallback: AddressFallback;
   private readonly log: FlowLog;
-  /** Machines by name and by address: a world gets no new ones. */
+  /** Caches machines by name and by address. `forgetMachines` clears it. */
   private readonly directory = new Map<string, { name: string; address: string }>();
 
   constructor(kernel: Kernel, hardware: Hardware, state: FabricState, host: FabricHost) {
@@ -167,7 +168,7 @@ export class Fabric implements FabricApi, RoutingContext {
       });
     const path = pathFrom(flow, 'resolve', '');
     const walk = startWalk(this.state, this.kernel.cause, flow, 'out', { kind: 'question', payload }, path);
-    // Whoever opens gets the id before anything is told to it.
+    // The first step is deferred, so that the caller has the ID before any result arrives.
     kernel.schedule(0, 'flow.step', 'world', walk.id, flow.event);
     if (state.flows.size > FLOWS_KEPT) this.failed(state.flows.values().next().value!, 'timed out');
     return id;
@@ -233,7 +234,7 @@ export class Fabric implements FabricApi, RoutingContext {
 
   // ---- operations for servers
 
-  /** The answer to a question that was delivered. */
+  /** Sends the response to a delivered request. */
   respond(id: number, response: AppResponse): void {
     const flow = this.state.flows.get(id);
     if (flow?.state !== 'serving') return;
@@ -242,19 +243,19 @@ export class Fabric implements FabricApi, RoutingContext {
     this.sendBack(flow, { kind: 'answer', response });
   }
 
-  /** Something for the client of a held connection. */
+  /** Pushes data to the client of a held connection. */
   push(id: number, body: string): void {
     const flow = this.state.flows.get(id);
     if (flow?.hold && flow.server) this.sendBack(flow, { kind: 'push', body });
   }
 
-  /** The server ends the connection. */
+  /** Closes the connection from the server's side. */
   hangUp(id: number): void {
     const flow = this.state.flows.get(id);
     if (flow?.server) this.breakOff(flow);
   }
 
-  /** A container has ended: what it served breaks off, what it had asked for is given up. */
+  /** Handles a container's exit: resets the connections it served and closes those it opened. */
   containerGone(machine: string, container: string): void {
     for (const flow of [...this.state.flows.values()]) {
       const { origin, server } = flow;
@@ -272,7 +273,7 @@ export class Fabric implements FabricApi, RoutingContext {
     this.sendBack(flow, waiting ? { kind: 'refusal', reason: 'connection reset' } : { kind: 'close' });
   }
 
-  /** The machine has no power: nothing of its own goes on, what it served is never answered. */
+  /** Handles a power loss: drops the flows the machine opened and leaves those it served unanswered. */
   machineGone(machine: string): void {
     for (const flow of [...this.state.flows.values()]) {
       if (originMachine(flow) === machine) this.forget(flow, 'gone');
@@ -304,7 +305,7 @@ export class Fabric implements FabricApi, RoutingContext {
     );
   }
 
-  /** Moves a packet on until it waits for a wire or is at its end. */
+  /** Advances a packet until it has to wait or reaches its end. */
   private goOn(id: number): void {
     const { walks, flows } = this.state;
     for (;;) {
@@ -324,7 +325,7 @@ export class Fabric implements FabricApi, RoutingContext {
     }
   }
 
-  /** One leg of the way that the connection has taken before. */
+  /** Advances a packet by one leg of the connection's established route. */
   private follow(flow: Flow, walk: Walk): Go {
     const leg = flow.legs[walk.at];
     if (!leg) return walk.way === 'out' ? this.arrivedAgain(flow, walk) : this.arrivedBack(flow, walk);
@@ -402,7 +403,7 @@ export class Fabric implements FabricApi, RoutingContext {
     this.watched(flow, () => this.host.tell(server.machine, server.container, message));
   }
 
-  /** Runs `work`; flows that it opens are watched if this one is. */
+  /** Runs `work`. Flows that it opens are traced if this one is. */
   private watched(flow: Flow, work: () => void): void {
     const outer = [this.tracing, this.handling, this.traces.current] as const;
     this.traces.current = flow.tracing.hop?.trace ?? null;
@@ -510,7 +511,7 @@ export class Fabric implements FabricApi, RoutingContext {
     this.kernel.because(flow.event, () => this.failed(flow, 'timed out'));
   }
 
-  /** Nothing was lost that anybody knows of, and no answer has come: the place is where the packet was seen last. */
+  /** Attributes a timeout without a known drop to the hop where the packet was last seen. */
   private placeSilence(flow: Flow): void {
     const { server } = flow;
     const last = flow.legs.at(-1);
@@ -626,7 +627,7 @@ export class Fabric implements FabricApi, RoutingContext {
   }
 }
 
-/** A connection attempt of a program that says no time. */
+/** The timeout for programs that do not set one. */
 export const DEFAULT_TIMEOUT: Micros = MINUTE;
 
 function viewOf({ id, origin, target, within, openedAt, state, hops }: Flow, outcome: string): FlowView {

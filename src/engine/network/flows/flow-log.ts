@@ -27,7 +27,7 @@ export class FlowLog {
     this.machines = machines;
   }
 
-  /** Returns null for what is no connection to a workload: a container calling itself, or a node calling the internet. */
+  /** Returns null for flows that are not logged: a container calling itself, or a node calling the internet. */
   endsOf({ origin, target }: FlowRequest): FlowEnds | null {
     const isLoopback = target.host === 'localhost' || target.host.startsWith('127.');
     if (origin.kind !== 'container')

@@ -1,4 +1,4 @@
-/** Flows and the packets of theirs that are on their way: plain data. */
+/** The state of flows and their packets in flight, as plain data. */
 
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
@@ -23,7 +23,7 @@ import type { ConnectionRecord, FlowEnds } from './connection-log.ts';
 import type { RecentRequests } from './recent-requests.ts';
 import type { FlowTracing, RequestTrace } from './request-traces.ts';
 
-/** Addresses as they stand in a packet right now. */
+/** A packet's current addresses and ports. */
 export interface Packet {
   readonly protocol: Transport;
   readonly src: string;
@@ -32,9 +32,9 @@ export interface Packet {
   readonly dstPort: number;
 }
 
-/** How a packet leaves a machine: the machine's own network, from outside, or through a tunnel. */
+/** A link that a packet crosses: between machines, to or from the outside, or through a tunnel. */
 export interface Wire {
-  /** Empty, as `to` may be: a client outside, or the internet. */
+  /** An empty `from` or `to` means an external client or the internet. */
   readonly from: string;
   readonly to: string;
   readonly port: number;
@@ -42,12 +42,12 @@ export interface Wire {
   readonly encapsulation: Encapsulation | null;
 }
 
-/** A place on the way that the connection's packets pass from now on (conntrack): out in this order, back in reverse. */
+/** One hop of an established route (conntrack). Requests pass the legs in order, responses in reverse. */
 export interface Leg {
   readonly machine: string;
   readonly room: PacketStage;
   readonly rule: HopRule;
-  /** What happens here on the way back; null: nothing of note. */
+  /** The rule that applies to responses here. Null if the hop is not worth recording on the way back. */
   readonly back: HopRule | null;
   readonly before: Packet;
   readonly after: Packet;
@@ -55,7 +55,7 @@ export interface Leg {
   readonly wire: Wire | null;
 }
 
-/** Where an exploring packet is, and what comes next. */
+/** The position and next stage of a packet that is being routed. */
 export interface Path {
   stage: Stage;
   machine: string;
@@ -64,7 +64,7 @@ export interface Path {
   network: string | null;
   /** Virtual service that balances it. */
   service: string | null;
-  /** Came through the routing mesh: the task redirects the port. */
+  /** True if it came through the routing mesh, so that the task redirects the port. */
   mesh: boolean;
   /** Container that it has reached. */
   container: string | null;
@@ -91,7 +91,7 @@ export type Stage =
   | 'task'
   | 'app';
 
-/** What a packet carries. */
+/** The content of a packet. */
 export type Cargo =
   | { readonly kind: 'question'; readonly payload: AppRequest }
   | { readonly kind: 'answer'; readonly response: AppResponse }
@@ -99,19 +99,19 @@ export type Cargo =
   | { readonly kind: 'push'; readonly body: string }
   | { readonly kind: 'close' };
 
-/** A packet on its way. While it explores (`path`), legs are laid; later ones follow them. */
+/** A packet in flight. A flow's first packet has a `path` and records the legs, which later packets follow. */
 export interface Walk {
   id: number;
   flow: number;
   way: 'out' | 'back';
   path: Path | null;
-  /** Leg that it is at. */
+  /** Index of the current leg. */
   at: number;
   cargo: Cargo;
   cause: EventId;
-  /** How often it was sent over the present wire. */
+  /** Number of failed transmissions on the current wire. */
   attempts: number;
-  /** Id of the message as which it was last put on a wire; null before that. */
+  /** ID of the message that last carried it over a wire. Null before the first. */
   message: number | null;
 }
 
@@ -130,25 +130,25 @@ export interface Flow {
   readonly load: number | null;
   reply: ReplyTo | null;
   state: FlowView['state'];
-  /** When the present question was asked. */
+  /** When the current request was sent. */
   askedAt: Micros;
   readonly openedAt: Micros;
   readonly timeout: Micros;
   timer: number;
   remote: { address: string; port: number } | null;
   local: { address: string; port: number } | null;
-  /** A name with several addresses, whose client takes the next one if one cannot be reached; null for all others. */
+  /** The fallback state for a name with several addresses. Null for other flows. */
   choice: {
     readonly question: AppRequest;
     left: readonly string[];
-    /** When the present try began. */
+    /** When the current attempt began. */
     since: Micros;
     tried: { readonly address: string; readonly reason: FlowFailureReason; readonly took: Micros }[];
   } | null;
-  /** The client takes the first address of a name and no other. */
+  /** The client tries only the first address of a name. */
   readonly firstAddressOnly: boolean;
   legs: Leg[];
-  /** Who was reached, and whom it sees as its client. */
+  /** The container that accepted the connection, and the peer address it sees. */
   server: {
     machine: string;
     container: string;
@@ -179,11 +179,11 @@ export interface Load {
   inFlight: number;
   byContainer: Record<string, number>;
   byFailure: Record<string, number>;
-  /** By place and reason. */
+  /** By drop location and reason. */
   failures: Map<string, LoadFailure>;
   second: { at: number; sent: number; answered: number; failed: number };
   last: { sent: number; answered: number; failed: number };
-  /** Of the last answers: a ring. */
+  /** Ring buffer of the latest response times. */
   latencies: number[];
   /** When the last sampled request was sent, and the index of its target. Null before the first. */
   sampled: { at: Micros; target: number } | null;

@@ -14,7 +14,7 @@ describe('virtual IPs', () => {
   world.service('front', { networks: ['backend', 'frontend'] });
   world.service('shop', { networks: ['frontend'] });
 
-  it('two replicas behind one share the connections, one after the other', () => {
+  it('two replicas receive connections in turn', () => {
     const answers = Array.from({ length: 6 }, () => world.who(world.within('front'), 'db', 9200));
     expect(new Set(answers).size).toBe(2);
     expect(answers.slice(0, 2)).not.toEqual([answers[0], answers[0]]);
@@ -22,13 +22,13 @@ describe('virtual IPs', () => {
     expect(answers.slice(4)).toEqual(answers.slice(0, 2));
   });
 
-  it('the same without a trace: the pointer is the same one', () => {
+  it('untraced flows advance the same round-robin pointer', () => {
     const untraced = Array.from({ length: 4 }, () => world.who(world.within('front'), 'db', 9200, { traced: false }));
     expect(untraced[0]).not.toBe(untraced[1]);
     expect(untraced.slice(2)).toEqual(untraced.slice(0, 2));
   });
 
-  it('a service on another network cannot reach it: there is no such name, and its address leads nowhere', () => {
+  it('a service on another network can reach it neither by name nor by address', () => {
     expect(world.who(world.within('shop'), 'db', 9200)).toBe('name not found: name not found');
     const vip = world.cluster.fabric.resolve('node1', null, '127.0.0.1');
     expect(vip.ok).toBe(true);
@@ -50,17 +50,17 @@ describe('virtual IPs', () => {
     ]);
   });
 
-  it('a port on which nobody listens is refused, by the task', () => {
+  it('the task refuses a port that it does not listen on', () => {
     expect(world.who(world.within('front'), 'db', 81)).toBe('connection refused: connection refused');
     expect(world.last.hops.find(({ result }) => result === 'dropped')).toMatchObject({ room: 'app' });
   });
 });
 
-describe('a machine whose daemon does not run', () => {
+describe('a machine whose daemon is down', () => {
   it.each([
     ['outside', outside],
     ['another machine', host('node1')],
-  ] as const)('refuses what comes from %s, and the ledger says where', (_, origin) => {
+  ] as const)('refuses connections from %s and records where', (_, origin) => {
     const world = new NetworkWorld();
     world.service('web', { publish: ['8080:80'] });
     world.cluster.fault({ kind: 'daemon-stop', machine: 'node2' });
@@ -70,7 +70,7 @@ describe('a machine whose daemon does not run', () => {
 });
 
 describe('a request without an answer', () => {
-  it('ends at the place where it was seen last, if the refusal does not come through', () => {
+  it('is attributed to its last hop if the refusal is lost', () => {
     const world = new NetworkWorld();
     world.cluster.fault({ kind: 'daemon-stop', machine: 'node2' });
     world.cluster.fault({ kind: 'link-cut', from: 'node2', to: 'node1' });
@@ -78,7 +78,7 @@ describe('a request without an answer', () => {
   });
 });
 
-describe('the rooms that a packet passes', () => {
+describe('the hops of a packet', () => {
   it('to a task on the same machine and on another one, by virtual IP', () => {
     const world = new NetworkWorld(2);
     world.network('net');
@@ -138,7 +138,7 @@ describe('the rooms that a packet passes', () => {
     expect([arrived.way, arrived.room, arrived.after.src]).toEqual(['back', 'client', '192.168.99.101:8080']);
   });
 
-  it('to a port published in host mode: a short way, and the client keeps its address', () => {
+  it("to a port published in host mode: a short route that preserves the client's address", () => {
     const world = new NetworkWorld(2);
     world.service('web', { publish: ['8080:80/tcp:host'], constraints: ['node.hostname==node2'], networks: [] });
     expect(world.who(outside, 'node2', 8080)).toBe('node2/web.1');
@@ -160,7 +160,7 @@ describe('the rooms that a packet passes', () => {
     expect(world.last.hops[0]!.answer).toHaveLength(3);
   });
 
-  it('over an encrypted network: less room in a packet, and an SPI', () => {
+  it('over an encrypted network: a smaller MTU and an SPI', () => {
     const world = new NetworkWorld(2);
     world.network('vault', { Options: { encrypted: '' } });
     world.service('web', { global: true, networks: ['vault'] });
@@ -255,7 +255,7 @@ describe('a held connection', () => {
     return { world, id, heard };
   }
 
-  it('stays with its task, asks again there, and hears what is pushed', () => {
+  it('stays with its task for further requests and receives pushed data', () => {
     const { world, id, heard } = held();
     const server = world.cluster.fabric.state.flows.get(id)!.server!;
     world.cluster.fabric.send(id, httpGet('node1'), 'second');
@@ -275,7 +275,7 @@ describe('a held connection', () => {
     expect(world.cluster.fabric.state.flows.size).toBe(0);
   });
 
-  it('goes on through a checkpoint', () => {
+  it('survives a checkpoint', () => {
     const { world, id } = held();
     const twin = Cluster.restore(world.cluster.checkpoint());
     const heard: string[] = [];
@@ -286,8 +286,8 @@ describe('a held connection', () => {
   });
 });
 
-describe('what goes wrong', () => {
-  it('with 4789/udp closed just the requests to remote tasks time out', () => {
+describe('failures', () => {
+  it('with 4789/udp closed, only requests to remote tasks time out', () => {
     const world = new NetworkWorld(3);
     world.service('web', { global: true, publish: ['80:80'] });
     for (const machine of nodes) world.cluster.fault({ kind: 'port-close', machine, port: 4789, protocol: 'udp' });
@@ -298,7 +298,7 @@ describe('what goes wrong', () => {
     ]);
   });
 
-  it('a request to a machine that died times out until gossip has told, and no later', () => {
+  it('requests to a dead machine time out until gossip reports the failure, and no longer', () => {
     const world = new NetworkWorld(4);
     world.service('web', { global: true, publish: ['80:80'] });
     world.cluster.fault({ kind: 'power-off', machine: 'node4' });
@@ -310,7 +310,7 @@ describe('what goes wrong', () => {
     expect(new Set(after).size).toBe(3);
   });
 
-  it('a crashed container is gone from every balancer in a moment', () => {
+  it('a crashed container quickly leaves every load balancer', () => {
     const world = new NetworkWorld(3);
     world.service('web', { global: true, publish: ['80:80'] });
     const [, victim] = world.containers('web');
@@ -330,7 +330,8 @@ describe('what goes wrong', () => {
     const world = new NetworkWorld(3);
     world.service('web', { replicas: 3, publish: ['80:80'] });
     world.scale('web', 2);
-    // The agent acts a second after it was told; then the others hear of it, and two seconds later the task is stopped.
+    // The agent acts a second after the assignment. Gossip then spreads the change, and the task stops two seconds
+    // later.
     world.run(2);
     const weights = nodes.map((name) => {
       const [services] = [...world.cluster.machine(name)!.network.state.balancers.values()];
@@ -344,7 +345,7 @@ describe('what goes wrong', () => {
     expect(world.containers('web')).toHaveLength(2);
   });
 
-  it('a paused container stays in rotation, takes connections and says nothing', () => {
+  it('a paused container stays in rotation and accepts connections but does not respond', () => {
     const world = new NetworkWorld(2);
     world.service('web', { global: true, publish: ['80:80'] });
     const [victim] = world.containers('web');
@@ -363,7 +364,7 @@ describe('what goes wrong', () => {
     expect(world.who(outside, 'node3', 80)).toBe('connection refused: port not published');
   });
 
-  it('lost packets are sent again', () => {
+  it('lost packets are retransmitted', () => {
     const world = new NetworkWorld(2);
     world.service('web', { publish: ['80:80'], constraints: ['node.hostname==node2'] });
     world.cluster.fault({ kind: 'link-quality', from: 'node1', to: 'node2', loss: 0.4 });
@@ -406,7 +407,7 @@ describe('the internet', () => {
     expect(world.who(front, name, 80)).toBe('name not found: name not found');
   });
 
-  it('needs the cable, and no docker daemon', () => {
+  it('needs a connected machine but no Docker daemon', () => {
     world.cluster.fault({ kind: 'daemon-stop', machine: 'node2' });
     expect(world.ask(host('node2'), 'docker.com', 80).ok).toBe(true);
     world.cluster.fault({ kind: 'cable-cut', machine: 'node2' });

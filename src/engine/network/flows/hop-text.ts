@@ -1,4 +1,4 @@
-/** The text of a hop, as events and snapshots have it beside the code. Scripts may match it, so it does not change. */
+/** The text that accompanies a hop's rule code in events and snapshots. Scripts may match it, so it must not change. */
 import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
 import { linkFailureText } from '../../hardware/link-failure.ts';
 
@@ -145,7 +145,7 @@ function natText({ target, from, to }: Extract<HopRule, { code: 'nat' }>): strin
   return `nat POSTROUTING ipvs SNAT: ${from} becomes ${to}, so that the answer comes back here`;
 }
 
-/** The detail of a drop as a hop carries it. */
+/** Returns the fields that describe a drop in a hop. */
 export const detailFields = (detailCode?: DropDetail): { detail: string; detailCode: DropDetail } | undefined =>
   detailCode && { detail: dropDetailText(detailCode), detailCode };
 

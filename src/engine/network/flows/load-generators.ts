@@ -1,6 +1,7 @@
 /**
- * Load generators: so many requests per second, counted by who answered and how it failed. Their flows emit no events, but go
- * the same way as any other; the hops of one request every few seconds are kept as a sample. Open loop: a slow answer does not hold the next question back.
+ * Load generators send requests at a fixed rate and count them by responder and by failure. Their flows emit no events
+ * but are routed like any other. Every few seconds the hops of one request are recorded as a sample. The loop is open:
+ * a slow response does not delay the next request.
  */
 import type { Micros } from '../../../protocol/events.ts';
 import type { LoadView } from '../../../protocol/network-view.ts';
@@ -10,9 +11,9 @@ import type { FlowRequest, LoadRequest } from '../fabric-api.ts';
 import type { FabricState, Load } from './flow-state.ts';
 
 const SECOND: Micros = 1_000_000;
-/** Answers from which the latencies are taken. */
+/** Number of responses that the latency figures are computed from. */
 const SAMPLES = 256;
-/** Requests are sent at most so often; faster ones go several at once. */
+/** Minimum interval between ticks. Higher rates send several requests per tick. */
 const SHORTEST_TICK: Micros = 1_000;
 /** Time between sampled requests: long enough to read the explanation of one. */
 const SAMPLE_INTERVAL: Micros = 4 * SECOND;
@@ -139,7 +140,7 @@ export class Loads {
     this.place(load, result);
   }
 
-  /** Counts a failure where it happened. */
+  /** Counts a failure by its location. */
   private place({ failures }: Load, { reason, dropped }: Extract<FlowResult, { ok: false }>): void {
     const { machine, room, detail } = dropped ?? { machine: '', room: '' as const, detail: '' };
     const why = dropped?.reason ?? reason;
@@ -156,7 +157,7 @@ export class Loads {
     });
   }
 
-  /** A new second: its counts begin at nothing. */
+  /** Resets the per-second counts when a new second begins. */
   private turn(load: Load): void {
     const at = Math.floor(this.kernel.now / SECOND);
     if (at === load.second.at) return;

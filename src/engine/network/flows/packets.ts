@@ -29,7 +29,7 @@ export function startWalk(
   return walk;
 }
 
-/** The beginning of a way to an address (or, before it is known, to none). */
+/** Returns the initial path to `address`, which is empty until the name is resolved. */
 export function pathFrom(flow: Flow, stage: 'resolve' | 'leave', address: string): Path {
   const { protocol, port } = flow.target;
   return {
@@ -51,7 +51,7 @@ export function header({ protocol, src, srcPort, dst, dstPort }: Packet): Packet
   return { protocol, src: endText(protocol, src, srcPort), dst: endText(protocol, dst, dstPort) };
 }
 
-/** The answer to a packet at the same place. */
+/** Swaps source and destination, giving the header of the reply at the same hop. */
 export function turned({ protocol, src, srcPort, dst, dstPort }: Packet): Packet {
   return { protocol, src: dst, srcPort: dstPort, dst: src, dstPort: srcPort };
 }

@@ -1,12 +1,12 @@
 /**
- * Keeps a summary of the last few finished requests, from which the page draws their ways. It only observes: it emits no event, schedules
- * nothing and draws no random number.
+ * Keeps a summary of the last few finished requests, from which the page draws their routes. It only observes: it emits
+ * no event, schedules nothing and draws no random number.
  */
 import type { RequestView } from '../../../protocol/network-view.ts';
 import type { FlowResult } from '../../runtime/programs/sockets.ts';
 import type { Flow } from './flow-state.ts';
 
-/** Kept of each kind, so that a busy load generator cannot push out a typed request. */
+/** The limit applies per kind, so that a busy load generator cannot push out a typed request. */
 export const REQUESTS_KEPT = 6;
 
 export interface RecentRequests {
@@ -15,7 +15,7 @@ export interface RecentRequests {
   list: readonly RequestView[];
 }
 
-/** Adds a finished request. `way` holds what only the rest of the cluster can tell about it. */
+/** Adds a finished request. `way` holds the details that the flow itself does not know. */
 export function noteRequest(
   recent: RecentRequests,
   flow: Flow,

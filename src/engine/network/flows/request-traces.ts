@@ -23,11 +23,11 @@ export interface RequestTrace {
   readonly joined: number[];
 }
 
-/** What tracing remembers of a flow. */
+/** The tracing state of a flow. */
 export interface FlowTracing {
-  /** The trace and the hop that the present exchange belongs to. */
+  /** The trace and hop that the current exchange belongs to. */
   hop: { readonly trace: number; readonly index: number } | null;
-  /** Long-lived connections only: the present question, and the answer that the same question got last time. */
+  /** Long-lived connections only: the current request, and the response that the same request got last time. */
   question: AppRequest | null;
   lastAnswer: string | null;
 }

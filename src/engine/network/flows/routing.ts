@@ -1,9 +1,9 @@
 /**
- * Where a new connection's first packet goes, room by room: each stage looks only at what its own machine knows, does one thing,
- * and names the next. Sources: `moby: daemon/libnetwork/service_linux.go` (marks, DNAT, SNAT, REDIRECT), `drivers/overlay/`
+ * Routes the first packet of a connection. Each stage uses only what its own machine knows, does one thing and names
+ * the next stage. Sources: `moby: daemon/libnetwork/service_linux.go` (marks, DNAT, SNAT, REDIRECT), `drivers/overlay/`
  * (bridge, VXLAN, peers), `resolver.go`; Linux routing for the rest.
  *
- * Simplified: handshake and question are one packet; ARP is asked of the peer table without delay.
+ * Simplified: the handshake and the request are one packet. ARP is answered from the peer table without delay.
  */
 
 import type { Micros } from '../../../protocol/events.ts';
@@ -21,27 +21,27 @@ import { resolveName } from '../resolver.ts';
 import { espSpi } from './esp.ts';
 import { endText, type Flow, type Packet, type Path, type Stage, type Walk, type Wire } from './flow-state.ts';
 
-/** What happens after a stage: the next one, a wait (a wire is under way), or the end of this packet. */
+/** The result of a stage: continue with the next one, wait while the packet crosses a wire, or end this packet. */
 export type Go = 'on' | 'wait' | 'end';
 
-/** What the engine of packets does for an exploring one. */
+/** The operations that the packet engine provides to the routing stages. */
 export interface RoutingContext {
   readonly now: Micros;
   readonly rng: Random;
   node(machine: string): NodeNetwork;
-  /** The machine's name and address by either, or null. */
+  /** Finds a machine by name or address. */
   machineNamed(nameOrAddress: string): { name: string; address: string } | null;
-  /** Does a process of the container take requests on a port, and is it paused. */
+  /** Returns true if a process in the container listens on the port. */
   isListening(machine: string, container: string, port: number, protocol: Transport): boolean;
   isFrozen(machine: string, container: string): boolean;
-  /** The machine's own process that listens on a port, as `dockerd`; null: none. */
+  /** Returns the host process that listens on a port, such as `dockerd`, or null. */
   hostProcess(machine: string, port: number, protocol: Transport): string | null;
   outsidePort(): number;
-  /** The name is known to have these addresses; the first one is taken now. */
+  /** Reports the addresses of the target's name. The first one is tried now. */
   resolved(flow: Flow, walk: Walk, addresses: readonly string[]): void;
-  /** Notes a hop; the packet's addresses change as told. */
+  /** Records a hop and applies its address changes to the packet. */
   hop(flow: Flow, walk: Walk, path: Path, info: HopInfo): void;
-  /** The packet goes no further, and nobody hears of it: the client waits until it gives up. */
+  /** Drops the packet silently. The client waits until it times out. */
   vanish(
     flow: Flow,
     walk: Walk,
@@ -51,7 +51,7 @@ export interface RoutingContext {
     reason: DropReason,
     detail?: DropDetail,
   ): Go;
-  /** The packet is turned away: the refusal goes back the way it came. */
+  /** Rejects the packet. The refusal travels back along the same route. */
   refuse(
     flow: Flow,
     walk: Walk,
@@ -61,12 +61,12 @@ export interface RoutingContext {
     reason: DropReason,
     refusal: FlowFailureReason,
   ): Go;
-  /** Ends the flow at its client, after a while. */
+  /** Fails the flow at its client after a delay. */
   fail(flow: Flow, walk: Walk, after: Micros, refusal: FlowFailureReason): Go;
   transmit(flow: Flow, walk: Walk, wire: Wire): Go;
-  /** The packet has reached what it was sent to: an application, or whoever answers a ping. */
+  /** Delivers the packet to its destination: an application, or whatever answers a ping. */
   deliver(flow: Flow, walk: Walk, path: Path, sandbox: Sandbox | null): Go;
-  /** Who is no container answers at once: a machine or a load balancer a ping, a server on the internet anything. */
+  /** Responds at once for anything but a container: a pinged machine or load balancer, or a server on the internet. */
   answer(flow: Flow, walk: Walk, response: AppResponse): Go;
 }
 
@@ -79,14 +79,14 @@ export interface HopInfo
   > {
   readonly room: PacketStage;
   readonly rule: HopRule;
-  /** What is undone or done here on the way back. */
+  /** The rule that applies to responses here. */
   readonly back?: HopRule | null;
   readonly detail?: DropDetail;
   readonly change?: Partial<Packet>;
   readonly wire?: Wire;
 }
 
-/** Linux gives up asking for an address after three tries. */
+/** Linux gives up an ARP lookup after three tries. */
 const ARP_TIME: Micros = 3_000_000;
 
 export function explore(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
@@ -249,7 +249,7 @@ function leaveHost(context: RoutingContext, flow: Flow, walk: Walk, path: Path, 
   return isLocal ? next(path, 'nat') : routeFromHost(context, flow, walk, path);
 }
 
-/** From a host: to a container of its own, another machine, the internet, or nowhere. */
+/** Routes from a host to a local container, another machine or the internet, or drops the packet. */
 function routeFromHost(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
   const { dst } = path.packet;
   const node = context.node(path.machine);
@@ -291,13 +291,13 @@ function leaveOutside(context: RoutingContext, flow: Flow, walk: Walk, path: Pat
   return next(path, 'send-plain');
 }
 
-/** The client outside sits on the machines' network, at its first address. */
+/** The external client has the first address of the machines' network. */
 function outsideAddress(machine: string): string {
   const parts = machine.split('.');
   return [...parts.slice(0, 3), parts[3] === '1' ? '254' : '1'].join('.');
 }
 
-/** Out of a container by docker_gwbridge (or its bridge): the host's address takes the place of the container's. */
+/** Leaves a container through docker_gwbridge or its own bridge. The source is masqueraded as the host's address. */
 function gateway(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
   const node = context.node(path.machine);
   const { src, dst } = path.packet;
@@ -331,7 +331,7 @@ function gateway(context: RoutingContext, flow: Flow, walk: Walk, path: Path): G
   return isOwn ? next(path, 'nat') : routeFromHost(context, flow, walk, path);
 }
 
-/** The bridge of this host that a container with this address is on. */
+/** Returns the name of the local bridge on which a container has this address. */
 function bridgeNameOf(node: NodeNetwork, address: string): string | null {
   for (const { interfaces } of node.state.sandboxes.values())
     for (const one of interfaces) if (one.kind !== 'overlay' && one.address === address) return one.networkName;
@@ -436,7 +436,7 @@ function nat(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
   }
   const process = context.hostProcess(path.machine, dstPort, protocol);
   if (process !== null) {
-    // Simplified: it takes the connection, and has nothing to say to strangers.
+    // Simplified: the host process accepts the connection and sends an empty response.
     context.hop(flow, walk, path, {
       room: 'app',
       rule: { code: 'host-process', process, port: dstPort },
@@ -587,7 +587,7 @@ function snat(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
 
 // ---- overlays
 
-/** The network's bridge on this machine: the destination is here, or behind the VXLAN device. */
+/** The overlay's bridge on this machine delivers locally or forwards to the VXLAN device. */
 function bridge(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
   const node = context.node(path.machine);
   const { dst } = path.packet;
@@ -689,7 +689,7 @@ function decapsulate(context: RoutingContext, flow: Flow, walk: Walk, path: Path
 
 // ---- the task
 
-/** In the task's namespace: what came by the mesh is redirected to the target port. */
+/** In the task's namespace, routing mesh traffic is redirected to the target port. */
 function task(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
   const sandbox = context.node(path.machine).state.sandboxes.get(path.container ?? '');
   if (!sandbox) return context.vanish(flow, walk, path, 'task', { code: 'container-gone' }, 'no such address');

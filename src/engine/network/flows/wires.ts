@@ -16,12 +16,12 @@ import { type HopRecorder, noteDrop } from './hop-recorder.ts';
 import { EMPTY, header, turned } from './packets.ts';
 import type { Go } from './routing.ts';
 
-/** One way between a client outside and a machine. */
+/** One-way delay between an external client and a machine. */
 const OUTSIDE_DELAY: Micros = 300;
-/** One way between a machine and a server on the internet. */
+/** One-way delay between a machine and a server on the internet. */
 const INTERNET_DELAY: Micros = 6_000;
 const INTERNET_JITTER: Micros = 900;
-/** RFC 6298: before the first packet of a connection is sent again; later ones after `RETRANSMIT`. */
+/** Retransmission timeout for a connection's first packet (RFC 6298). Later packets use `RETRANSMIT`. */
 const SYN_RETRANSMIT: Micros = 1_000_000;
 const RETRANSMIT: Micros = 200_000;
 const MAX_ATTEMPTS = 7;
@@ -57,7 +57,7 @@ export class Wires {
       this.kernel.schedule(delay, 'flow.outside', 'world', walk.id, walk.cause);
       return 'wait';
     }
-    // Before it is sent: a broken wire drops it at once.
+    // The ID must be stored first, because a broken link drops the message synchronously.
     walk.message = this.hardware.state.nextMessage;
     this.kernel.because(walk.cause, () =>
       this.hardware.send(channel({ protocol: wire.protocol, quiet: !flow.traced, randomStream: 'packet-wires' }), {
@@ -72,15 +72,15 @@ export class Wires {
     return 'wait';
   }
 
-  /** A packet has come over a wire. */
+  /** Handles a packet that has crossed a link between machines. */
   receive(envelope: Envelope): void {
     const walk = this.walkOf(envelope);
     if (walk) this.crossed(walk.id);
   }
 
   /**
-   * The packet that a message is. None for a copy that a link has made of it: by then the packet may be anywhere.
-   * Simplified: such a copy ends at the far end of its wire, and never stands in for a packet that was lost.
+   * Returns the packet that a message carries. Ignores duplicates made by a link, because the packet may have moved on.
+   * Simplified: a duplicate ends at the far end of its link and never replaces a lost packet.
    */
   private walkOf({ id, payload }: Envelope): Walk | undefined {
     const walk = this.state.walks.get(payload as number);
@@ -95,7 +95,7 @@ export class Wires {
     this.host.goOn(id);
   }
 
-  /** What came encrypted is dropped by who has not the key: it has missed the changes of keys that made it. */
+  /** Returns false and drops an encrypted packet if the receiver lacks its key, because it missed key rotations. */
   private isDecrypted(walk: Walk): boolean {
     const flow = this.state.flows.get(walk.flow);
     const wire = flow && this.wireOf(flow, walk);
@@ -107,7 +107,7 @@ export class Wires {
     return false;
   }
 
-  /** Between a machine and what is outside there is no wire of ours, only the machine's own state. */
+  /** No link to the outside is simulated, so only the machine's own state decides whether the packet gets through. */
   crossedOutside(id: number): void {
     const walk = this.state.walks.get(id);
     const flow = walk && this.state.flows.get(walk.flow);
@@ -131,7 +131,7 @@ export class Wires {
     else this.crossed(id);
   }
 
-  /** Nobody listens on the machine: its daemon is not there, and so are none of its rules. */
+  /** Handles a packet for a machine whose daemon is down and which therefore has no NAT or VXLAN rules. */
   refused(envelope: Envelope): void {
     const walk = this.walkOf(envelope);
     const flow = walk && this.state.flows.get(walk.flow);
@@ -171,7 +171,7 @@ export class Wires {
     this.lost(flow, walk, this.wireOf(flow, walk), reason, detail);
   }
 
-  /** A packet is gone; what TCP carries is sent again. */
+  /** Records a lost packet and, for TCP, schedules its retransmission. */
   private lost(flow: Flow, walk: Walk, wire: Wire, reason: DropReason, detail: DropDetail): void {
     noteDrop(flow, wire.from || wire.to, 'wire', reason, detail);
     const legAt = walk.path ? flow.legs.at(-1) : flow.legs[walk.at];
@@ -220,7 +220,7 @@ export class Wires {
     return this.onWay(wire, walk.way);
   }
 
-  /** A wire in the direction of a packet; what is encrypted is so with the key that its sender uses now. */
+  /** Returns the wire in the packet's direction. Encrypted traffic uses the sender's current key. */
   onWay(wire: Wire, way: Walk['way']): Wire {
     const there = way === 'out' ? wire : reversed(wire);
     const { encapsulation, from } = there;
@@ -231,7 +231,7 @@ export class Wires {
   }
 }
 
-/** The way back over a wire. Answers are let through a closed port; a tunnel has its own port both ways. */
+/** Returns the wire for replies. Replies pass closed ports, but a tunnel uses its own port in both directions. */
 function reversed({ from, to, encapsulation, protocol }: Wire): Wire {
   const back = encapsulation && {
     ...encapsulation,

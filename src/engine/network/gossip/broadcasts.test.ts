@@ -5,7 +5,7 @@ import { GOSSIP, type Told } from './messages.ts';
 
 const word = (what: string): Told<string> => ({ what, cause: 0 });
 
-test('a thing is told four times per power of ten of nodes, the least told first', () => {
+test('an item is sent four times per power of ten of nodes, the least sent first', () => {
   const queue = emptyQueue<string>();
   queueBroadcast(queue, word('old'), 'a', 9);
   queueBroadcast(queue, word('b'), 'b', 9);
@@ -15,7 +15,7 @@ test('a thing is told four times per power of ten of nodes, the least told first
   expect(told).toEqual(['b', 'new', 'b', 'new', 'b', 'new', 'b', 'new']);
 });
 
-test('what goes next is what looking through all that waits would find', () => {
+test('the next items are those that a full scan would find', () => {
   const rng = new Random(seedStream(7, 'broadcasts'));
   const queue = emptyQueue<string>();
   let all: { what: string; key: string; left: number }[] = [];

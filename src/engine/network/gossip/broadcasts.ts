@@ -1,28 +1,30 @@
 /**
- * What a node still has to tell its peers, each thing so many times: the least told goes first, the oldest before newer ones.
- * `moby: vendor/github.com/hashicorp/memberlist/queue.go TransmitLimitedQueue`
+ * The queue of gossip that a node still has to send. Each item is sent a limited number of times: the least sent first,
+ * and older before newer. `moby: vendor/github.com/hashicorp/memberlist/queue.go TransmitLimitedQueue`
  *
- * In a swarm of a thousand nodes thousands of things wait for a minute, on every node: what goes next must not be looked for among all.
+ * With a thousand nodes, every node queues thousands of items for a minute, so choosing the next ones must not scan the
+ * queue.
  */
 import { GOSSIP, type Told } from './messages.ts';
 
-/** Something still to be told, so many times more. */
+/** A queued item and its remaining transmissions. */
 interface Broadcast<T> {
   told: Told<T>;
-  /** A newer word with the same key takes its place. */
+  /** A newer item with the same key replaces this one. */
   key: string;
-  /** 0: it has been told often enough, or a newer word has taken its place. */
+  /** Remaining transmissions. 0 if it is finished or was replaced. */
   left: number;
-  /** Place among all that was ever put into the queue. */
+  /** Sequence number of its insertion. */
   order: number;
 }
 
 /** Plain data. */
 export interface BroadcastQueue<T> {
-  /** In the order in which they came. */
+  /** In insertion order. */
   byKey: Map<string, Broadcast<T>>;
   /**
-   * The same by `left`, each list in order, those with `left` 0 still among them; null while so few wait that all go with one packet.
+   * The same items indexed by `left`, each list in insertion order and possibly holding finished items. Null while the
+   * whole queue fits in one packet.
    */
   byLeft: Broadcast<T>[][] | null;
   lastOrder: number;
@@ -32,14 +34,14 @@ export function emptyQueue<T>(): BroadcastQueue<T> {
   return { byKey: new Map(), byLeft: null, lastOrder: 0 };
 }
 
-/** Puts something into a queue, in place of what was told about the same thing before. */
+/** Queues an item, replacing any item with the same key. */
 export function queueBroadcast<T>(queue: BroadcastQueue<T>, told: Told<T>, key: string, nodes: number): void {
   const left = GOSSIP.retransmitMultiplier * Math.ceil(Math.log10(nodes + 1));
   const { byKey } = queue;
   const older = byKey.get(key);
   if (older) {
     older.left = 0;
-    // To the end, behind what came before this newer word.
+    // Deleting first moves the key to the end of the map.
     byKey.delete(key);
   }
   const broadcast = { told, key, left, order: ++queue.lastOrder };
@@ -47,7 +49,7 @@ export function queueBroadcast<T>(queue: BroadcastQueue<T>, told: Told<T>, key: 
   if (queue.byLeft) insert(queue.byLeft, broadcast);
 }
 
-/** Takes the least told things out first, at most so many; what has been told often enough is dropped. */
+/** Returns up to `most` of the least sent items, and drops those that have reached their limit. */
 export function takeBroadcasts<T>(queue: BroadcastQueue<T>, most: number): Told<T>[] {
   const { byKey } = queue;
   const taken: Told<T>[] = [];
@@ -68,7 +70,7 @@ export function takeBroadcasts<T>(queue: BroadcastQueue<T>, most: number): Told<
   return taken;
 }
 
-/** Takes the oldest of those that are still to be told most often out of the lists. */
+/** Removes and returns the oldest items among those with the most transmissions left. */
 function leastTold<T>(queue: BroadcastQueue<T>, most: number): Broadcast<T>[] {
   queue.byLeft ??= listed(queue.byKey.values());
   const chosen: Broadcast<T>[] = [];
@@ -90,7 +92,7 @@ function listed<T>(broadcasts: Iterable<Broadcast<T>>): Broadcast<T>[][] {
   return byLeft;
 }
 
-/** Nearly always at the end. */
+/** The position is nearly always the end of the list. */
 function insert<T>(byLeft: Broadcast<T>[][], broadcast: Broadcast<T>): void {
   while (byLeft.length <= broadcast.left) byLeft.push([]);
   const list = byLeft[broadcast.left]!;

@@ -1,29 +1,29 @@
 /**
- * Who is there: SWIM failure detection as memberlist does it, for one node.
- * Sources: "SWIM: Scalable Weakly-consistent Infection-style Process Group Membership Protocol"; `moby: vendor/github.com/
- * hashicorp/memberlist/state.go, suspicion.go`. A pure core: it changes its state and says what is to be told to everybody
- * (`queue`) and what has become of whom (`MembershipHost`); timers and messages are its caller's.
+ * One node's view of cluster membership: SWIM failure detection as in memberlist.
+ * Sources: "SWIM: Scalable Weakly-consistent Infection-style Process Group Membership Protocol"; `moby:
+ * vendor/github.com/hashicorp/memberlist/state.go, suspicion.go`. This is a pure core: it updates its state, queues
+ * broadcasts (`queue`) and reports changes to `MembershipHost`. The caller owns timers and messages.
  *
- * Simplified: no awareness score (probes do not slow down on a node that is itself ill).
+ * Simplified: there is no awareness score, so an unhealthy node does not slow its probes.
  */
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import { type BroadcastQueue, emptyQueue, queueBroadcast, takeBroadcasts } from './broadcasts.ts';
 import { type AliveWord, type ClusterUpdate, GOSSIP, type Member, type NetworkWord, type Told } from './messages.ts';
 
-/** What this node alone knows of a member that is not alive. */
+/** This node's private record of a member that is not alive. */
 interface Doubt {
   since: Micros;
-  /** While suspect: who said so, how long that is waited for, the timer's handle. */
+  /** While the member is suspect: the nodes that suspect it, the timeout and the timer's handle. */
   suspicion: { from: string[]; wanted: number; least: Micros; most: Micros; timer: number } | null;
 }
 
-/** Whether a member takes part in a network; undefined if it has never said so. */
+/** Returns whether a member is in a network, or undefined if it has never announced that. */
 export function takesPart({ networks }: Pick<Member, 'networks'>, network: string): boolean | undefined {
   for (const word of networks) if (word.network === network) return !word.left;
   return undefined;
 }
 
-/** What becomes of a member by a word of its own, by that word: all who have heard the same share the record. */
+/** Caches member records by the message that produced them, so that all nodes that received it share one record. */
 const firstRecords = new WeakMap<AliveWord, Member>();
 const recordsAfter = new WeakMap<NetworkWord, { before: Member; after: Member }>();
 
@@ -47,13 +47,13 @@ function recordAfter(before: Member, word: NetworkWord): Member {
 }
 
 export interface MembershipState {
-  /** This node: 12 hex digits, new with every start of the daemon. Empty until it takes part. */
+  /** This node's name: 12 hex digits, new at every daemon start. Empty until it joins. */
   name: string;
   members: Map<string, Member>;
-  /** Of members that are not alive. */
+  /** Records of the members that are not alive. */
   doubts: Map<string, Doubt>;
   queue: BroadcastQueue<ClusterUpdate>;
-  /** Order of the present round of probes, and how far it has come. */
+  /** The probe order of the current round, and the position in it. */
   round: string[];
   roundAt: number;
 }
@@ -61,13 +61,13 @@ export interface MembershipState {
 export interface MembershipHost {
   readonly now: Micros;
   readonly cause: EventId;
-  /** A member's state is another one, as this node sees it. Returns the event that says so. */
+  /** Reports that a member's state changed in this node's view. Returns the emitted event. */
   stateChanged(member: Member, before: Member['state'] | 'unknown'): EventId;
   networkChanged(member: Member, network: string, left: boolean): void;
-  /** Calls `suspicionOver(name, incarnation)` then; returns a handle. */
+  /** Calls `suspicionExpired(name, incarnation)` after the delay. Returns a timer handle. */
   startSuspicion(delay: Micros, name: string, incarnation: number): number;
   cancel(handle: number): void;
-  /** There is something to tell. */
+  /** Reports that a broadcast was queued. */
   queued(): void;
 }
 
@@ -78,13 +78,13 @@ export function initialMembership(): MembershipState {
 export class Membership {
   readonly state: MembershipState;
   private readonly host: MembershipHost;
-  /** Who is there, as lists: made when asked for, void when somebody comes, goes or takes part in something else. */
+  /** Cached peer lists, built on demand and invalidated when a member joins, leaves or changes networks. */
   private peerList: Member[] | null = null;
   private readonly peerLists = new Map<string, readonly Member[]>();
   private there: number | null = null;
   private failedList: readonly Member[] | null = null;
   private dumped: readonly Member[] | null = null;
-  /** Names by address: a daemon that has started anew has another one. */
+  /** Member names by address. A restarted daemon has a new name. */
   private byAddress: Map<string, string[]> | null = null;
 
   constructor(state: MembershipState, host: MembershipHost) {
@@ -96,7 +96,7 @@ export class Membership {
     return this.state.members.get(this.state.name)!;
   }
 
-  /** Members that are believed to be there, this node not counted. What they have said of networks since may be missing. */
+  /** Returns the members believed present, excluding this node. Their network lists may be out of date. */
   peers(): readonly Member[] {
     if (this.peerList) return this.peerList;
     const peers: Member[] = [];
@@ -106,7 +106,7 @@ export class Membership {
     return peers;
   }
 
-  /** Those of them that take part in a network. */
+  /** Returns the peers that are in a network. */
   peersOf(network: string): readonly Member[] {
     let peers = this.peerLists.get(network);
     if (!peers) {
@@ -117,7 +117,7 @@ export class Membership {
     return peers;
   }
 
-  /** Members believed to be there, this node counted. */
+  /** The number of members believed present, including this node. */
   size(): number {
     if (this.there !== null) return this.there;
     let size = 0;
@@ -126,7 +126,7 @@ export class Membership {
     return size;
   }
 
-  /** Members that have failed: they may be looked for. */
+  /** Returns the failed members, which are candidates for reconnection. */
   failed(): readonly Member[] {
     if (this.failedList) return this.failedList;
     const failed: Member[] = [];
@@ -141,7 +141,7 @@ export class Membership {
     const was = before === 'alive' || before === 'suspect';
     if (was === isThere(member)) return;
     if (this.there !== null) this.there += was ? -1 : 1;
-    // Who is new is the last of all.
+    // A new member goes to the end of the list.
     if (before === 'unknown' && member.name !== this.state.name) this.peerList?.push(member);
     else this.peerList = null;
     this.peerLists.clear();
@@ -154,7 +154,7 @@ export class Membership {
     this.dumped = null;
   }
 
-  /** Takes part from now on, under a new name. */
+  /** Joins the cluster under a new name. */
   begin(name: string, machine: string, address: string): void {
     this.state.name = name;
     this.apply({ type: 'alive', name, machine, address, incarnation: 1 });
@@ -177,7 +177,7 @@ export class Membership {
     return null;
   }
 
-  /** Whether it is known, or what was told later: then `apply` would do nothing. */
+  /** Returns true if the update is known or superseded, so that `apply` would ignore it. */
   isOld(update: ClusterUpdate): boolean {
     const member = this.state.members.get(update.name);
     if (update.type === 'alive') return member !== undefined && update.incarnation <= member.incarnation;
@@ -187,7 +187,7 @@ export class Membership {
     return false;
   }
 
-  /** Takes up what was told, by whomever. */
+  /** Applies an update from any node. */
   apply(update: ClusterUpdate): void {
     if (update.type === 'alive') this.alive(update);
     else if (update.type === 'network') this.network(update);
@@ -195,41 +195,41 @@ export class Membership {
     else this.dead(update.name, update.incarnation, update.from);
   }
 
-  /** A probe of this member came to nothing. */
+  /** Handles a failed probe of this member. */
   probeFailed(name: string): void {
     const member = this.state.members.get(name);
     if (member) this.suspect(name, member.incarnation, this.state.name);
   }
 
-  /** Nobody has spoken for the suspect in time. */
+  /** Handles a suspicion that was not refuted in time. */
   suspicionOver(name: string, incarnation: number): void {
     const member = this.state.members.get(name);
     if (member?.state === 'suspect' && member.incarnation === incarnation)
       this.dead(name, incarnation, this.state.name);
   }
 
-  /** This node goes, in good order. Others are told with what is sent now. */
+  /** Leaves gracefully. Returns the update that tells the other members. */
   leave(): ClusterUpdate {
     const { name, incarnation } = this.self;
     return { type: 'dead', name, incarnation, from: name };
   }
 
-  /** This node takes part in a network, or no more. */
+  /** Announces that this node joined or left a network. */
   announceNetwork(network: string, ltime: number, left: boolean): void {
     this.apply({ type: 'network', name: this.state.name, network, ltime, left });
   }
 
-  /** All that is known, for another node. */
+  /** Returns the full member list, for a push/pull with another node. */
   dump(): readonly Member[] {
     this.dumped ??= [...this.state.members.values()];
     return this.dumped;
   }
 
-  /** Takes up all that another node knows. `state.go mergeState` */
+  /** Merges another node's full member list. `state.go mergeState` */
   merge(members: readonly Member[]): void {
     for (const { name, incarnation, state, alive, networks } of members) {
       const known = this.state.members.get(name);
-      // Most of it is the very record that is held here.
+      // Fast path: most records are the same objects that this node holds.
       if (state === 'alive' && known?.alive === alive && known.networks === networks) continue;
       if (state === 'alive') this.alive(alive);
       else if (state === 'left') this.dead(name, incarnation, name);
@@ -238,12 +238,12 @@ export class Membership {
     }
   }
 
-  /** What goes with the next packet. */
+  /** Returns the broadcasts for the next packet. */
   takeBroadcasts(most: number): Told<ClusterUpdate>[] {
     return takeBroadcasts(this.state.queue, most);
   }
 
-  /** Members that have failed or left so long ago that nobody need remember them. */
+  /** Forgets members that failed or left before the given time. */
   forget(before: Micros): void {
     const { members, doubts } = this.state;
     const known = members.size;
@@ -270,7 +270,9 @@ export class Membership {
     this.purgeReincarnation(member);
   }
 
-  /** A daemon that has started anew has another name: the old one is gone for good. `networkdb: nodemgmt.go purgeReincarnation` */
+  /**
+   * A restarted daemon has a new name, so its old name is gone for good. `networkdb: nodemgmt.go purgeReincarnation`
+   */
   private purgeReincarnation(born: Member): void {
     const names = this.namesAt(born.address);
     if (names.length === 1) return;
@@ -307,7 +309,7 @@ export class Membership {
     this.state.doubts.get(name)!.suspicion = { from: [from], wanted, least, most, timer };
   }
 
-  /** Somebody else suspects it too: the time left shrinks. `suspicion.go` */
+  /** Another node confirms the suspicion, which shortens its timeout. `suspicion.go` */
   private confirm(member: Member, update: ClusterUpdate & { type: 'suspect' | 'dead' }): void {
     const { since, suspicion } = this.state.doubts.get(member.name)!;
     if (!suspicion || suspicion.from.includes(update.from) || suspicion.from.length > suspicion.wanted) return;
@@ -329,7 +331,7 @@ export class Membership {
     this.become({ ...member, incarnation, state: name === from ? 'left' : 'failed' }, member.state, update);
   }
 
-  /** Others think ill of this node: it speaks up with a higher number. */
+  /** Refutes a claim that this node is suspect or dead, by announcing a higher incarnation. */
   private refute(incarnation: number): void {
     const { self } = this;
     const { name, machine, address } = self;
@@ -353,7 +355,7 @@ export class Membership {
     if (known?.left !== word.left) this.host.networkChanged(member, word.network, word.left);
   }
 
-  /** Takes up the new record of a member that was `before`. */
+  /** Stores the new record of a member whose previous state was `before`. */
   private become(member: Member, before: Member['state'] | 'unknown', update: ClusterUpdate | null): void {
     const { members, doubts } = this.state;
     const { name, state } = member;
@@ -374,7 +376,7 @@ export class Membership {
   }
 }
 
-/** Alive, or not proven otherwise. */
+/** Returns true if the member is alive or only suspected. */
 export function isThere(member: Member): boolean {
   return member.state === 'alive' || member.state === 'suspect';
 }

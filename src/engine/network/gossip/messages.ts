@@ -1,18 +1,18 @@
 /**
- * What nodes tell each other on port 7946: membership (SWIM, as memberlist does it) and tables per network (NetworkDB).
+ * The messages on port 7946: membership (SWIM, as in memberlist) and per-network tables (NetworkDB).
  * Sources: `moby: daemon/libnetwork/networkdb/networkdb.proto`, `vendor/github.com/hashicorp/memberlist/net.go`.
- * Payloads are immutable data, shared between machines.
+ * Payloads are immutable and shared between machines.
  */
 import type { EventId, Micros } from '../../../protocol/events.ts';
 
-/** Port of the gossip, tcp and udp; not configurable. */
+/** The gossip port, for TCP and UDP. It is not configurable. */
 export const GOSSIP_PORT = 7946;
 
 /** `endpoint_table`: one endpoint of a service's task, or of a container with a name. Key: endpoint id. */
 export interface EndpointRecord {
   readonly name: string;
   readonly serviceName: string;
-  /** Empty for containers outside services. */
+  /** Empty for standalone containers. */
   readonly serviceId: string;
   /** Empty with dnsrr. */
   readonly virtualIp: string;
@@ -25,14 +25,14 @@ export interface EndpointRecord {
   readonly aliases: readonly string[];
   readonly taskAliases: readonly string[];
   readonly serviceDisabled: boolean;
-  /** Not in the real record: for the picture and explanations. */
+  /** Not in the real record. Snapshots and explanations use it. */
   readonly container: string;
   readonly task: string | null;
 }
 
-/** `overlay_peer_table`: behind which machine an address is. Key: endpoint id. */
+/** `overlay_peer_table`: the machine that hosts an overlay address. Key: endpoint id. */
 export interface PeerRecord {
-  /** With mask length. */
+  /** With prefix length. */
   readonly endpointIp: string;
   readonly endpointMac: string;
   readonly tunnelEndpointIp: string;
@@ -56,7 +56,7 @@ export type PeerEntry = EntryOf<'overlay_peer_table', PeerRecord>;
 /** One row of a network's tables, deleted ones (tombstones) included. */
 export type TableEntry = EndpointEntry | PeerEntry;
 
-/** A node says that it is there: the higher incarnation is the newer word. */
+/** A node's announcement that it is alive. The higher incarnation wins. */
 export interface AliveWord {
   readonly type: 'alive';
   readonly name: string;
@@ -74,21 +74,21 @@ export interface NetworkWord {
   readonly left: boolean;
 }
 
-/** A change in membership: told to everybody. */
+/** A membership change, which is broadcast to all nodes. */
 export type ClusterUpdate =
   | AliveWord
   | { readonly type: 'suspect' | 'dead'; readonly name: string; readonly incarnation: number; readonly from: string }
   | NetworkWord;
 
-/** Something told, with the event by which the teller knows it. */
+/** A piece of gossip, with the event through which the sender learned it. */
 export interface Told<T> {
   readonly what: T;
   readonly cause: EventId;
 }
 
 /**
- * What a node knows of a member. Replaced, never edited: in a swarm of a thousand nodes each of them knows a thousand members, and
- * those who have heard the same hold the same record.
+ * A node's record of a member. Records are immutable so that nodes can share them: with a thousand nodes, each one
+ * knows a thousand members.
  */
 export interface Member {
   readonly name: string;
@@ -96,9 +96,9 @@ export interface Member {
   readonly address: string;
   readonly incarnation: number;
   readonly state: 'alive' | 'suspect' | 'failed' | 'left';
-  /** Its own last word about itself. */
+  /** Its latest alive message. */
   readonly alive: AliveWord;
-  /** Its last word about each network, with the Lamport time of that. */
+  /** Its latest join or leave message for each network, with the Lamport time. */
   readonly networks: readonly NetworkWord[];
 }
 
@@ -146,7 +146,7 @@ export const GOSSIP = {
   rejoinInterval: 60_000_000,
   reapEntry: 1_800_000_000,
   reapNode: 86_400_000_000,
-  /** Simplified: a packet of 1400 bytes holds so many; sizes are not counted in bytes. */
+  /** Simplified: sizes are not counted in bytes. A 1400-byte packet holds this many. */
   updatesPerPacket: 16,
   rowsPerPacket: 8,
 } as const satisfies Record<string, Micros | number>;

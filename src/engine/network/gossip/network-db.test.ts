@@ -12,7 +12,7 @@ function joined(count: number, seed = 1): GossipWorld {
 }
 
 describe('membership', () => {
-  it.each([2, 3, 5, 20, 50])('%i nodes that know only the first one all know all, within seconds', (count) => {
+  it.each([2, 3, 5, 20, 50])('%i nodes that know only the first one discover each other within seconds', (count) => {
     const world = new GossipWorld(count).start();
     world.run(count < 50 ? 2 : 4);
     for (const of of names(count))
@@ -33,7 +33,7 @@ describe('membership', () => {
     expect(world.opinion('node1', 'node2')).toBe('left alive');
   });
 
-  it.each([3, 5, 7, 20])('in a cluster of %i a dead node is found failed after 4 to 12 s, everywhere', (count) => {
+  it.each([3, 5, 7, 20])('in a cluster of %i, every node marks a dead node as failed after 4 to 12 s', (count) => {
     for (const seed of [1, 2, 3]) {
       const world = joined(count, seed);
       world.hardware.powerOff('node3');
@@ -60,13 +60,13 @@ describe('membership', () => {
     expect(world.opinion('node1', 'node2')).toMatch(/alive|suspect/);
   });
 
-  it('says so when it leaves: gone at once', () => {
+  it('removes a node that leaves gracefully at once', () => {
     const world = joined(5);
     world.at('node4').leave();
     expect(world.until(() => names(3).every((of) => world.opinion(of, 'node4') === 'left'), 5)).toBeLessThan(2);
   });
 
-  it('finds a node again that was cut off, in some seconds', () => {
+  it('rediscovers a disconnected node within seconds', () => {
     const world = joined(5);
     world.hardware.machine('node5').cable = false;
     world.run(30);
@@ -77,7 +77,7 @@ describe('membership', () => {
     expect(world.until(all, 30)).toBeLessThan(10);
   });
 
-  it('does not run two halves as one after a split; they find together again', () => {
+  it('separates into two halves during a partition and merges afterwards', () => {
     const world = joined(6);
     const halves = [names(3), ['node4', 'node5', 'node6']];
     const cut = (is: boolean): void => {
@@ -105,7 +105,7 @@ describe('tables', () => {
     expect(world.until(() => names(count).every((name) => world.sees(name) === 'web.1'), 10)).toBeLessThan(1.5);
   });
 
-  it('only nodes of the network hear of it', () => {
+  it('only nodes in the network receive it', () => {
     const world = new GossipWorld(4).start();
     world.run(1);
     for (const name of ['node1', 'node2']) world.at(name).join('n');
@@ -120,7 +120,7 @@ describe('tables', () => {
     ).toBeLessThan(0.1);
   });
 
-  it('a newer word replaces the older one, whoever brings it', () => {
+  it('a newer row replaces an older one, whichever node relays it', () => {
     const world = joined(4);
     const { nodes } = world;
     nodes[0]!.putEndpoint('n', 'web.1', endpoint('web.1', '10.0.1.3'));
@@ -164,7 +164,7 @@ describe('tables', () => {
     expect(world.sees('node1')).toBe('');
   });
 
-  it('a node that missed how another left a network and came back learns what is gone', () => {
+  it('a node that missed another leaving and rejoining a network learns which rows are gone', () => {
     const world = joined(4);
     world.at('node3').putEndpoint('n', 'old', endpoint('old', '10.0.1.3'));
     world.run(1);
@@ -188,7 +188,7 @@ describe('tables', () => {
     expect(world.until(() => world.sees('node2') === 'web.1', 120)).not.toBeNull();
   });
 
-  it('knows only itself while 7946 is closed altogether', () => {
+  it('knows only itself while 7946 is closed for TCP and UDP', () => {
     const world = joined(3);
     for (const name of names(3)) world.at(name).putEndpoint('n', `on-${name}`, endpoint(`on-${name}`, '10.0.1.3'));
     world.run(1);
@@ -212,7 +212,7 @@ describe('tables', () => {
     expect(world.at('node2').state.tables.get('n')!.entries.size).toBe(0);
   });
 
-  it('tells nothing while there is nothing to tell', () => {
+  it('sends no gossip while nothing changes', () => {
     const world = joined(5);
     world.run(10);
     const before = world.kernel.state.executed;

@@ -1,14 +1,14 @@
 /**
- * NetworkDB of one node: membership over SWIM, tables per network by gossip and bulk sync, all over port 7946.
+ * One node's NetworkDB: membership by SWIM, and per-network tables by gossip and bulk sync, all on port 7946.
  * Source: `moby: daemon/libnetwork/networkdb/cluster.go, networkdb.go, delegate.go, event_delegate.go`.
  *
- * A node knows of a change only when it has heard of it. Gossip ticks run only while there is something to tell; probes once a
- * second, each one packet and its answer. The rows of a node that has failed are hidden, and are there again when it returns;
- * those of a node that has left are gone.
+ * A node knows a change only once it has received it. Gossip ticks run only while broadcasts are queued. Probes run
+ * once a second, each one packet and its ack. A failed node's rows are hidden until it returns, and the rows of a node
+ * that left are removed.
  *
- * Packets carry the tag of the key that they are encrypted with: who has no such key cannot read them, and drops them.
+ * Packets carry the tag of their encryption key. A node without that key drops them.
  *
- * Simplified: memberlist's and NetworkDB's own node events are one.
+ * Simplified: memberlist and NetworkDB share one set of node events.
  */
 
 import type { EventId, Micros } from '../../../protocol/events.ts';
@@ -48,28 +48,28 @@ const STREAMS = channel({ quiet: true, randomStream: 'gossip-wires' });
 export interface NetworkDbState {
   membership: MembershipState;
   tables: Map<string, NetworkTable>;
-  /** Own tombstones of networks that this node has left: whoever missed the leaving hears of them if it comes back. */
+  /** This node's tombstones in networks it has left. If it rejoins, peers that missed the leave receive them. */
   departed: Map<string, NetworkTable>;
-  /** Lamport clocks of rows and of networks joined and left. */
+  /** Lamport clocks for rows, and for network joins and leaves. */
   tableClock: number;
   networkClock: number;
-  /** Number of the last probe, and the one under way. */
+  /** The sequence number of the last probe, and the probe in progress. */
   seq: number;
   probe: { seq: number; target: string; timer: number } | null;
-  /** Pings made for others: whom to tell of the answer. */
+  /** Indirect pings sent for other nodes, with the requester to forward the ack to. */
   forwarded: Map<number, { seq: number; asker: string }>;
-  /** Where this node's ticks fall within the interval. */
+  /** The offset of this node's ticks within the interval. */
   phase: Micros;
   ticking: boolean;
   reaping: boolean;
-  /** Tags of the keys it can read, and of the one it writes with; 0: none yet. */
+  /** Tags of the keys it can decrypt with, and of the key it encrypts with (0 if it has none yet). */
   keyring: readonly number[];
   primaryKey: number;
-  /** Machines and keys of which it has been told that packets cannot be read. */
+  /** The machine and key pairs for which a decryption failure was already reported. */
   unreadable: Set<string>;
 }
 
-/** What a timer of this module carries. */
+/** The payload of this module's timers. */
 export interface GossipTimer {
   readonly machine: string;
   readonly name?: string;
@@ -77,7 +77,7 @@ export interface GossipTimer {
   readonly seq?: number;
 }
 
-/** Kinds of the timers of this module. */
+/** The kinds of this module's timers. */
 export const GOSSIP_EVENTS = [
   'gossip.tick',
   'gossip.probe',
@@ -88,13 +88,13 @@ export const GOSSIP_EVENTS = [
   'gossip.reap',
 ];
 
-/** What the node is told. */
+/** Callbacks to the node. */
 export interface NetworkDbHost {
-  /** Addresses of the managers: where to look for others. */
+  /** Returns the managers' addresses, which are the bootstrap peers. */
   bootstrap(): readonly string[];
-  /** What is known of a member is something else now. */
+  /** Reports that a member's record changed. */
   memberChanged?(): void;
-  /** A row can be seen from now on (or is another one), or no more. `old` is what was seen before. */
+  /** Reports that a row became visible, changed or was hidden. `old` is the previously visible row. */
   rowChanged(network: string, row: TableEntry, visible: boolean, old: TableEntry | null): void;
 }
 
@@ -166,14 +166,14 @@ export class NetworkDb {
     return this.state.membership.members.values();
   }
 
-  /** Whether any of them is not alive, as far as this node knows. */
+  /** True if this node considers any member not alive. */
   get hasDoubts(): boolean {
     return this.state.membership.doubts.size > 0;
   }
 
   // ---- beginning and end
 
-  /** Takes part: looks for the others at the managers' addresses. */
+  /** Joins the gossip cluster through the managers' addresses. */
   start(): void {
     if (this.isRunning) return;
     const rng = this.kernel.random('gossip');
@@ -185,7 +185,7 @@ export class NetworkDb {
     this.schedule(GOSSIP.rejoinInterval, 'gossip.rejoin', {});
   }
 
-  /** Leaves in good order: tells some peers at once, who tell the rest. */
+  /** Leaves gracefully by notifying some peers at once, which relay it. */
   leave(): void {
     if (!this.isRunning) return;
     const update = { what: this.membership.leave(), cause: this.kernel.cause };
@@ -194,14 +194,14 @@ export class NetworkDb {
     this.halt();
   }
 
-  /** The daemon stops: all this was in memory. */
+  /** Discards all state, which lives only in memory, when the daemon stops. */
   halt(): void {
     this.kernel.endIncarnation(this.owner);
     Object.assign(this.state, initialNetworkDb());
     this.membership = this.makeMembership();
   }
 
-  /** Keys by their tags; `primary` is the one to write with. */
+  /** Sets the keyring by key tags. `primary` is the key that encrypts. */
   setKeys(keyring: readonly number[], primary: number): void {
     this.state.keyring = keyring;
     this.state.primaryKey = primary;
@@ -214,7 +214,7 @@ export class NetworkDb {
     return this.state.tables.has(network);
   }
 
-  /** Takes part in a network: tells everybody, and gets the tables from all who are in it. */
+  /** Joins a network: announces that, and syncs the tables with all its members. */
   join(network: string): void {
     if (!this.isRunning || this.has(network)) return;
     this.state.tables.set(network, this.state.departed.get(network) ?? emptyTable(network));
@@ -223,7 +223,7 @@ export class NetworkDb {
     this.bulkSync(this.peersOf(network), [network]);
   }
 
-  /** Takes part no more: own rows are gone with this, nobody else's are kept. */
+  /** Leaves a network. This removes the node's own rows and discards those of others. */
   quit(network: string): void {
     const table = this.state.tables.get(network);
     if (!table) return;
@@ -255,7 +255,7 @@ export class NetworkDb {
     this.put(network, this.newRow('overlay_peer_table', key, value));
   }
 
-  /** Deletes a row of this node's. */
+  /** Deletes a row that this node owns. */
   remove(network: string, name: TableEntry['table'], key: string): void {
     const known = this.state.tables.get(network)?.entries.get(`${name}/${key}`);
     if (known && !known.deleted) this.put(network, { ...known, ltime: ++this.state.tableClock, deleted: true });
@@ -281,14 +281,14 @@ export class NetworkDb {
     this.wake();
   }
 
-  /** The rows of a network that can be seen here. */
+  /** Yields the visible rows of a network. */
   *rows(network: string): Generator<TableEntry> {
     const table = this.state.tables.get(network);
     if (!table) return;
     for (const entry of table.entries.values()) if (this.isVisible(network, entry)) yield entry;
   }
 
-  /** Members that are there and take part in a network, this node not counted. */
+  /** Returns the present members of a network, excluding this node. */
   peersOf(network: string): readonly Member[] {
     return this.membership.peersOf(network);
   }
@@ -299,7 +299,7 @@ export class NetworkDb {
     return owner !== undefined && isThere(owner) && takesPart(owner, network) !== false;
   }
 
-  /** Takes a row if it is news; the node is told if what can be seen has changed. Returns whether it was news. */
+  /** Stores a row if it is newer, and notifies the node of visible changes. Returns true if it was newer. */
   private take(table: NetworkTable, entry: TableEntry): boolean {
     if (!isNews(table, entry)) return false;
     const owner = this.state.membership.members.get(entry.node);
@@ -332,7 +332,7 @@ export class NetworkDb {
     return event;
   }
 
-  /** A node is believed gone, or is there again: its rows go and come with it. */
+  /** Hides or restores a node's rows when it fails or returns. */
   private ownerChanged(table: NetworkTable, member: Member, was: boolean): void {
     for (const [key, entry] of [...table.entries]) {
       if (entry.node !== member.name || entry.deleted) continue;
@@ -364,7 +364,7 @@ export class NetworkDb {
 
   // ---- ticks
 
-  /** A timer of this module. */
+  /** Handles one of this module's timers. */
   event(kind: string, data: GossipTimer): void {
     switch (kind) {
       case 'gossip.tick':
@@ -384,7 +384,7 @@ export class NetworkDb {
     }
   }
 
-  /** Something is to be told: the next tick of the interval will. */
+  /** Schedules the next gossip tick, because a broadcast is queued. */
   private wake(): void {
     if (this.state.ticking || !this.isRunning) return;
     this.state.ticking = true;
@@ -397,7 +397,7 @@ export class NetworkDb {
     this.state.ticking = false;
     const peers = this.membership.peers();
     if (peers.length === 0) {
-      // Nobody to tell: whoever comes gets everything by a sync.
+      // There are no peers to send to. A node that joins later gets everything by sync.
       this.state.membership.queue = emptyQueue();
     }
     for (const peer of this.pick(peers, GOSSIP.gossipNodes)) {
@@ -434,7 +434,7 @@ export class NetworkDb {
 
   private ping(member: Member, seq: number, protocol: 'tcp' | 'udp'): void {
     const updates = this.membership.takeBroadcasts(GOSSIP.updatesPerPacket);
-    // A suspect is told of the suspicion, so that it can speak for itself.
+    // A suspect is sent the suspicion, so that it can refute it.
     if (member.state === 'suspect')
       updates.push({
         what: { type: 'suspect', name: member.name, incarnation: member.incarnation, from: this.name },
@@ -443,7 +443,7 @@ export class NetworkDb {
     this.send(member.machine, 'gossip.ping', { seq, target: member.name, updates }, protocol);
   }
 
-  /** No answer in time: others are asked to try, and TCP is tried. */
+  /** Falls back to indirect pings and TCP after a probe times out. */
   private probeTimedOut(seq: number): void {
     const { probe } = this.state;
     if (probe?.seq !== seq) return;
@@ -455,7 +455,7 @@ export class NetworkDb {
     this.ping(target, seq, 'tcp');
   }
 
-  /** Each second one of the failed nodes is looked for. `cluster.go reconnectNode` */
+  /** Tries to reconnect to one failed node each second. `cluster.go reconnectNode` */
   private reconnect(): void {
     const failed = this.membership.failed();
     if (failed.length === 0) return;
@@ -463,7 +463,9 @@ export class NetworkDb {
     this.pushPull(this.pick(failed, 1)[0]!.machine, true);
   }
 
-  /** Every 30 s: members with one random peer; each network's tables with one random peer of it. */
+  /**
+   * Every 30 s, syncs the member list with a random peer, and each network's tables with a random peer in that network.
+   */
   private sync(): void {
     const size = this.membership.size();
     const scale = size > 32 ? Math.ceil(Math.log2(size) - 5) + 1 : 1;
@@ -482,7 +484,7 @@ export class NetworkDb {
     }
   }
 
-  /** Every minute: if none of the managers is a member here, look for them again. */
+  /** Every minute, rejoins through the managers if none of them is a member. */
   private rejoin(): void {
     this.schedule(GOSSIP.rejoinInterval, 'gossip.rejoin', {});
     const addresses = new Set(this.host.bootstrap());
@@ -548,7 +550,7 @@ export class NetworkDb {
 
   private pinged(envelope: Envelope): void {
     const { seq, target, updates } = envelope.payload as GossipMessages['gossip.ping'];
-    // An earlier life of this daemon was meant.
+    // The ping was meant for an earlier incarnation of this daemon.
     if (target !== this.name) return;
     this.takeUpdates(updates);
     const reply = this.membership.takeBroadcasts(GOSSIP.updatesPerPacket);
@@ -587,7 +589,7 @@ export class NetworkDb {
   private takeTable({ network, entries }: GossipMessages['gossip.table']): void {
     const table = this.state.tables.get(network);
     if (!table) return;
-    // Most of what is told is known: each row is told to many, several times.
+    // Most rows are already known, because each is sent several times to many nodes.
     for (const { what, cause } of entries)
       if (isNews(table, what)) this.kernel.because(cause, () => this.takeAndPassOn(table, what));
   }
@@ -615,12 +617,13 @@ export class NetworkDb {
       this.send(envelope.from, 'gossip.push-pull', { from: this.name, join, answer: true, members: dump }, 'tcp');
     } else if (join) {
       const peer = this.state.membership.members.get(from);
-      // Simplified: memberlist joins before networks are joined; here whoever answers first brings the tables along.
+      // Simplified: in Docker, memberlist joins before any network does. Here the first peer that responds triggers the
+      // table sync.
       if (peer) this.syncAll();
     }
   }
 
-  /** Gets the tables of all own networks from all who are in them. */
+  /** Syncs the tables of each joined network with all its members. */
   private syncAll(): void {
     const wanted = new Map<string, { peer: Member; networks: string[] }>();
     for (const network of this.state.tables.keys())
@@ -657,7 +660,7 @@ export class NetworkDb {
     }
     for (const { network, digest, entries } of networks) {
       const table = this.state.tables.get(network);
-      // Equal digests: there is nothing to be learned.
+      // Equal digests mean equal tables.
       if (!table || table.digest === digest) continue;
       for (const entry of entries) this.takeAndPassOn(table, entry);
     }
@@ -665,7 +668,10 @@ export class NetworkDb {
 
   // ---- inside
 
-  /** `payload` is the caller's to give away: the tag of the key is put into it, since a copy costs more than all the rest. */
+  /**
+   * Takes ownership of `payload` and writes the key tag into it, because a copy would cost more than the rest of the
+   * send.
+   */
   private send<K extends GossipKind>(
     to: string,
     kind: K,
@@ -682,12 +688,12 @@ export class NetworkDb {
     });
   }
 
-  /** Some of the members, at random. */
+  /** Picks `count` random members. */
   private pick(members: readonly Member[], count: number): Member[] {
     if (members.length <= count) return [...members];
     const rng = this.kernel.random('gossip');
     if (count === 1) return [members[rng.int(members.length)]!];
-    // The first few cards of a shuffled pack: only those that have moved are kept in mind.
+    // A partial Fisher-Yates shuffle that stores only the swapped entries.
     const moved = new Map<number, Member>();
     const chosen: Member[] = [];
     for (let i = 0; i < count; i++) {

@@ -13,7 +13,7 @@ const row = (ltime: number) =>
     value: endpoint('web.1', '10.0.1.3'),
   }) as const;
 
-it('a row whose owner has left the network is told again by whoever missed that, and is no news', () => {
+it("a row is ignored when a node that missed its owner's leave relays it again", () => {
   const table = emptyTable('net');
   putEntry(table, row(5), 0);
   withdrawEntry(table, row(5), 0);

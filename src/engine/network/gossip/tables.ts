@@ -1,7 +1,8 @@
 /**
- * The tables of the networks that one node takes part in: rows owned by nodes, newest Lamport time wins, deleted rows stay as
- * tombstones until they are reaped. Source: `moby: daemon/libnetwork/networkdb/networkdb.go, delegate.go, broadcast.go`.
- * Rows are immutable and shared between nodes; a running digest tells whether two nodes hold the same.
+ * The tables of the networks that a node has joined. Each row has an owner, the highest Lamport time wins, and deleted
+ * rows remain as tombstones until they are reaped. Source: `moby: daemon/libnetwork/networkdb/networkdb.go,
+ * delegate.go, broadcast.go`.
+ * Rows are immutable and shared between nodes. A running digest shows whether two nodes hold the same rows.
  */
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import { type BroadcastQueue, emptyQueue, queueBroadcast, takeBroadcasts } from './broadcasts.ts';
@@ -11,11 +12,11 @@ export interface NetworkTable {
   network: string;
   /** By `TableEntry.id`. */
   entries: Map<string, TableEntry>;
-  /** When tombstones may go. */
+  /** When each tombstone may be reaped. */
   reapAt: Map<string, Micros>;
   /** Sum over all rows: equal for equal tables. */
   digest: number;
-  /** Rows as a list, for syncs; null when it has to be made anew. */
+  /** The rows as a list, cached for syncs. Null after a change. */
   list: readonly TableEntry[] | null;
   own: BroadcastQueue<TableEntry>;
   relayed: BroadcastQueue<TableEntry>;
@@ -39,7 +40,7 @@ export function isNews(table: NetworkTable, { id, ltime }: TableEntry): boolean 
   return known === undefined || known.ltime < ltime;
 }
 
-/** Takes a row if it is news. Returns what was there before (null: nothing), or undefined if it is not news. */
+/** Stores a row if it is newer. Returns the previous row (null if there was none), or undefined if the row is stale. */
 export function putEntry(table: NetworkTable, entry: TableEntry, now: Micros): TableEntry | null | undefined {
   const key = entry.id;
   const known = table.entries.get(key);
@@ -53,8 +54,8 @@ export function putEntry(table: NetworkTable, entry: TableEntry, now: Micros): T
 }
 
 /**
- * A row goes with its owner, who has left the network. What is left of it is as old as it was: whoever has not heard of the leaving and tells of
- * the row tells nothing new. `networkdb.go deleteNodeNetworkEntries`
+ * Removes a row whose owner left the network. The tombstone keeps the row's Lamport time, so the row is ignored if a
+ * node that missed the leave relays it. `networkdb.go deleteNodeNetworkEntries`
  */
 export function withdrawEntry(table: NetworkTable, entry: TableEntry, now: Micros): void {
   const gone: TableEntry = { ...entry, deleted: true };
@@ -64,7 +65,7 @@ export function withdrawEntry(table: NetworkTable, entry: TableEntry, now: Micro
   table.reapAt.set(entry.id, now + GOSSIP.reapEntry);
 }
 
-/** Forgets a row altogether. */
+/** Removes a row without leaving a tombstone. */
 export function dropEntry(table: NetworkTable, key: string): void {
   const known = table.entries.get(key);
   if (!known) return;
@@ -84,7 +85,7 @@ export function tell(table: NetworkTable, entry: TableEntry, cause: EventId, own
   queueBroadcast(own ? table.own : table.relayed, { what: entry, cause }, entry.id, peers + 1);
 }
 
-/** Rows for the next packet: changes of this node before those it passes on. */
+/** Returns the rows for the next packet: this node's own changes first, then relayed ones. */
 export function takeRows(table: NetworkTable): Told<TableEntry>[] {
   const own = takeBroadcasts(table.own, GOSSIP.rowsPerPacket);
   if (own.length < GOSSIP.rowsPerPacket)
@@ -99,7 +100,7 @@ export function isQuiet(table: NetworkTable): boolean {
 function fingerprint(entry: TableEntry): number {
   const { key } = entry;
   let h = Math.imul(0x811c9dc5 ^ entry.table.length, 0x01000193) ^ entry.ltime;
-  // Keys are hashes themselves: their ends tell them apart.
+  // Keys are already hashes, so their last characters distinguish them.
   for (let i = Math.max(0, key.length - 12); i < key.length; i++) h = Math.imul(h ^ key.charCodeAt(i), 0x01000193);
   h = Math.imul(h ^ (entry.deleted ? 0x9e37 : 0x79b9), 0x85ebca6b);
   return (h ^ (h >>> 13)) >>> 0;

@@ -1,7 +1,7 @@
 /**
- * `$(( ))` of a shell in a container: whole numbers, C's operators, variables by name.
+ * Evaluates `$(( ))` for shells in containers: integers, C operators and variables.
  *
- * Simplified: 53 bits instead of 64; what cannot be read is 0.
+ * Simplified: integers have 53 bits instead of 64, and anything unparsable is 0.
  */
 
 /** The variables that an expression reads and sets. */
@@ -10,7 +10,7 @@ export interface ArithmeticVariables {
   set(name: string, value: string): void;
 }
 
-/** Binary operators, the loosest first. */
+/** Binary operators, lowest precedence first. */
 const LEVELS: readonly (readonly string[])[] = [
   ['||'],
   ['&&'],
@@ -26,7 +26,6 @@ const LEVELS: readonly (readonly string[])[] = [
 
 const TOKENS = /\s*(\d+|[A-Za-z_]\w*|\+\+|--|<<=|>>=|[-+*/%&|^]=|\|\||&&|<<|>>|[<>=!]=|[-+*/%&|^<>=!~?:()])/y;
 
-/** Value of an expression. */
 export function evaluateArithmetic(text: string, variables: ArithmeticVariables): number {
   return new Evaluator(tokensOf(text), variables).assignment();
 }

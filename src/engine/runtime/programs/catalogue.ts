@@ -1,4 +1,4 @@
-/** Which program an image runs when nothing else is asked for, and which one a command line is. */
+/** Chooses the simulated program for an image or a command line. */
 
 import { ownValue } from '../../../lib/go-template/own-value.ts';
 import type { Image } from '../container.ts';
@@ -49,7 +49,7 @@ const PROGRAMS: readonly Program[] = [
   worker,
 ] as readonly Program[];
 
-/** Servers by the name of their executable; by its path where other images have another program of that name. */
+/** Servers by executable name, or by path where other images have a different program of that name. */
 const SERVERS: Readonly<Record<string, Program>> = {
   nginx,
   'httpd-foreground': httpd,
@@ -65,7 +65,7 @@ const SERVERS: Readonly<Record<string, Program>> = {
   mariadbd: mysql,
 } as Readonly<Record<string, Program>>;
 
-/** Images whose executables say nothing (`npm start`): by the end of their repository. */
+/** Images with a generic command (`npm start`), matched by the end of their repository name. */
 const APPS: readonly (readonly [RegExp, Program])[] = [
   [/(^|[/_-])vote$/, vote],
   [/(^|[/_-])result$/, result],
@@ -80,11 +80,11 @@ const APPS: readonly (readonly [RegExp, Program])[] = [
   [/(^|[/_-])(gateway|balancer)$/, gateway],
 ] as readonly (readonly [RegExp, Program])[];
 
-/** Entry points that only prepare and then run their arguments. */
+/** Entry points that only set up and then run their arguments. */
 const WRAPPERS = /(^|\/)(docker-entrypoint\.sh|docker-php-entrypoint)$/;
-/** They run somebody's own server; without a file, and nobody who types, they end at once, as a shell does. */
+/** Interpreters run the user's own server. Without a script or stdin they exit at once, as a shell does. */
 const INTERPRETERS = /^(python3?|node|php|ruby|irb|java|npm|npx|yarn|flask|gunicorn|uvicorn|rails)$/;
-/** Commands that a script knows. */
+/** Commands that the script program implements. */
 const TOOLS = /^(sh|bash|ash|dash|sleep|tail|ping|echo|true|false|cat|curl|wget)$/;
 
 /** The program for a container of `image` with this entry point and command (empty: the image's own). */
@@ -101,7 +101,7 @@ export function programFor(
   const isInterpreter = INTERPRETERS.test(name) && mayInterpret(image);
   if (isInterpreter && !image.history && argv.slice(1).every((word) => word.startsWith('-')))
     return { program: script as Program, argv: ['sh'], missing: null };
-  // What was built here is somebody's own server.
+  // A locally built image is taken to be the user's own server.
   const isOwnServer = own && command.length === 0 && image.history && !TOOLS.test(name);
   if (isHitCounter(image, argv)) return { program: hitCounter as Program, argv, missing: null };
   if (isWaitForIt(argv[0] ?? '') && hasFile(image, argv[0]!)) return { program: waitForIt, argv, missing: null };
@@ -112,18 +112,18 @@ export function programFor(
     ownValue(SERVERS, name) ??
     (isOwnServer || isInterpreter ? plainWeb : undefined);
   const program = (server ?? script) as Program;
-  // What an image runs by itself is there, even if nobody here knows what it does.
+  // An image's default executable always exists, even if it is not simulated.
   const isThere = server !== undefined || (own && command.length === 0) || argv.length === 0 || isExecutable(argv[0]!);
   return { program, argv, missing: isThere ? null : missingText(argv[0]!) };
 }
 
-/** Was a file of this name copied into the image? */
+/** Returns true if a file of this name was copied into the image. */
 function hasFile(image: Image, path: string): boolean {
   const name = path.slice(path.lastIndexOf('/') + 1);
   return Object.keys(image.files ?? {}).some((file) => file.endsWith(`/${name}`));
 }
 
-/** What the runtime says of a file that is not there. Source: runc's `libcontainer`, as containerd passes it on. */
+/** Returns the runtime's error for a missing executable. Source: runc's `libcontainer`, as relayed by containerd. */
 function missingText(path: string): string {
   const why = path.includes('/') ? `stat ${path}: no such file or directory` : 'executable file not found in $PATH';
   return runcFailed(`unable to start container process: exec: "${path}": ${why}`);
@@ -134,27 +134,27 @@ function appOf(image: Image): Program | undefined {
   return APPS.find(([pattern]) => pattern.test(repository))?.[1];
 }
 
-/** Is this a known server with this command: its own, one of the same program, or arguments. */
+/** Returns true if the image is a known server and the command is its default, the same program, or only arguments. */
 function isServing(image: Image, [first]: readonly string[]): boolean {
   if (!isPlainServer(repositoryOf(image))) return false;
   const hasProgram = image.entrypoint.length > 0 && !WRAPPERS.test(image.entrypoint[0]!);
   return first === undefined || first.startsWith('-') || first === image.command[0] || hasProgram;
 }
 
-/** Images that are known to be something else have no interpreter. */
+/** Well-known images of other software contain no interpreter. */
 function mayInterpret(image: Image): boolean {
   const info = metadataOf(repositoryOf(image));
   return info === undefined || INTERPRETERS.test(info.command[0] ?? '');
 }
 
-/** The program of a command that is run beside the main one (`docker exec`, a health check). */
+/** Returns the program for an exec or a health check. */
 export function commandFor(argv: readonly string[]): { program: Program; argv: readonly string[] } {
   return { program: script as Program, argv };
 }
 
 const BY_NAME = new Map(PROGRAMS.map((program) => [program.name, program]));
 
-/** The program with this name, for a world that is put together again. */
+/** Looks up a program by the name stored in a process's state. */
 export function programNamed(name: string): Program {
   const program = BY_NAME.get(name);
   if (!program) throw new Error(`runtime: no program ${name}`);

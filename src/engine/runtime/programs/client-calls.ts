@@ -1,4 +1,4 @@
-/** Between the clients' view of an exchange (`protocol/network-call.ts`) and the sockets of a container. */
+/** Converts between the clients' calls (`protocol/network-call.ts`) and a container's sockets. */
 import type { CallResult, CallTries, LookUpResult, NetworkCall } from '../../../protocol/network-call.ts';
 import type { AppRequest, FlowResult, ResolveResult } from './sockets.ts';
 
@@ -10,7 +10,7 @@ export function callResultOf(result: FlowResult): CallResult {
   const tookMs = result.took / 1000;
   if (!result.ok) {
     const { flow, reason, remote, dropped } = result;
-    // What was lost nowhere has arrived: only the answer is missing.
+    // A request that was not dropped has arrived, so only the response is missing.
     const connected = remote !== null && dropped === null;
     return { ok: false, reason, remote, connected, flow, tookMs, ...triedOf(result) };
   }

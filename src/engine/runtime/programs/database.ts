@@ -1,7 +1,7 @@
 /**
- * Postgres and MySQL: they prepare their files when these are empty, then take queries. Files lie on the volume, so tables outlive
- * the container on the same machine and are not there on another.
- * A request is a line `startup user=U database=D password=P` and SQL; the answer is JSON (`SqlAnswer`).
+ * Postgres and MySQL. They initialize an empty data directory, then accept queries. The data is on the volume, so
+ * tables outlive the container on the same machine and are missing on another.
+ * A request is a line `startup user=U database=D password=P` followed by SQL. The response is JSON (`SqlAnswer`).
  */
 import type { SqlAnswer } from '../../../lib/clients/psql.ts';
 import type { Micros } from '../../../protocol/events.ts';
@@ -11,12 +11,12 @@ import type { Program, ProgramContext } from './program.ts';
 import { type AppRequest, textRequest, textResponse } from './sockets.ts';
 import { runSql, type Tables } from './sql.ts';
 
-/** What a database keeps on its disk. */
+/** A database's data on disk. */
 interface Files {
   initialised?: boolean;
   user?: string;
   password?: string;
-  /** Anybody may come in. */
+  /** Connections need no password. */
   trust?: boolean;
   /** A second account, for an application. */
   application?: { user: string; password: string };
@@ -34,9 +34,9 @@ interface Kind {
   name: string;
   port: number;
   path: string;
-  /** First user; null and `problem` where the image wants to be told more. */
+  /** Returns the initial user, or null and `problem` if required variables are missing. */
   setUp(context: ProgramContext): Required<Pick<Files, 'user' | 'password' | 'trust'>> | { problem: string[] };
-  /** The account that the environment asks for beside the first one. */
+  /** Returns the additional account that the environment requests. */
   application?(context: ProgramContext): Files['application'];
   begins(context: ProgramContext, isNew: boolean): string[];
   ready(context: ProgramContext): string;
@@ -73,7 +73,7 @@ function database(kind: Kind): Program<DatabaseState> {
     },
     request(context, _state, { connection, request, peer }) {
       const files = context.storage(kind.path) as Files;
-      // The images let anybody in who is inside already.
+      // The images trust connections from inside the container.
       const answer = answerTo(files, request.body, peer.address.startsWith('127.'));
       if (!answer.ok) context.log('stderr', `${answer.severity}:  ${answer.message}`);
       context.sockets.respond(connection, textResponse(JSON.stringify(answer)));
@@ -102,12 +102,12 @@ function answerTo(files: Files, text: string, isLocal: boolean): SqlAnswer {
   return runSql((files.tables ??= {}), text.slice(first.length + 1));
 }
 
-/** A query with what a client must say of itself. */
+/** Builds a request from the credentials and a query. */
 export function sqlRequest(user: string, password: string, database: string, query: string): AppRequest {
   return textRequest(`startup user=${user} database=${database} password=${password}\n${query}`);
 }
 
-/** What a database has answered; null if it was none. */
+/** Parses a database's response. Returns null if it came from something else. */
 export function sqlAnswerOf(body: string): SqlAnswer | null {
   const answer = jsonObject(body);
   return typeof answer?.ok === 'boolean' ? (answer as SqlAnswer) : null;

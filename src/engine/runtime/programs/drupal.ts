@@ -1,6 +1,6 @@
 /**
- * Drupal before and after its installation: the installer wants a database and goes on only when it has reached one. What it has
- * learned lies in `sites`; where that is no volume, the next container begins anew.
+ * Drupal, before and after installation. The installer proceeds only once it reaches a database. Its settings are
+ * stored in `sites`, so unless that is a volume, the next container starts over.
  */
 import { ownValue } from '../../../lib/go-template/own-value.ts';
 import { seconds } from '../../kernel/time.ts';
@@ -72,7 +72,7 @@ export const drupal: Program<DrupalState> = {
   signal: endsOnSignal,
 };
 
-/** What the driver says. */
+/** The database driver's error messages. */
 const PROBLEMS: Readonly<Record<string, string>> = {
   'name not found': 'could not translate host name to address: Name or service not known',
   'connection refused': 'Connection refused',

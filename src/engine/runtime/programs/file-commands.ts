@@ -1,6 +1,6 @@
 /**
- * Commands in containers that read and write files, as busybox has them: `ls`, `cat`, `cp`, `rm` and the like. What they see is what is
- * mounted there: volumes, secrets and configs.
+ * Busybox's file commands for containers, such as `ls`, `cat`, `cp` and `rm`. They also see mounted volumes, secrets
+ * and configs.
  */
 import { type ContainerConfig, carriedList } from '../container.ts';
 import type { ContainerFiles, FileNode } from '../container-files.ts';
@@ -8,7 +8,7 @@ import { listingDate } from './http-server.ts';
 import type { ProgramContext } from './program.ts';
 import type { Output } from './small-commands.ts';
 
-/** `-la x y`: letters of the flags, and the rest. */
+/** A command line such as `-la x y`, split into flag letters and operands. */
 interface Line {
   readonly flags: string;
   readonly names: readonly string[];
@@ -19,7 +19,7 @@ function readLine(args: readonly string[]): Line {
   return { flags: flags.join(''), names: args.filter((word) => !/^-[a-zA-Z]+$/.test(word)) };
 }
 
-/** Collects what a command prints; one complaint makes it fail. */
+/** Collects a command's output. Any error makes it fail. */
 class Result implements Output {
   code = 0;
   out = '';
@@ -31,12 +31,12 @@ class Result implements Output {
   }
 }
 
-/** A file's text, also of those that the container's system makes up. */
+/** Returns a file's text, including generated system files. */
 export function readFile(context: ProgramContext, name: string): string | null {
   return context.files.read(name) ?? systemFile(context, context.files.resolve(name));
 }
 
-/** Why `readFile` gave nothing; `absent`: the words for a file that is not there. */
+/** Returns the reason that `readFile` failed. `absent` is the message for a missing file. */
 export function whyUnread({ files }: ProgramContext, name: string, absent = 'No such file or directory'): string {
   return files.isDenied(name) ? 'Permission denied' : absent;
 }
@@ -171,7 +171,7 @@ function copy(command: 'cp' | 'mv', context: ProgramContext, args: readonly stri
   return result;
 }
 
-/** `-f x`, `-d x`, `-e x`, `-s x`, `-r x`; undefined if it is no question about a file. */
+/** Evaluates `-f x`, `-d x`, `-e x`, `-s x` or `-r x`. Returns undefined for other tests. */
 export function testFile(files: ContainerFiles, question: string, name: string): boolean | undefined {
   if (!/^-[fderswx]$/.test(question)) return undefined;
   const node = files.stat(name);
@@ -188,7 +188,7 @@ function sayFolder(message: string): string {
 
 // ---- files that docker and the image put there
 
-/** On networks with docker's resolver that one is asked, whatever servers were given: it asks those. */
+/** On networks with the embedded DNS server, that server is listed, and it forwards to any configured ones. */
 function resolvConf(nameserver: string, config: ContainerConfig): string {
   const search = carriedList(config, 'DnsSearch');
   const options = carriedList(config, 'DnsOptions');
@@ -223,7 +223,7 @@ function systemFile(context: ProgramContext, path: string): string | null {
           const at = entry.indexOf(':');
           return `${entry.slice(at + 1)}\t${entry.slice(0, at)}`;
         }),
-        // The gateway bridge gives no name.
+        // The gateway bridge adds no hosts entry.
         ...interfaces
           .filter(({ network }) => network !== 'docker_gwbridge')
           .map(({ address }) => `${address.split('/')[0]}\t${context.hostname}`),

@@ -1,4 +1,4 @@
-/** What `hello-world` runs: it says that everything works, and ends. */
+/** The `hello-world` program, which prints its greeting and exits. */
 import type { Program } from './program.ts';
 
 const WORDS = [

@@ -1,7 +1,9 @@
 /**
- * The web app of Docker's tutorials: a few lines of Python that count their visitors in redis. What is built from such a file answers as it says:
- * its words, its port, its redis. Source: `docs.docker.com`, "Deploy a stack to a swarm" and "Docker Compose Quickstart".
- * Simplified: nothing interprets Python. A Flask app that calls `incr` is one of these; of its text the `return` with a number in it counts.
+ * The web app from Docker's tutorials: a few lines of Python that count visitors in redis. An image built from such a
+ * file takes its text, port and redis host from the source. Source: `docs.docker.com`, "Deploy a stack to a swarm" and
+ * "Docker Compose Quickstart".
+ * Simplified: Python is not interpreted. Any Flask app that calls `incr` matches, and its response is the `return` that
+ * contains a number.
  */
 import { parseResp } from '../../../lib/clients/redis-cli.ts';
 import { seconds } from '../../kernel/time.ts';
@@ -12,10 +14,10 @@ import { redisProblem } from './redis.ts';
 import { type AppResponse, type FlowTarget, type IncomingRequest, textRequest } from './sockets.ts';
 
 interface HitCounterState {
-  /** Where its source is. */
+  /** The path of its source file. */
   file: string;
   port: number;
-  /** Visitors whose number is being asked for. */
+  /** Requests that wait for their count from redis. */
   waiting: Record<string, IncomingRequest>;
   next: number;
 }
@@ -25,7 +27,7 @@ const FLASK_PORT = 5000;
 const SERVER = 'Werkzeug/3.1.3 Python/3.13.1';
 const REDIS_TIME = seconds(10);
 
-/** Does this command run such an app, which was copied into the image? */
+/** Returns true if the command runs such an app from a file copied into the image. */
 export function isHitCounter({ files = {} }: Image, argv: readonly string[]): boolean {
   const name = (argv[0] ?? '').split('/').at(-1)!;
   return INTERPRETER.test(name) && Object.values(files).some(({ text }) => isSource(text ?? ''));
@@ -68,7 +70,7 @@ export const hitCounter: Program<HitCounterState> = {
   signal: endsOnSignal,
 };
 
-/** The image's own variable, or the file that Flask looks for. */
+/** Returns the file named by the image's variable, or Flask's default. */
 function fromImage({ image }: ProgramContext): string {
   return image?.env?.find((entry) => entry.startsWith('FLASK_APP='))?.slice('FLASK_APP='.length) ?? 'app.py';
 }
@@ -87,7 +89,7 @@ function redisOf(source: string): FlowTarget {
   return { host, port: Number(/\bport\s*=\s*(\d+)/.exec(given)?.[1] ?? 6379), protocol: 'tcp' };
 }
 
-/** What the app returns, with the count in its place. */
+/** Returns the app's response text with the count filled in. */
 function wordsOf(source: string, count: ReturnType<typeof parseResp>): string {
   const returned = [...source.matchAll(/\breturn\s+f?(['"])((?:\\.|(?!\1).)*\{[^}]*\}(?:\\.|(?!\1).)*)\1/g)].at(
     -1,

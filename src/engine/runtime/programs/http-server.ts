@@ -1,20 +1,20 @@
-/** What the web servers in containers have in common: how they stop, the image they tell of, dates and headers of their answers. */
+/** Code shared by the simulated web servers: shutdown, image names, dates and response headers. */
 import type { Micros } from '../../../protocol/events.ts';
 import { parseReference } from '../registry.ts';
 import type { Program, ProgramContext } from './program.ts';
 import { type AppResponse, httpResponse, type IncomingRequest } from './sockets.ts';
 
-/** Signals on which servers shut down in good order. */
+/** Signals on which servers shut down gracefully. */
 const STOP_SIGNALS = new Set(['TERM', 'INT', 'QUIT', 'WINCH']);
 
-/** `signal` of a program that ends well when it is told to stop. */
+/** A `signal` handler that exits cleanly on a stop signal. */
 export function endsOnSignal(context: ProgramContext, _state: unknown, signal: string): boolean {
   if (!STOP_SIGNALS.has(signal)) return false;
   context.exit(0);
   return true;
 }
 
-/** A server without memory that answers at once. */
+/** Creates a stateless server that responds at once. */
 export function answering(
   name: string,
   begin: (context: ProgramContext, argv: readonly string[]) => void,
@@ -33,12 +33,12 @@ export function answering(
   };
 }
 
-/** The answer to HEAD has the headers alone. */
+/** Strips the body from the response to a HEAD request. */
 export function withoutBody({ request }: IncomingRequest, response: AppResponse): AppResponse {
   return request.method === 'HEAD' ? { ...response, body: '' } : response;
 }
 
-/** `traefik/whoami:v1.10` of a container, without its digest. */
+/** Returns a container's image without its digest, such as `traefik/whoami:v1.10`. */
 export function imageName({ config }: ProgramContext): string {
   return config.image.split('@')[0]!;
 }
@@ -48,7 +48,7 @@ export function imageParts(context: ProgramContext): { repository: string; tag: 
   return parseReference(context.config.image) ?? { repository: imageName(context), tag: 'latest' };
 }
 
-/** A page. */
+/** Creates an HTML response. */
 export function html(status: number, text: string, headers: Readonly<Record<string, string>> = {}): AppResponse {
   return httpResponse(status, text, { 'Content-Type': 'text/html; charset=utf-8', ...headers });
 }
@@ -57,7 +57,7 @@ export function json(status: number, value: unknown, headers: Readonly<Record<st
   return httpResponse(status, `${JSON.stringify(value)}\n`, { 'Content-Type': 'application/json', ...headers });
 }
 
-/** Puts the headers that every server sends before the others. */
+/** Prepends the headers that every server sends. */
 export function served(context: ProgramContext, server: string, response: AppResponse): AppResponse {
   const headers = {
     Server: server,
@@ -68,7 +68,6 @@ export function served(context: ProgramContext, server: string, response: AppRes
   return { ...response, headers };
 }
 
-/** Text in a page. */
 export function escapeHtml(text: string): string {
   return text.replace(/[&<>"]/g, (c) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' })[c]!);
 }
@@ -78,7 +77,7 @@ export function pathOf({ request }: IncomingRequest): string {
   return request.path.split('?')[0]!;
 }
 
-/** Fields of a form. */
+/** Parses a URL-encoded form. */
 export function formFields(body: string): Record<string, string> {
   const fields: Record<string, string> = {};
   for (const part of body.split('&')) {
@@ -93,18 +92,18 @@ function unescapeField(text: string): string {
   return /%(?![0-9A-Fa-f]{2})/.test(spaced) ? spaced : decodeURIComponent(spaced);
 }
 
-/** What somebody else has sent as JSON; null if it is no object after all. */
+/** Parses untrusted JSON. Returns null unless it is an object. */
 export function jsonObject(text: string): Record<string, unknown> | null {
   if (!text.trimStart().startsWith('{')) return null;
   try {
     return JSON.parse(text) as Record<string, unknown>;
   } catch {
-    // Anybody may send anything: that it is no JSON is an answer too.
+    // Peers may send anything, so invalid JSON is an expected result.
     return null;
   }
 }
 
-/** Cookies of a request. */
+/** Returns one cookie of a request. */
 export function cookieOf({ request }: IncomingRequest, name: string): string | null {
   const header = Object.entries(request.headers).find(([own]) => own.toLowerCase() === 'cookie')?.[1] ?? '';
   const pair = header.split(/; */).find((one) => one.startsWith(`${name}=`));
@@ -116,26 +115,29 @@ export function variable({ config }: ProgramContext, name: string): string | und
   return config.env.find((entry) => entry.startsWith(`${name}=`))?.slice(name.length + 1);
 }
 
-/** A variable, or the content of the file that `NAME_FILE` names: how official images take secrets (`docker-entrypoint.sh`, `file_env`). */
+/**
+ * Returns a variable, or the content of the file named by `NAME_FILE`. This is how official images read secrets
+ * (`docker-entrypoint.sh`, `file_env`).
+ */
 export function secretVariable(context: ProgramContext, name: string): string | undefined {
   const file = variable(context, `${name}_FILE`);
   return variable(context, name) ?? (file === undefined ? undefined : context.files.read(file)?.replace(/\n+$/, ''));
 }
 
-/** Port numbers that the image exposes, tcp. */
+/** Returns the TCP ports that the image exposes. */
 export function exposedPorts({ image }: ProgramContext): number[] {
   return (image?.exposed ?? []).filter((port) => !port.endsWith('/udp')).map((port) => Number.parseInt(port, 10));
 }
 
 // ---- dates
 
-/** A moment as `ls -l` shows it: `Jan  1 00:00`. */
+/** Formats a time as `ls -l` does: `Jan  1 00:00`. */
 export function listingDate(at: Micros): string {
   const { day, month, clock } = civilTime(at);
   return `${month} ${day.replace(/^0/, ' ')} ${clock.slice(0, 5)}`;
 }
 
-/** Days from the Unix epoch to the beginning of the world, 2026-01-01. */
+/** Days from the Unix epoch to the start of the simulation, 2026-01-01. */
 const WORLD_BEGINS_DAY = 20_454;
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const DAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
@@ -180,7 +182,7 @@ export function logDate(now: Micros): string {
   return `${day}/${month}/${year}:${clock} +0000`;
 }
 
-/** What `date +FORMAT` prints; letters that are not known stay. */
+/** Formats like `date +FORMAT`. Unknown directives are left as they are. */
 export function formatDate(now: Micros, format: string): string {
   const { weekday, day, month, year, clock } = civilTime(now);
   const number = String(MONTHS.indexOf(month) + 1).padStart(2, '0');

@@ -1,13 +1,14 @@
 /**
- * Files that images bring, as far as people look at them or put others in their place: the first page of a web server, its settings, the name
- * of the distribution.
+ * The image files that users commonly read or replace: a web server's index page and configuration, and the
+ * distribution's name.
  *
- * Simplified: the real first pages of nginx and httpd name no container; here they do, and the image, because that is what one wants to see.
+ * Simplified: unlike the real ones, the index pages of nginx and httpd name the container and image, so that users see
+ * which replica responded.
  */
 import type { ContainerConfig, Image } from '../container.ts';
 import { escapeHtml } from './http-server.ts';
 
-/** Where web servers have their pages. */
+/** The web servers' document roots. */
 export const NGINX_PAGES = '/usr/share/nginx/html';
 export const HTTPD_PAGES = '/usr/local/apache2/htdocs';
 
@@ -19,13 +20,13 @@ const RELEASES: Readonly<Record<Distribution, string>> = {
   ubuntu: 'PRETTY_NAME="Ubuntu 24.04 LTS"\nNAME="Ubuntu"\nVERSION_ID="24.04"\nID=ubuntu\nID_LIKE=debian\n',
 };
 
-/** What an image is built on, by its name. */
+/** Infers an image's base distribution from its name. */
 export function distributionOf(image: string): Distribution {
   if (/(^|\/)(alpine|busybox)(:|@|$)|[:-]alpine/.test(image)) return 'alpine';
   return /(^|\/)ubuntu(:|@|$)/.test(image) ? 'ubuntu' : 'debian';
 }
 
-/** Texts by path. What was copied into an image when it was built is in its own `files`. */
+/** Returns file contents by path. Files copied in by a build are in the image's own `files` instead. */
 export function filesOfImage(
   config: Pick<ContainerConfig, 'image' | 'hostname'>,
   image: Image | null,

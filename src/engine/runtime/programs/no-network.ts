@@ -1,4 +1,4 @@
-/** A network that leads nowhere and never answers: for machines that are not part of a world (tests of the daemon). */
+/** A network that never responds, for machines outside a cluster (tests of the daemon). */
 import type { ProcessNetwork } from './program.ts';
 
 const silent: ReturnType<ProcessNetwork['sockets']> = {

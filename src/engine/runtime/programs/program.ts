@@ -1,7 +1,7 @@
 /**
- * What runs inside a container: a state machine whose whole state is plain data. It sees its container, virtual time, its own
- * timers and its sockets; it writes to its output and ends with an exit code. The main process of a container is one, and so is
- * each command that `docker exec` or a health check runs beside it.
+ * A program is what runs in a container: a state machine whose state is plain data. It sees its container, virtual
+ * time, its timers and its sockets. It writes output and exits with a code. The main process, each exec and each health
+ * check runs one.
  */
 import type { Micros } from '../../../protocol/events.ts';
 import type { Random } from '../../kernel/random.ts';
@@ -13,17 +13,17 @@ import type { FlowResult, IncomingRequest, ResolveResult, Sockets } from './sock
 export interface NetworkInterface {
   /** `eth0` */
   readonly name: string;
-  /** With mask length: `10.0.1.3/24`. */
+  /** With prefix length: `10.0.1.3/24`. */
   readonly address: string;
   readonly mac: string;
   readonly mtu: number;
   /** Name of the docker network behind it. */
   readonly network: string;
-  /** It leads out of the cluster: the default route goes over it. */
+  /** Set if the default route uses this interface. */
   readonly gateway: string | null;
 }
 
-/** What a process can see of its network without asking anybody. */
+/** The network configuration that a process can read locally. */
 export interface NetworkInfo {
   /** Without the loopback. */
   readonly interfaces: readonly NetworkInterface[];
@@ -31,19 +31,19 @@ export interface NetworkInfo {
   readonly nameserver: string;
 }
 
-/** What a program can do. Valid only during the call. */
+/** The operations available to a program. Valid only during the call. */
 export interface ProgramContext {
   readonly config: ContainerConfig;
   readonly containerId: string;
   readonly hostname: string;
-  /** What the container was made of; null if the host has it no more. */
+  /** The container's image, or null if it was removed from the host. */
   readonly image: Image | null;
   readonly now: Micros;
   /** Its output is a terminal. */
   readonly tty: boolean;
-  /** Somebody can write to it: `input` may be called. */
+  /** Stdin is open, so `input` may be called. */
   readonly stdin: boolean;
-  /** Writes as it is. */
+  /** Writes text without adding a newline. */
   write(stream: 'stdout' | 'stderr', text: string): void;
   /** Writes a line. */
   log(stream: 'stdout' | 'stderr', line: string): void;
@@ -52,18 +52,18 @@ export interface ProgramContext {
   exit(code: number): void;
   readonly sockets: Sockets;
   readonly network: NetworkInfo;
-  /** Dice for a purpose. */
+  /** Returns the random stream for a purpose. */
   random(purpose: string): Random;
   /**
-   * What programs keep below `path`: on the volume that is mounted there, so that it outlives the container on this machine; else
-   * in the container's own layer. Plain data, changed in place.
+   * Returns the program's data below `path`, as plain data to be changed in place. If a volume is mounted there, the
+   * data outlives the container on this machine. Otherwise it is in the container's layer.
    */
   storage(path: string): Record<string, unknown>;
-  /** What has been pushed in this world, as `name:tag`. */
+  /** The images pushed to the registry, as `name:tag`. */
   readonly pushed: readonly string[];
-  /** Files of the container and of what is mounted in it; names without a slash at the beginning are in `config.workingDir`. */
+  /** The container's files, including mounts. Relative paths start at `config.workingDir`. */
   readonly files: ContainerFiles;
-  /** Makes a folder that there is its working directory. */
+  /** Changes the working directory to an existing directory. */
   enter(path: string): void;
   /** Writes to the output of the container's main process. */
   writeAsMain(stream: 'stdout' | 'stderr', text: string): void;
@@ -73,31 +73,34 @@ export interface ProgramContext {
 
 export interface Program<State = unknown> {
   readonly name: string;
-  /** Begins; returns the first state. It may already have used its sockets and timers, but nothing is told before it returns. */
+  /**
+   * Starts the program and returns its initial state. It may use sockets and timers, but no handler is called before it
+   * returns.
+   */
   start(context: ProgramContext, argv: readonly string[]): State;
   timer?(context: ProgramContext, state: State, kind: string): void;
-  /** Somebody asks on a port that the program listens on; to be answered with `sockets.respond`. */
+  /** Handles a request on a listening port. The program answers with `sockets.respond`. */
   request?(context: ProgramContext, state: State, incoming: IncomingRequest): void;
-  /** How an exchange that was begun with `sockets.connect` or `send` ended. */
+  /** Receives the result of `sockets.connect` or `send`. */
   answer?(context: ProgramContext, state: State, token: string, result: FlowResult): void;
-  /** Answer to `sockets.resolve`. */
+  /** Receives the result of `sockets.resolve`. */
   resolved?(context: ProgramContext, state: State, token: string, answer: ResolveResult): void;
-  /** The other end of a connection held by this program has pushed something. */
+  /** Receives data pushed on a connection that this program holds. */
   chunk?(context: ProgramContext, state: State, token: string, body: string): void;
-  /** The other end of a connection held by this program is gone. */
+  /** Called when the server closes a connection that this program holds. */
   closed?(context: ProgramContext, state: State, token: string): void;
-  /** Somebody has written to it; null: nothing more will be written. */
+  /** Receives stdin. Null means end of input. */
   input?(context: ProgramContext, state: State, text: string | null): void;
-  /** A client whose connection was held is gone. */
+  /** Called when the client of a held connection disconnects. */
   hungUp?(context: ProgramContext, state: State, connection: number): void;
   /**
-   * A signal other than KILL. Returns whether the program took care of it; if not, a process with number 1 ignores it
-   * (as in Linux for signals without a handler).
+   * Handles a signal other than KILL and returns true if it did. As in Linux, PID 1 ignores signals that it does not
+   * handle.
    */
   signal(context: ProgramContext, state: State, signal: string): boolean;
 }
 
-/** What the network tells a container's processes. */
+/** A message from the network to a container's processes. */
 export type ProcessMessage =
   | { readonly kind: 'request'; readonly incoming: IncomingRequest }
   | { readonly kind: 'answer'; readonly token: string; readonly result: FlowResult }
@@ -107,11 +110,11 @@ export type ProcessMessage =
   | { readonly kind: 'hung-up'; readonly connection: number };
 
 /**
- * The network as containers' processes have it. The network engine gives it; what it has to say comes by `Runtime.tell`. On which
- * ports a container listens stands in the container itself.
+ * The network as container processes use it. Its messages arrive through `Runtime.deliver`. Listening ports are stored
+ * in the container itself.
  */
 export interface ProcessNetwork {
   sockets(container: Container): Omit<Sockets, 'listen' | 'unlisten'>;
-  /** What a container sees of its network. */
+  /** Returns the container's interfaces and name server. */
   info(container: Container): NetworkInfo;
 }

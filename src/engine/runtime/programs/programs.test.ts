@@ -1,4 +1,4 @@
-/** Programs by what they say and answer. */
+/** Tests the simulated programs by their output and responses. */
 import { describe, expect, it } from 'vitest';
 import { Bench } from '../../../testing/fixtures/runtime/program-harness.ts';
 import { sqlRequest } from './database.ts';
@@ -8,7 +8,7 @@ describe('web servers', () => {
   it.each([
     ['nginx:1.26', 'Welcome to nginx!', 'nginx/1.26'],
     ['httpd', 'It works!', 'Apache/2.4.65 (Unix)'],
-  ])('%s has its page, and names its container and image', (image, heading, server) => {
+  ])('%s serves its page and names its container and image', (image, heading, server) => {
     const bench = new Bench();
     bench.run('web', image);
     const { status, body, headers } = bench.get('web');
@@ -19,7 +19,7 @@ describe('web servers', () => {
     expect(bench.get('web', '/nosuch').status).toBe(404);
   });
 
-  it('lets tags of one image be told apart', () => {
+  it('distinguishes the tags of one image', () => {
     const bench = new Bench();
     bench.run('one', 'me/app:v1');
     bench.run('two', 'me/app:v2');
@@ -40,12 +40,12 @@ describe('web servers', () => {
     expect([...server.listening]).toEqual(ports);
   });
 
-  it('an interpreter that nobody types to ends at once', () => {
+  it('an interpreter without stdin exits at once', () => {
     expect(new Bench().run('it', 'python').exit).toBe(0);
     expect(new Bench().run('it', 'alpine', { command: ['python3', 'app.py'] }).exit).not.toBe(0);
   });
 
-  it('a database hangs up on browsers, MongoDB with a word', () => {
+  it('a database closes HTTP connections, MongoDB with a message', () => {
     const bench = new Bench();
     bench.run('cache', 'memcached');
     bench.run('mongo', 'mongo');
@@ -53,7 +53,7 @@ describe('web servers', () => {
     expect(bench.get('mongo', '/', 27017).body).toContain('trying to access MongoDB over HTTP');
   });
 
-  it('wordpress needs its database, and shares with other replicas what lies there', () => {
+  it('wordpress needs its database and shares its data with other replicas', () => {
     const bench = new Bench();
     const env = ['WORDPRESS_DB_HOST=db', 'WORDPRESS_DB_USER=blog', 'WORDPRESS_DB_PASSWORD=pw'];
     bench.run('one', 'wordpress', { env });
@@ -67,7 +67,7 @@ describe('web servers', () => {
     expect(bench.get('two').body).toContain('<h1>Whales</h1>');
   });
 
-  it('a registry tells what was pushed to it', () => {
+  it('a registry lists the images pushed to it', () => {
     const bench = new Bench();
     bench.run('hub', 'registry:2');
     const ask = (path: string): unknown => JSON.parse(bench.get('hub', path, 5000).body);
@@ -77,7 +77,7 @@ describe('web servers', () => {
     expect(bench.get('hub', '/v2/nosuch/tags/list', 5000).status).toBe(404);
   });
 
-  it('whoami answers with host, addresses and the request, as the original', () => {
+  it('whoami responds with host, addresses and request, like the real one', () => {
     const bench = new Bench();
     bench.run('who', 'traefik/whoami');
     const request = httpGet('who', '/x', { 'User-Agent': 'curl/8.5.0', Accept: '*/*' });
@@ -86,7 +86,7 @@ describe('web servers', () => {
     });
   });
 
-  it('elasticsearch 2 keeps the name of a hero for the life of its container', () => {
+  it("elasticsearch 2 keeps one hero's name per container", () => {
     const bench = new Bench();
     bench.run('es', 'elasticsearch:2', { id: 'a1'.padEnd(64, '0') });
     bench.run('other', 'elasticsearch:2', { id: 'b7'.padEnd(64, '3') });
@@ -96,7 +96,7 @@ describe('web servers', () => {
     expect(bench.get('es', '/', 9200).body).toContain('"tagline" : "You Know, for Search"');
   });
 
-  it('ends in good order when it is told to', () => {
+  it('shuts down gracefully on a stop signal', () => {
     const web = new Bench().run('web', 'nginx');
     web.signal('TERM');
     expect(web.exit).toBe(0);
@@ -117,7 +117,7 @@ describe('redis', () => {
     expect(bench.say('redis', 6379, command)).toBe(answer);
   });
 
-  it('gives list elements in order, and saves what it has when it is stopped', () => {
+  it('returns list elements in order and saves its data on shutdown', () => {
     const bench = new Bench();
     const first = bench.run('redis', 'redis:7');
     bench.say('redis', 6379, 'RPUSH votes x y z');
@@ -127,7 +127,7 @@ describe('redis', () => {
     expect(bench.say('redis', 6379, 'LRANGE votes 0 -1')).toBe('*2\r\n$1\r\ny\r\n$1\r\nz\r\n');
   });
 
-  it('lets a blocked client wait until there is something', () => {
+  it('blocks a client until an element arrives', () => {
     const bench = new Bench();
     bench.run('redis', 'redis:7');
     expect(bench.say('redis', 6379, 'BLPOP votes 3')).toBe('*-1\r\n');
@@ -138,13 +138,13 @@ describe('databases', () => {
   const ask = (bench: Bench, sql: string, password = 'secret'): unknown =>
     JSON.parse(bench.say('db', 5432, sqlRequest('postgres', password, 'postgres', sql).body));
 
-  it('postgres wants a password, and says so before it ends', () => {
+  it('postgres exits with an error without a password', () => {
     const db = new Bench().run('db', 'postgres:16');
     expect(db.exit).toBe(1);
     expect(db.err[0]).toBe('Error: Database is uninitialized and superuser password is not specified.\n');
   });
 
-  it('is refused until its files are made, then takes queries', () => {
+  it('refuses connections until it is initialized, then accepts queries', () => {
     const bench = new Bench();
     bench.run('db', 'postgres:16', { env: ['POSTGRES_PASSWORD=secret'] });
     expect(bench.ask('db', 5432, sqlRequest('postgres', 'secret', 'postgres', 'SELECT 1'))).toBe('connection refused');
@@ -152,7 +152,7 @@ describe('databases', () => {
     expect(ask(bench, 'SELECT 1', 'wrong')).toMatchObject({ ok: false, severity: 'FATAL' });
   });
 
-  it('keeps tables on its volume, and knows nothing of them on another', () => {
+  it('keeps tables on its volume, and has none on another', () => {
     const bench = new Bench();
     const env = ['POSTGRES_PASSWORD=secret'];
     const first = bench.run('db', 'postgres:16', { env });
@@ -168,7 +168,7 @@ describe('databases', () => {
     expect(ask(bench, 'SELECT * FROM t')).toMatchObject({ ok: false, message: 'relation "t" does not exist' });
   });
 
-  it('mysql wants to be told of its root password', () => {
+  it('mysql requires a root password', () => {
     const bench = new Bench();
     expect(bench.run('db', 'mysql').exit).toBe(1);
     expect(bench.run('other', 'mysql', { env: ['MYSQL_ALLOW_EMPTY_PASSWORD=yes'] }).exit).toBeNull();
@@ -197,7 +197,7 @@ describe('the voting app', () => {
     expect(bench.get('result').body).toContain('2 votes');
   });
 
-  it('changes the vote of a voter who comes again', () => {
+  it('changes the vote of a returning voter', () => {
     const bench = whole();
     const vote = (body: string): void => {
       bench.ask('vote', 80, { ...httpGet('vote', '/', { Cookie: 'voter_id=me' }), method: 'POST', body });
@@ -208,7 +208,7 @@ describe('the voting app', () => {
     expect(bench.get('result').body).toContain('1 vote<');
   });
 
-  it('pushes changes to whoever holds a connection', () => {
+  it('pushes changes to held connections', () => {
     const bench = whole();
     bench.ask('result', 80, httpGet('result', '/socket.io/'), true);
     bench.post('vote', '/', 'vote=a');
@@ -226,7 +226,7 @@ describe('the voting app', () => {
   it.each([
     ['bretfisher/examplevotingapp_worker', 0.1],
     ['bretfisher/examplevotingapp_worker:java', 16],
-  ])('%s crashes when nobody is there', (image, seconds) => {
+  ])('%s crashes when its dependencies are unreachable', (image, seconds) => {
     const bench = new Bench();
     const worker = bench.run('worker', image);
     bench.pass(seconds - 0.05);
@@ -235,7 +235,7 @@ describe('the voting app', () => {
     expect(worker.exit).toBe(1);
   });
 
-  it('crashes when redis goes away under it', () => {
+  it('crashes when it loses redis', () => {
     const bench = whole();
     const worker = bench.run('worker2', 'bretfisher/examplevotingapp_worker:java');
     bench.pass(3);
@@ -249,7 +249,7 @@ describe('drupal', () => {
   const form = (password: string, host = 'psql'): string =>
     `driver=pgsql&database=postgres&username=postgres&password=${password}&host=${host}`;
 
-  it('goes on when it has reached its database, and only then', () => {
+  it('proceeds only after reaching its database', () => {
     const bench = new Bench();
     bench.run('drupal', 'drupal:8.8.10');
     bench.run('psql', 'postgres', { env: ['POSTGRES_PASSWORD=mypass'] });
@@ -286,12 +286,12 @@ describe('the shop', () => {
     [[], 'customer=1&product=2&quantity=3', 201, '"total":120'],
     [[], '{"customer":1,"product":9}', 422, 'no product 9'],
     [['products'], 'customer=1&product=2', 503, 'products cannot be asked: name not found'],
-  ])('invoices hold each new one against customers and products (without %o)', (without, body, status, text) => {
+  ])('invoices checks each new invoice against customers and products (without %o)', (without, body, status, text) => {
     const answer = shop(...without).post('gateway', '/invoices', body);
     expect([answer.status, answer.body]).toEqual([status, expect.stringContaining(text)]);
   });
 
-  it('is a bad gateway in front of a service that is not there', () => {
+  it('responds with Bad Gateway for a missing service', () => {
     expect(shop('products').get('gateway', '/products').status).toBe(502);
   });
 });
@@ -338,7 +338,7 @@ describe('commands in containers', () => {
     expect(run(text).slice(0, 2)).toEqual([exit, out]);
   });
 
-  it('says what busybox says of a name that is not there', () => {
+  it("prints busybox's error for an unknown name", () => {
     expect(run('nslookup nosuch')).toEqual([
       1,
       "Server:\t\t127.0.0.11\nAddress:\t127.0.0.11:53\n\n** server can't find nosuch: NXDOMAIN\n\n",
@@ -357,7 +357,7 @@ describe('commands in containers', () => {
 });
 
 describe('signals', () => {
-  /** Exit and output of a script that gets these signals after two seconds, `seconds` later. */
+  /** Sends a script these signals after two seconds, and returns its exit code and output `seconds` later. */
   const signalled = (text: string, signals: readonly string[], seconds = 5): [number | null, string] => {
     const bench = new Bench();
     const process = bench.exec(['sh', '-c', text]);
@@ -383,13 +383,13 @@ describe('signals', () => {
     expect(signalled(text, signals)).toEqual([exit, out]);
   });
 
-  it('waits for what runs in the background', () => {
+  it('waits for background commands', () => {
     expect(signalled('sleep 4 & echo a; wait; echo b', [], 1)).toEqual([null, 'a\n']);
     expect(signalled('sleep 4 & echo a; wait; echo b', [], 3)).toEqual([0, 'a\nb\n']);
     expect(signalled('wait; echo b', [])).toEqual([0, 'b\n']);
   });
 
-  it('ends with what its trap for the end says', () => {
+  it('runs its EXIT trap when it ends', () => {
     expect(signalled("trap 'echo end' EXIT; exit 2", [])).toEqual([2, 'end\n']);
     expect(signalled("trap 'echo end' 0; false", [])).toEqual([1, 'end\n']);
   });

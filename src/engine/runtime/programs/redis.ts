@@ -1,6 +1,6 @@
 /**
- * Redis: lists, strings and counters in memory. A request is one inline command, the answer RESP, as redis speaks them.
- * `BLPOP` and `BRPOP` wait until there is something. What is in memory is saved on the way out, as redis does on SIGTERM.
+ * Redis, with lists, strings and counters in memory. A request is one inline command, and the response is RESP.
+ * `BLPOP` and `BRPOP` block until an element arrives. Data is saved on shutdown, as redis does on SIGTERM.
  */
 import { byId } from '../../kernel/by-id.ts';
 import { seconds } from '../../kernel/time.ts';
@@ -12,7 +12,7 @@ type Value = string | string[];
 
 interface RedisState {
   values: Record<string, Value>;
-  /** Who waits for an element, the longest first. */
+  /** Blocked clients, longest waiting first. */
   blocked: { connection: number; key: string; side: 'left' | 'right'; until: number }[];
 }
 
@@ -66,7 +66,7 @@ const integer = (value: number): string => `:${value}\r\n`;
 const bulk = (text: string): string => `$${text.length}\r\n${text}\r\n`;
 const array = (items: readonly string[]): string => `*${items.length}\r\n${items.map(bulk).join('')}`;
 
-/** Runs a command; null: the answer comes later. */
+/** Runs a command. Returns null if it blocks. */
 function run(context: ProgramContext, state: RedisState, words: readonly string[], connection: number): string | null {
   const [name = '', ...args] = words;
   const command = name.toUpperCase();
@@ -204,7 +204,7 @@ function serveBlocked(context: ProgramContext, state: RedisState): void {
   }
 }
 
-/** Words of an inline command, with quotes. */
+/** Splits an inline command into words, honouring quotes. */
 function wordsOf(line: string): string[] {
   const words: string[] = [];
   for (const [, double, single, plain] of line.matchAll(/"((?:[^"\\]|\\.)*)"|'([^']*)'|(\S+)/g))
@@ -214,7 +214,7 @@ function wordsOf(line: string): string[] {
   return words;
 }
 
-/** What a Python client says of a redis that it does not reach. Source: `redis-py: redis/connection.py`. */
+/** Returns the Python client's error for an unreachable redis. Source: `redis-py: redis/connection.py`. */
 export function redisProblem({ host, port }: FlowTarget, { reason }: Extract<FlowResult, { ok: false }>): string {
   if (reason === 'name not found') return `Error -2 connecting to ${host}:${port}. Name or service not known.`;
   if (reason === 'connection refused') return `Error 111 connecting to ${host}:${port}. Connection refused.`;

@@ -1,11 +1,11 @@
 /**
- * Command lines in a container: the main process of shell images (`sh -c 'while true; do ...'`, `ping web`, `sleep 1d`), and what
- * `docker exec` and health checks run. A script is a list of instructions with a counter; the command it is at may be a client of
- * the network, with a state of its own.
+ * The shell inside containers. It runs the main process of shell images (`sh -c 'while true; do ...'`, `ping web`,
+ * `sleep 1d`), execs and health checks. A script is a list of instructions and a program counter. The current command
+ * may be a network client with its own state.
  *
- * What somebody writes to it (`docker run -i`, `exec -it`) reaches the command that reads: a shell its prompt, `cat` and the filters.
+ * Stdin (`docker run -i`, `exec -it`) goes to the command that is reading: the prompt, `cat` or a filter.
  *
- * Simplified: what is not known is `not found` (127).
+ * Simplified: any command that is not modelled is `not found` (127).
  */
 
 import { clientNamed } from '../../../lib/clients/catalogue.ts';
@@ -26,37 +26,37 @@ interface ScriptState {
   code: Instruction[];
   at: number;
   status: number;
-  /** What `trap` says, by signal; empty: it is ignored. */
+  /** Trap actions by signal. An empty action ignores the signal. */
   traps: Record<string, string>;
-  /** What traps say about signals that have come while a command ran. */
+  /** Trap actions for signals that arrived while a command ran. */
   pending: string[];
-  /** Scripts that traps have interrupted, innermost last. */
+  /** Scripts interrupted by traps, innermost last. */
   interrupted: { code: Instruction[]; at: number }[];
-  /** When the last command in the background will have ended; null: there is none. */
+  /** When the last background command ends. Null if there is none. */
   background: number | null;
   variables: Record<string, string>;
-  /** What is left of the loops over words, innermost last. */
+  /** The remaining words of `for` loops, innermost last. */
   loops: Record<string, string[]>;
-  /** What the command before the pipe has written; a loop or group, so far. */
+  /** The output of the command before the pipe, and the output of a loop or group so far. */
   piped: string;
   gathered: string;
-  /** The client that runs now. */
+  /** The running network client. */
   client: { name: string; state: unknown; connections: Record<string, number>; done: boolean } | null;
-  /** Is it at `wait`? */
+  /** True while it is in `wait`. */
   waiting: boolean;
-  /** Numbers the moments it waits for, so that an interrupted one wakes nobody. */
+  /** Numbers the wake-up timers, so that the timer of an interrupted wait is ignored. */
   wakes: number;
-  /** What was written to it; null: nobody can. */
+  /** Buffered stdin. Null if stdin is closed. */
   input: InputState | null;
-  /** Who reads: the shell itself, a command that passes on what comes, one that needs all of it, or `read` for a variable. */
+  /** The current reader: the prompt, a streaming command, a command that needs all input, or `read`. */
   reading: null | 'prompt' | 'stream' | 'all' | { variable: string };
-  /** `sh` without a script: begins with a prompt when somebody can write to it. */
+  /** True for `sh` without a script, which prompts if stdin is open. */
   interactive: boolean;
-  /** Was it called as one command, not by a shell? Then a missing one fails as docker says. */
+  /** True if it was run as a single command without a shell. A missing executable then fails with Docker's error. */
   direct: boolean;
 }
 
-/** Runs so many instructions without a pause at most: an endless loop without `sleep` must not stop the world. */
+/** Maximum instructions per step, so that an endless loop without `sleep` cannot stall the simulation. */
 const BURST = 200;
 
 export const script: Program<ScriptState> = {
@@ -83,7 +83,7 @@ export const script: Program<ScriptState> = {
       interactive: shell && argv.every((word, i) => i === 0 || word.startsWith('-')) && (context.stdin || context.tty),
       direct: !shell,
     };
-    // Nobody will ever type on a terminal without input.
+    // An interactive shell without stdin will never get a command.
     if (!state.interactive || state.input) run(context, state);
     return state;
   },
@@ -125,7 +125,7 @@ export const script: Program<ScriptState> = {
     if (action === undefined) return false;
     if (action === '') return true;
     state.pending.push(action);
-    // A command that runs is not disturbed; one that only waits is.
+    // A signal interrupts `wait`, but not a running command.
     if (state.waiting) {
       state.wakes++;
       run(context, state);
@@ -138,7 +138,7 @@ const CLIENT = 'client/';
 const WAKE = 'wake/';
 const INPUT = 'input';
 
-/** The script goes on after a while. */
+/** Resumes the script after a delay. */
 function wakeAfter(context: ProgramContext, state: ScriptState, delay: number): void {
   state.wakes++;
   context.schedule(delay, `${WAKE}${state.wakes}`);
@@ -181,7 +181,7 @@ function run(context: ProgramContext, state: ScriptState): void {
 
 // ---- signals
 
-/** A signal that has come in the meantime: what its trap says goes first. */
+/** Runs the trap of a pending signal before the next command. */
 function obeySignal(state: ScriptState): void {
   const action = state.pending.shift();
   if (action === undefined) return;
@@ -190,14 +190,14 @@ function obeySignal(state: ScriptState): void {
   state.at = 0;
 }
 
-/** Goes on with what a trap has interrupted. */
+/** Resumes the script that a trap interrupted. */
 function resume(state: ScriptState): boolean {
   const before = state.interrupted.pop();
   if (before) Object.assign(state, before);
   return before !== undefined;
 }
 
-/** Ends the script; if there is a trap for that, it comes first, and there is more to do. */
+/** Exits the script. If it has an EXIT trap, the script continues with that first. */
 function leave(context: ProgramContext, state: ScriptState, code: number): boolean {
   const last = state.traps.EXIT;
   if (!last) {
@@ -211,7 +211,7 @@ function leave(context: ProgramContext, state: ScriptState, code: number): boole
   return true;
 }
 
-/** `trap ACTION SIGNAL...`; `-` takes it back. */
+/** Implements `trap ACTION SIGNAL...`. The action `-` resets the trap. */
 function setTrap(state: ScriptState, [action = '', ...signals]: readonly string[]): void {
   for (const signal of signals) {
     const name = signal === '0' ? 'EXIT' : signalName(signal);
@@ -222,7 +222,7 @@ function setTrap(state: ScriptState, [action = '', ...signals]: readonly string[
 
 // ---- input
 
-/** The shell waits for a command. */
+/** Shows the prompt and waits for a command. */
 function prompt(context: ProgramContext, state: ScriptState): void {
   if (context.tty) context.write('stdout', promptText(context));
   state.reading = 'prompt';
@@ -234,7 +234,7 @@ function promptText({ image, hostname, config }: ProgramContext): string {
   return distributionOf(image?.tags[0] ?? '') === 'alpine' ? `${folder} # ` : `root@${hostname}:${folder}# `;
 }
 
-/** Gives what was written to whoever reads. */
+/** Passes buffered input to the current reader. */
 function serve(context: ProgramContext, state: ScriptState): void {
   const { input, reading } = state;
   if (!input || reading === null) return;
@@ -272,7 +272,7 @@ function goOn(context: ProgramContext, state: ScriptState): void {
   run(context, state);
 }
 
-/** Ctrl-C. */
+/** Handles Ctrl-C. */
 function interrupt(context: ProgramContext, state: ScriptState): void {
   const own = state.client;
   if (own && !own.done) {
@@ -290,7 +290,7 @@ function interrupt(context: ProgramContext, state: ScriptState): void {
   prompt(context, state);
 }
 
-/** A reader that has just begun looks at what has come already, in a step of its own: it may end at once. */
+/** A new reader handles buffered input in a separate step, because it may finish at once. */
 function wakeInput(context: ProgramContext): void {
   context.schedule(1, INPUT);
 }
@@ -298,7 +298,7 @@ function wakeInput(context: ProgramContext): void {
 /** Commands that read all of their input when they are given no file. */
 const READERS = new Set(['wc', 'grep', 'head', 'tail', 'sort', 'uniq']);
 
-/** Does this command, at the beginning of a pipe, read what is written to the container? */
+/** Returns true if this command, at the start of a pipeline, reads the container's stdin. */
 function wantsInput(state: ScriptState, name: string, args: readonly string[]): 'stream' | 'all' | null {
   const before = state.code[state.at - 2];
   if (!state.input || (before?.op === 'run' && (before.pipe || before.gathered))) return null;
@@ -320,7 +320,7 @@ function control(context: ProgramContext, state: ScriptState, instruction: Exclu
   }
 }
 
-/** Runs one command; returns how long it takes, or `wait` when something will go on with the script, or nothing ever will. */
+/** Runs one command. Returns its duration, or `wait` if the script resumes through a callback or never. */
 function execute(
   context: ProgramContext,
   state: ScriptState,
@@ -372,7 +372,7 @@ function execute(
   return 0;
 }
 
-/** What a command reads: a file, or what was written before the pipe. Null if there is no such file. */
+/** Returns a command's input, from a file or the pipe. Returns null if the file is missing. */
 function inputOf(
   context: ProgramContext,
   state: ScriptState,
@@ -388,7 +388,7 @@ function inputOf(
   return text;
 }
 
-/** Makes the files that a command's output goes to; or why one cannot be made. */
+/** Creates the files for a command's redirections, or returns an error. */
 function openFiles(
   context: ProgramContext,
   state: ScriptState,
@@ -416,18 +416,18 @@ function notFound(state: ScriptState, path: string): Output {
   };
 }
 
-/** Executables that `executeSpecial` plays; `:` and the like are words of the shell, and no files. */
+/** Executables that `executeSpecial` implements. Shell builtins such as `:` are not files, so they are not listed. */
 const SPECIAL = new Set(['sleep', 'tail', 'top', 'watch', 'cat', 'date', 'sh', 'bash', 'ash', 'dash', 'time', 'seq']);
 const SHELL_ONLY = new Set([':', 'set', 'cd', 'exit', 'read', 'trap', 'wait', 'export', 'exec']);
 
-/** Is there an executable with this name? */
+/** Returns true if an executable of this name exists. */
 export function isExecutable(path: string): boolean {
   const name = path.slice(path.lastIndexOf('/') + 1);
   if (SHELL_ONLY.has(name)) return false;
   return SPECIAL.has(name) || smallCommand(name) !== undefined || clientNamed(name) !== undefined;
 }
 
-/** Commands of the shell itself, and those that take time without the network. */
+/** Runs shell builtins, and commands that take time without using the network. */
 function executeSpecial(
   context: ProgramContext,
   state: ScriptState,
@@ -457,7 +457,7 @@ function executeSpecial(
     case 'wait':
       return awaitBackground(context, state);
     case 'top':
-      // Simplified: at a prompt it shows one picture and ends.
+      // Simplified: at a prompt it prints one screen and exits.
       return state.interactive ? null : 'wait';
     case 'watch':
       return 'wait';
@@ -474,7 +474,7 @@ function executeSpecial(
     case 'sh':
     case 'bash':
     case 'ash':
-      // A script within the script goes in its place.
+      // A nested script is inlined.
       if (args[0] === '-c') splice(state, compileScript(args[1] ?? ''));
       return 0;
     default:
@@ -502,7 +502,7 @@ function dateText({ now }: ProgramContext, args: readonly string[]): string {
   return format === undefined ? shellDate(now) : formatDate(now, format.slice(1));
 }
 
-/** Puts instructions in at the counter; jumps of those behind it move along. */
+/** Inserts instructions at the program counter and adjusts the jumps after them. */
 function splice(state: ScriptState, inner: Instruction[]): void {
   const begin = state.at;
   const moved = (instruction: Instruction, by: number, from: number): Instruction =>
@@ -538,7 +538,7 @@ function sleepTime(argument: string | undefined): number | 'wait' {
 
 // ---- output
 
-/** The instruction that runs now: the counter already stands behind it. */
+/** Returns the running instruction. The program counter has already moved past it. */
 function current(state: ScriptState): Instruction & { op: 'run' } {
   const instruction = state.code[state.at - 1];
   if (instruction?.op !== 'run') throw new Error('script: no command runs');
@@ -599,7 +599,7 @@ function substitute(context: ProgramContext, state: ScriptState, text: string): 
     .replace(/\$(\w+|[?$])/g, (_, name: string) => variable(name));
 }
 
-/** Simplified: only commands that are done at once. */
+/** Simplified: only commands that finish at once are supported. */
 function captured(context: ProgramContext, text: string): string {
   const [name = '', ...args] = text.trim().split(/\s+/);
   if (name === 'date') return dateText(context, args);
@@ -620,7 +620,7 @@ function begin(
   own.state = client.start(clientIo(context, state, own, stdin), args);
 }
 
-/** Tells the running client something, and goes on when it has ended. */
+/** Calls the running client, and resumes the script if the client has exited. */
 function tell(
   context: ProgramContext,
   state: ScriptState,
@@ -668,7 +668,7 @@ function clientIo(
       if (own.done) return;
       own.done = true;
       state.status = code;
-      // The script goes on in an event of its own: a client may end in its very first step.
+      // The script resumes in a separate event, because a client may exit in its first step.
       wakeAfter(context, state, 1);
     },
   };

@@ -1,12 +1,12 @@
 /**
- * The part of the POSIX shell's language that one-liners in containers use, compiled to a few instructions with a counter, so that
- * a sleeping script is plain data: `;`, `&&`, `||`, `|`, `if`, `for`, `while`, `until`, `<`, `>`, `2>&1`, quotes and `$NAME`.
+ * Compiles the POSIX shell subset that container one-liners use: `;`, `&&`, `||`, `|`, `if`, `for`, `while`, `until`,
+ * `<`, `>`, `2>&1`, quotes and `$NAME`. The result is a flat instruction list, so a sleeping script is plain data.
  *
- * Simplified: no functions, `case` or here-documents; in the background only `sleep` goes on by itself.
+ * Simplified: there are no functions, `case` or here-documents. Only `sleep` really runs in the background.
  */
 import { ownValue } from '../../../lib/go-template/own-value.ts';
 
-/** A piece of a word; `expand`: `$` is meant. `split`: blanks in what it expands to separate words. */
+/** Part of a word. `expand` enables `$` expansion, and `split` enables field splitting of the result. */
 export interface WordPart {
   text: string;
   expand: boolean;
@@ -22,11 +22,11 @@ export type Instruction =
   | {
       op: 'run';
       words: Word[];
-      /** Where output goes: to the container's own, nowhere, to the other stream, or into the next command. */
+      /** Where output goes: the container's stream, nowhere, the other stream, or the next command. */
       stdout: OutputTarget;
       stderr: OutputTarget;
       pipe: boolean;
-      /** It stands in a loop or a group whose output goes into the next command, all at once. */
+      /** True inside a loop or group whose combined output is piped to the next command. */
       gathered?: boolean;
       /** The file that it reads. */
       stdin?: Word;
@@ -41,7 +41,7 @@ export type Instruction =
 
 type Token = { kind: 'word'; word: Word } | { kind: 'operator'; text: string };
 
-/** Compiles a script; throws nothing: what it does not know, it takes as words. */
+/** Compiles a script. It never throws: unknown syntax is treated as plain words. */
 export function compileScript(text: string): Instruction[] {
   return new Compiler(tokenize(text)).compile();
 }
@@ -65,7 +65,7 @@ class Compiler {
     return this.code;
   }
 
-  /** Commands up to one of these words. */
+  /** Compiles commands up to one of these words. */
   private list(ends: readonly string[]): void {
     while (this.at < this.tokens.length) {
       if (this.operator('&')) this.sendBack();
@@ -75,7 +75,7 @@ class Compiler {
     }
   }
 
-  /** The last command goes to the background. */
+  /** Marks the last command to run in the background. */
   private sendBack(): void {
     this.at++;
     const last = this.code.at(-1);
@@ -231,7 +231,7 @@ class Compiler {
     return token?.kind === 'word' ? token.word : null;
   }
 
-  /** The word here, if nothing in it is quoted. */
+  /** Returns the current word if it is entirely unquoted. */
   private plain(): string {
     const word = this.wordAt(this.at);
     return word?.length === 1 && word[0]!.split ? word[0]!.text : '';
@@ -273,7 +273,7 @@ function tokenize(text: string): Token[] {
     } else if (c === '"') {
       const close = closing(text, i, '"');
       add('', true, false);
-      // What has a backslash before it means itself.
+      // A character after a backslash is literal.
       for (const [whole, escaped] of text.slice(i + 1, close).matchAll(/\\(["\\$`])|[^\\]+|\\/g))
         add(escaped ?? whole, escaped === undefined, false);
       i = close;
@@ -296,7 +296,7 @@ function tokenize(text: string): Token[] {
   return tokens;
 }
 
-/** Where the parenthesis at `from` is closed. */
+/** Returns the position of the parenthesis that closes the one at `from`. */
 function closingParenthesis(text: string, from: number): number {
   let depth = 0;
   for (let i = from; i < text.length; i++) {
@@ -306,7 +306,7 @@ function closingParenthesis(text: string, from: number): number {
   return text.length;
 }
 
-/** Where what begins at `from` ends. */
+/** Returns the end of the construct that opens at `from`. */
 function closing(text: string, from: number, close: string): number {
   for (let i = from + 1; i < text.length; i++) {
     if (text[i] === '\\' && close === '"') i++;

@@ -1,6 +1,6 @@
 /**
- * A small shop of four services: customers and products know their records, invoices checks each new invoice against both, the
- * gateway routes by path and shows a page for all. They find each other by name.
+ * A small shop of four services that find each other by name. Customers and products serve their records, invoices
+ * checks each new invoice against both, and the gateway routes by path and serves a combined page.
  */
 import { seconds } from '../../kernel/time.ts';
 import {
@@ -22,7 +22,7 @@ import { type AppRequest, type AppResponse, type FlowResult, httpGet, type Incom
 const PORT = 80;
 const UPSTREAM_TIME = seconds(5);
 
-/** Who answered, in every answer. */
+/** Identifies the responding container. Every response includes it. */
 function by(context: ProgramContext): Record<string, string> {
   const { tag } = imageParts(context);
   return { 'X-Served-By': tag === 'latest' ? context.hostname : `${context.hostname} (${tag})` };
@@ -77,7 +77,7 @@ interface Checking {
   customer: string;
   product: string;
   quantity: number;
-  /** What is known by now; undefined: not yet. */
+  /** The responses so far. Undefined while pending. */
   found: { customers?: Reply; products?: Reply };
 }
 
@@ -88,7 +88,7 @@ interface InvoicesState {
   next: number;
 }
 
-/** Invoices lie here: on a volume, if there is one. */
+/** Where invoices are stored. A volume may be mounted here. */
 const DATA = '/data';
 
 export const invoices: Program<InvoicesState> = {
@@ -136,7 +136,7 @@ function invoicesOf(context: ProgramContext): Invoice[] {
   return (files.invoices ??= []);
 }
 
-/** A form, or JSON. */
+/** Parses a form or a JSON body. */
 function fieldsOf({ body }: AppRequest): Record<string, string> {
   const given = jsonObject(body);
   if (!given) return formFields(body);
@@ -174,9 +174,9 @@ function decide(context: ProgramContext, check: Checking, customer: Reply, produ
 // ---- gateway
 
 interface GatewayState {
-  /** Requests passed on. */
+  /** Proxied requests. */
   passed: Record<string, number>;
-  /** Pages being put together. */
+  /** Pages that wait for their parts. */
   pages: Record<string, { connection: number; notice: string; parts: Record<string, Part> }>;
   next: number;
 }
@@ -228,7 +228,7 @@ function notFound(context: ProgramContext): AppResponse {
   return served(context, 'nginx/1.27.4', html(404, '<html><body><h1>404 Not Found</h1></body></html>\n'));
 }
 
-/** nginx' answers for those that cannot be asked. */
+/** Returns the upstream's response, or nginx's error if it is unreachable. */
 function passedOn(context: ProgramContext, result: FlowResult): AppResponse {
   if (result.ok)
     return {
@@ -274,7 +274,7 @@ function noticeOf(result: FlowResult): string {
   return `Refused: ${answer?.error ?? `invoices says ${result.response.status}`}`;
 }
 
-/** Asks all three services for what the page shows. */
+/** Requests the page's data from all three services. */
 function assemble(
   context: ProgramContext,
   state: GatewayState,

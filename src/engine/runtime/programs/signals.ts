@@ -13,13 +13,13 @@ const NUMBERS: Readonly<Record<string, number>> = {
   TERM: 15,
 };
 
-/** The name without `SIG` of a signal that is given by name or number. */
+/** Converts a signal name or number to its name without `SIG`. */
 export function signalName(given: string): string {
   const name = given.toUpperCase().replace(/^SIG/, '');
   return Object.keys(NUMBERS).find((one) => String(NUMBERS[one]) === name) ?? name;
 }
 
-/** Its number, if it is one of those that end a process that does nothing about them. */
+/** Returns the signal's number if its default action terminates the process. */
 export function deadlyNumber(name: string): number | undefined {
   return NUMBERS[name];
 }

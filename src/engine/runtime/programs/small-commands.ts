@@ -1,8 +1,7 @@
 /**
- * Commands in containers that are done at once: those that look at the container, and filters for pipes. Outputs as busybox
- * prints them.
+ * Container commands that finish at once: those that inspect the container, and pipe filters. Output follows busybox.
  *
- * Simplified: every image has all of them, also where the real one has no shell at all.
+ * Simplified: every image has all of them, even if the real one has no shell.
  */
 import { carriedList } from '../container.ts';
 import { type Account, accountOf, homeOf, identityOf } from '../users.ts';
@@ -20,7 +19,7 @@ type SmallCommand = (context: ProgramContext, args: readonly string[], stdin: st
 const good = (out = ''): Output => ({ code: 0, out, err: '' });
 const bad = (code: number, err = ''): Output => ({ code, out: '', err });
 
-/** The command with this name; undefined if it is none of these. */
+/** Returns the command with this name, or undefined. */
 export function smallCommand(name: string): SmallCommand | undefined {
   return Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
 }
@@ -121,7 +120,10 @@ const COMMANDS: Readonly<Record<string, SmallCommand>> = {
   ),
 };
 
-/** A command that reads the files it is given, else its input. Its first `words` words are no files, nor is what follows an option of `valued`. */
+/**
+ * Creates a command that reads its file operands, or else stdin. The first `words` operands and the values of `valued`
+ * options are not files.
+ */
 function filter(
   name: string,
   act: (args: readonly string[], text: string) => Output,
@@ -144,7 +146,7 @@ function filter(
   };
 }
 
-/** The variables of a process: docker's own where no others of their names were given. Of two that were, the later counts. */
+/** Returns a process's environment: Docker's defaults, overridden by the given variables. The last duplicate wins. */
 export function variablesOf({ hostname, config }: ProgramContext): Map<string, string> {
   const variables = new Map([
     ['PATH', '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'],
@@ -199,7 +201,7 @@ function onOneLine(text: string): string {
 const LOOPBACK =
   '1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN qlen 1000\n    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00\n    inet 127.0.0.1/8 scope host lo\n       valid_lft forever preferred_lft forever\n';
 
-/** Numbers of the two ends of the cable are the kernel's own: here they follow from the place. */
+/** The kernel assigns the indexes of a veth pair. Here they are derived from the interface's position. */
 function addressText({ name, address, mac, mtu }: Interface, place: number): string {
   const index = 10 + place * 2;
   return [
@@ -267,13 +269,13 @@ function words(text: string): string[] {
   return text.split(/\s+/).filter((word) => word !== '');
 }
 
-/** `-n 3`, `-n3`, `-3`; ten without. */
+/** Parses `-n 3`, `-n3` or `-3`. The default is ten. */
 function countOf(args: readonly string[]): number {
   const text = args.join(' ');
   return Number(/-n\s*(\d+)|-(\d+)/.exec(text)?.slice(1).find(Boolean) ?? 10);
 }
 
-/** Lines, words and bytes, or those asked for; of files with their names. */
+/** Counts lines, words and bytes, or those requested. File counts include the name. */
 function wc(context: ProgramContext, args: readonly string[], stdin: string): Output {
   const flags = args.filter((word) => word.startsWith('-')).join('');
   const names = args.filter((word) => !word.startsWith('-'));
@@ -316,7 +318,7 @@ function cut(args: readonly string[], text: string): Output {
   return good(lines.map((line) => `${line}\n`).join(''));
 }
 
-/** Simplified: `/PATTERN/`, `NR==N` and `{print $1, "text"}` are known. */
+/** Simplified: only `/PATTERN/`, `NR==N` and `{print $1, "text"}` are supported. */
 function awk(args: readonly string[], text: string): Output {
   const at = args.findIndex((word) => word.startsWith('-F'));
   const separator = at < 0 ? undefined : args[at]!.slice(2) || args[at + 1];

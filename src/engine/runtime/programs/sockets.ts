@@ -1,7 +1,7 @@
 /**
- * What programs say to each other, and the sockets they say it through: requests and answers like HTTP's (or plain text, for
- * redis and the like), connections to a name and a port. All of it is plain data; what comes in is told to the program by the
- * handlers in `Program`, named by the token that the program chose.
+ * The sockets of programs and their messages: HTTP-like requests and responses, or plain text for protocols such as
+ * redis. Everything is plain data. Incoming messages go to the handlers of `Program`, with the token that the program
+ * chose.
  */
 
 import type { EventId, Micros } from '../../../protocol/events.ts';
@@ -10,7 +10,10 @@ import type { DropReason, FlowFailureReason, PacketStage } from '../../../protoc
 
 export type Transport = 'tcp' | 'udp' | 'icmp';
 
-/** What a client asks. For protocols other than HTTP `body` is what is said, and method, path and host are empty. */
+/**
+ * A client's request. For protocols other than HTTP, `body` holds the whole message, and method, path and host are
+ * empty.
+ */
 export interface AppRequest {
   readonly protocol: 'http' | 'text';
   readonly method: string;
@@ -22,14 +25,14 @@ export interface AppRequest {
   readonly body: string;
 }
 
-/** What a server answers. Text protocols have status 0. */
+/** A server's response. Text protocols use status 0. */
 export interface AppResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
 }
 
-/** Where a client wants to go: a name or an address, and a port (0 with icmp). */
+/** A connection target: a name or address, and a port (0 for ICMP). */
 export interface FlowTarget {
   readonly host: string;
   readonly port: number;
@@ -39,22 +42,22 @@ export interface FlowTarget {
 export type { FlowFailureReason };
 
 /**
- * How an exchange ended. `connected` tells whether the other end was ever heard of; `dropped` says where the last packet was
- * lost and why, if it was (the client itself cannot know: this is for the picture and for explanations).
+ * The result of an exchange. `dropped` says where and why the last packet was lost, if it was. A real client cannot
+ * know that; snapshots and explanations use it.
  */
 export type FlowResult =
   | {
       readonly ok: true;
       readonly flow: number;
       readonly response: AppResponse;
-      /** Whom the client believes it talked to, after resolving. */
+      /** The resolved address that the client connected to. */
       readonly remote: { readonly address: string; readonly port: number };
       readonly local: { readonly address: string; readonly port: number };
       /** Container that answered. */
       readonly servedBy: { readonly machine: string; readonly container: string; readonly task: string | null } | null;
       readonly took: Micros;
       readonly event: EventId;
-      /** Addresses of the name that were tried before, in vain. */
+      /** The name's addresses that were tried first and failed. */
       readonly tried?: readonly {
         readonly address: string;
         readonly reason: FlowFailureReason;
@@ -75,7 +78,7 @@ export type FlowResult =
       } | null;
       readonly took: Micros;
       readonly event: EventId;
-      /** Addresses of the name that were tried before, in vain. */
+      /** The name's addresses that were tried first and failed. */
       readonly tried?: readonly {
         readonly address: string;
         readonly reason: FlowFailureReason;
@@ -88,9 +91,12 @@ export type ResolveResult =
   | {
       readonly ok: true;
       readonly name: string;
-      /** In the order given: shuffled at every query. Empty for a name that exists but has no such record. */
+      /** Shuffled on every query. Empty for a name that exists but has no such record. */
       readonly addresses: readonly string[];
-      /** Who knew it: the container's hosts file, docker's resolver (with the network's name), or the world outside. */
+      /**
+       * The source of the answer: the hosts file, the embedded DNS server (with the network's name), or an external
+       * server.
+       */
       readonly source: 'hosts' | 'network' | 'outside';
       readonly network: string | null;
       /** Reverse look-ups: the name. */
@@ -105,38 +111,38 @@ export interface IncomingRequest {
   /** Port of the program that was reached. */
   readonly port: number;
   readonly protocol: Transport;
-  /** Who asks, as the program sees it: often the load balancer's address. */
+  /** The client's address as the program sees it, which is often the load balancer's. */
   readonly peer: { readonly address: string; readonly port: number };
   /** The client wants to keep the connection: `push` may follow `respond`. */
   readonly hold: boolean;
 }
 
 export interface ConnectOptions {
-  /** The client gives up after so long; a minute when absent. */
+  /** The client's timeout. The default is one minute. */
   readonly timeout?: Micros;
   /** Keeps the connection, for `send` and for what the server pushes. */
   readonly hold?: boolean;
-  /** Does not take the next address of a name if the first cannot be reached. */
+  /** Disables the fallback to a name's next address. */
   readonly firstAddressOnly?: boolean;
 }
 
 /** The sockets that a program has: part of its context. */
 export interface Sockets {
-  /** Takes requests on a port from now on. */
+  /** Starts listening on a port. */
   listen(port: number, protocol?: 'tcp' | 'udp'): void;
-  /** Takes none any more. */
+  /** Stops listening on a port. */
   unlisten(port: number, protocol?: 'tcp' | 'udp'): void;
   /** Answers a request. */
   respond(connection: number, response: AppResponse): void;
-  /** Sends something on a connection that is held; the client is told by `chunk`. */
+  /** Pushes data on a held connection. The client receives it in `chunk`. */
   push(connection: number, body: string): void;
   /** Ends a connection, from either side. */
   hangUp(connection: number): void;
-  /** Opens a connection and asks; the program's `answer(token, result)` tells how it ended. Returns the connection. */
+  /** Opens a connection, sends a request and returns the connection. The result goes to `answer(token, result)`. */
   connect(token: string, target: FlowTarget, request: AppRequest, options?: ConnectOptions): number;
-  /** Asks again on a held connection: the same task answers. */
+  /** Sends another request on a held connection, to the same task. */
   send(connection: number, token: string, request: AppRequest): void;
-  /** Looks a name up; the program's `resolved(token, answer)` tells the result. */
+  /** Resolves a name. The result goes to `resolved(token, answer)`. */
   resolve(token: string, name: string): void;
 }
 
@@ -150,7 +156,6 @@ export function textRequest(body: string): AppRequest {
   return { protocol: 'text', method: '', path: '', host: '', headers: {}, body };
 }
 
-/** An answer of an HTTP server. */
 export function httpResponse(
   status: number,
   body: string,
@@ -159,7 +164,7 @@ export function httpResponse(
   return { status, headers, body };
 }
 
-/** An answer of a text protocol. */
+/** A response in a text protocol. */
 export function textResponse(body: string): AppResponse {
   return { status: 0, headers: {}, body };
 }

@@ -1,8 +1,8 @@
 /**
- * The part of SQL that the simulated databases know: tables of texts and numbers, with one column that may be unique.
- * Tables are plain data and lie where their database keeps its files.
+ * The SQL subset of the simulated databases: tables of strings and numbers, with at most one unique column. Tables are
+ * plain data, stored in their database's data directory.
  *
- * Simplified: no joins, types, transactions or indexes; a `WHERE` is one comparison for equality.
+ * Simplified: there are no joins, types, transactions or indexes. A `WHERE` is a single equality.
  */
 import type { SqlAnswer } from '../../../lib/clients/psql.ts';
 
@@ -17,7 +17,7 @@ export type Tables = Record<string, Table>;
 
 type Cell = string | number | null;
 
-/** Runs statements that `;` separates; the answer is the last one's, or that of the first that fails. */
+/** Runs statements separated by `;`. Returns the first error, or else the last result. */
 export function runSql(tables: Tables, text: string): SqlAnswer {
   let answer: SqlAnswer = { ok: true, tag: '', columns: [], rows: [] };
   for (const statement of text.split(';').map((one) => one.trim())) {
@@ -215,7 +215,7 @@ function cellOf(text: string): Cell {
   return trimmed.replace(/^'|'$/g, '').replace(/''/g, "'");
 }
 
-/** A text as a literal. */
+/** Quotes a string as an SQL literal. */
 export function quote(text: string): string {
   return `'${text.replace(/'/g, "''")}'`;
 }

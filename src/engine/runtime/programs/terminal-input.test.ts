@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { initialInput, takeKeys, takeLine } from './terminal-input.ts';
 
-/** Keys, what the terminal echoes, what the process can read. */
+/** Each case has the keys, the terminal's echo and the text that the process can read. */
 const lines: readonly [what: string, keys: string, echo: string, text: string][] = [
   ['a line', 'ls\r', 'ls\n', 'ls\n'],
   ['a line that is not done', 'ls', 'ls', ''],
@@ -21,13 +21,13 @@ describe('keys at a terminal', () => {
       expect([seen, input.text]).toEqual([echo, text]);
     });
 
-  test('Ctrl-D on an empty line is the end', () => {
+  test('Ctrl-D on an empty line ends the input', () => {
     const input = initialInput();
     takeKeys(input, '\x04', () => undefined);
     expect(input.ended).toBe(true);
   });
 
-  test('Ctrl-C throws away what nobody has read, and gives back what comes after it', () => {
+  test('Ctrl-C discards unread input and returns the keys after it', () => {
     const input = initialInput();
     expect(takeKeys(input, 'one\rtwo\x03three\r', () => undefined)).toBe('three\r');
     expect(input).toEqual(initialInput());
@@ -35,7 +35,7 @@ describe('keys at a terminal', () => {
 });
 
 describe('lines', () => {
-  test('are taken one by one, the last one without its end when no more comes', () => {
+  test('are read one by one, including an unterminated last line at end of input', () => {
     const input = { text: 'a\nb', typed: '', ended: false };
     expect([takeLine(input), takeLine(input)]).toEqual(['a', null]);
     input.ended = true;

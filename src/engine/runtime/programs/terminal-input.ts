@@ -1,15 +1,15 @@
 /**
- * What is written to a process, and the line discipline of its terminal: keys are echoed and gathered until Enter, so that one can take them
- * back; Ctrl-C interrupts, Ctrl-D on an empty line is the end of the input. Source: `termios(3)`, canonical mode.
+ * A process's stdin and its terminal's line discipline. Keys are echoed and buffered until Enter, so that they can be
+ * erased. Ctrl-C interrupts, and Ctrl-D on an empty line ends the input. Source: `termios(3)`, canonical mode.
  */
 
 /** Plain data. */
 export interface InputState {
-  /** Given to the process, not read yet. */
+  /** Input that is available to the process but not read yet. */
   text: string;
   /** The line being typed at a terminal. */
   typed: string;
-  /** No more will come. */
+  /** True after end of input. */
   ended: boolean;
 }
 
@@ -17,7 +17,7 @@ export function initialInput(): InputState {
   return { text: '', typed: '', ended: false };
 }
 
-/** Takes a line from what is there, without its end; null: there is none yet. */
+/** Removes and returns the next line without its newline, or null if none is complete. */
 export function takeLine(input: InputState): string | null {
   const end = input.text.indexOf('\n');
   if (end < 0 && !(input.ended && input.text !== '')) return null;
@@ -27,8 +27,8 @@ export function takeLine(input: InputState): string | null {
 }
 
 /**
- * Keys typed at a terminal. Ctrl-C interrupts: what was typed and not read is then gone, and the keys after it are returned, to be taken
- * when it has had its effect. Else null.
+ * Processes keys typed at a terminal. Ctrl-C discards unread input, and the keys after it are returned so that the
+ * caller can feed them in after the interrupt. Otherwise returns null.
  */
 export function takeKeys(input: InputState, keys: string, echo: (text: string) => void): string | null {
   // Arrow keys and the like mean nothing to a line discipline.

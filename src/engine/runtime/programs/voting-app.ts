@@ -1,10 +1,10 @@
 /**
- * The voting app: `vote` takes votes by a form and puts them into redis' list `votes`; `worker` takes them from there into
- * postgres; `result` shows the counts and pushes changes to whoever holds a connection.
- * Source of what talks to whom, and of names and intervals: `dockersamples/example-voting-app`.
+ * The voting app. `vote` pushes form votes onto the redis list `votes`, `worker` moves them to postgres, and `result`
+ * shows the counts and pushes changes over held connections.
+ * Source of the architecture, names and intervals: `dockersamples/example-voting-app`.
  *
- * Pages say what a browser may do with them by attributes: forms post; an element with `data-live` names an address to hold, whose
- * pushes are JSON objects, and `data-field="x"` is where field `x` goes (`data-width` takes it as a width in percent).
+ * Pages declare their behaviour in attributes. Forms post. `data-live` names an address to hold open, which pushes JSON
+ * objects. `data-field="x"` shows field `x`, and `data-width` uses it as a width in percent.
  */
 
 import { parseResp } from '../../../lib/clients/redis-cli.ts';
@@ -129,10 +129,10 @@ interface WorkerState {
   writing: { voter: string; vote: string } | null;
 }
 
-/** The Java worker tries again every second; after so long the driver's own limit ends it. The .NET one gives up at once. */
+/** The Java worker retries every second until the driver's limit. The .NET worker gives up at once. */
 const PATIENCE: Micros = seconds(15);
 const RETRY: Micros = seconds(1);
-/** How long redis may let it wait for a vote before it asks again. */
+/** The timeout of each blocking pop. */
 const POP_SECONDS = 30;
 const POP_TIME: Micros = seconds(POP_SECONDS + 10);
 
@@ -193,7 +193,7 @@ function connectDatabase(context: ProgramContext, state: WorkerState): void {
   );
 }
 
-/** Waits and tries again, or crashes when it has no patience left. */
+/** Schedules a retry, or crashes if the retry limit has passed. */
 function unreachable(
   context: ProgramContext,
   state: WorkerState,
@@ -251,7 +251,7 @@ interface ResultState {
   counts: { a: number; b: number };
   /** Held connections of browsers. */
   watchers: number[];
-  /** Number of the next step: timers of earlier ones are void. */
+  /** The number of the next step. Timers of earlier steps are ignored. */
   turn: number;
 }
 

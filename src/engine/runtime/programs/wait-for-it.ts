@@ -1,22 +1,22 @@
 /**
- * `wait-for-it.sh HOST:PORT [-t SECONDS] [-s] [-q] [-- COMMAND]`: tries the port once a second, and then becomes the command. Many images have this
- * script before a program that needs a database. Source: `vishnubob/wait-for-it: wait-for-it.sh`.
- * Simplified: it is known by its name, whatever stands in the file.
+ * `wait-for-it.sh HOST:PORT [-t SECONDS] [-s] [-q] [-- COMMAND]` polls the port once a second and then execs the
+ * command. Many images run it before a program that needs a database. Source: `vishnubob/wait-for-it: wait-for-it.sh`.
+ * Simplified: it is recognized by its name, whatever the file contains.
  */
 import type { Image } from '../container.ts';
 import type { Program, ProgramContext } from './program.ts';
 
-/** Is it this script, under its own name? */
+/** Returns true if the path has this script's name. */
 export function isWaitForIt(path: string): boolean {
   return /(^|\/)wait-for(-it)?(\.sh)?$/.test(path);
 }
 
 interface WaitState {
-  /** What runs now: the loop that tries the port, then the command. */
+  /** The running program: first the polling loop, then the command. */
   inner: { name: string; state: unknown };
   target: string;
   startedAt: number;
-  /** 0: without end. */
+  /** 0 means no limit. */
   timeout: number;
   isQuiet: boolean;
   /** The command is not run if the port was never open. */
@@ -25,7 +25,7 @@ interface WaitState {
   isOver: boolean;
 }
 
-/** Programs as the catalogue has them. */
+/** Program lookups, passed in by the catalogue. */
 interface Catalogue {
   named(name: string): Program;
   forImage(image: Image): { program: Program; argv: readonly string[] };
@@ -34,9 +34,9 @@ interface Catalogue {
 
 const TIMED_OUT = 124;
 
-/** The program, which finds what it becomes in `catalogue`. */
+/** Creates the program. It looks up its command in `catalogue`. */
 export function waitingProgram(catalogue: Catalogue): Program<WaitState> {
-  /** Lets what runs now act; the end of the loop is the beginning of the command. */
+  /** Runs a step of the inner program, and starts the command when the loop exits. */
   const within = (
     context: ProgramContext,
     state: WaitState,

@@ -1,6 +1,4 @@
-/**
- * Web servers: nginx, httpd, whoami, elasticsearch, the visualizer, and whatever an unknown image may be.
- */
+/** Web servers: nginx, httpd, whoami, elasticsearch, the visualizer, and the stand-in for unknown images. */
 
 import { metadataOf } from '../image-metadata.ts';
 import { hash64 } from '../registry.ts';
@@ -21,7 +19,7 @@ import { HTTPD_PAGES, NGINX_PAGES } from './image-files.ts';
 import type { ProgramContext } from './program.ts';
 import { type AppResponse, httpResponse, type IncomingRequest, textResponse } from './sockets.ts';
 
-/** Versions that tags stand for; any other tag is taken as it is. */
+/** Maps alias tags to a version. Any other tag is used as it is. */
 function version(tag: string, newest: string): string {
   return /^\d+(\.\d+)*/.exec(tag)?.[0] ?? newest;
 }
@@ -55,7 +53,7 @@ function nginxError(status: number, server: string): string {
   return `<html>\n<head><title>${title}</title></head>\n<body>\n<center><h1>${title}</h1></center>\n<hr><center>${server}</center>\n</body>\n</html>\n`;
 }
 
-/** What a web server finds for a path below its folder of pages; `page` null: nothing, or a folder without a page. */
+/** Looks up a path below the document root. `page` is null if it is missing or a directory without an index. */
 function fileAt(
   { files }: ProgramContext,
   root: string,
@@ -141,8 +139,8 @@ export const httpd = answering(
 // ---- any other image
 
 /**
- * A plain web server on the ports that the image exposes. It tells image, container and what was asked. One of which nothing more is known
- * is taken to listen where it was published, too.
+ * A generic web server on the image's exposed ports, which responds with its image, container and the request. An
+ * unknown image also listens on its published target ports.
  */
 export const plainWeb = answering(
   'web-server',
@@ -184,7 +182,7 @@ function portsNamed(argv: readonly string[]): number[] {
   return isInsecure ? [...named, 8080] : named;
 }
 
-/** What speaks a protocol of its own hangs up on a browser; MongoDB says so. */
+/** Servers with their own protocol close HTTP connections. MongoDB sends a message first. */
 const NOT_HTTP = new Set([
   'apache/kafka',
   'cassandra',
@@ -199,7 +197,10 @@ const MONGO_WORDS = 'It looks like you are trying to access MongoDB over HTTP on
 
 // ---- registry
 
-/** A registry for images. It has what was pushed to any registry that is named by its address. Source: `distribution: docs/spec/api.md`. */
+/**
+ * An image registry. It lists the images pushed to any registry named by address. Source: `distribution:
+ * docs/spec/api.md`.
+ */
 export const registry = answering(
   'registry',
   (context) => {
@@ -229,7 +230,7 @@ export const registry = answering(
 
 // ---- traefik/whoami
 
-/** Layout of the answers: `traefik/whoami: app.go`. */
+/** The response format follows `traefik/whoami: app.go`. */
 export const whoami = answering(
   'whoami',
   (context) => {
@@ -278,7 +279,7 @@ export const whoami = answering(
   },
 );
 
-/** Go's server names itself nowhere. */
+/** Go's HTTP server sends no `Server` header. */
 function dated(context: ProgramContext, response: AppResponse): AppResponse {
   return {
     ...response,
@@ -288,13 +289,13 @@ function dated(context: ProgramContext, response: AppResponse): AppResponse {
 
 // ---- elasticsearch
 
-/** Some of the names that elasticsearch 1 and 2 gave their nodes: heroes and villains of comics. */
+/** Some of the comic book characters that elasticsearch 1 and 2 named their nodes after. */
 const HEROES =
   'Abomination|Agent Zero|Apocalypse|Archangel|Baron Mordo|Beast|Bishop|Black Bolt|Black Knight|Blade|Blob|Box|Bullseye|Cable|Cannonball|Captain Britain|Carnage|Cloak|Colossus|Copycat|Crossbones|Crystal|Cyclops|Dagger|Daredevil|Darkhawk|Dazzler|Deadpool|Death Adder|Destiny|Doctor Strange|Domino|Doorman|Drax|Ego|Electro|Elektra|Falcon|Firebird|Firestar|Forge|Galactus|Gambit|Gamora|Ghost Rider|Goliath|Gorgon|Groot|Havok|Hawkeye|Hellcat|Hercules|Human Torch|Hyperion|Iceman|Iron Fist|Jack Flag|Jubilee|Juggernaut|Karma|Karnak|Kingpin|Kraven|Living Lightning|Lockjaw|Longshot|Luke Cage|Madrox|Magik|Magneto|Mandarin|Medusa|Mister Sinister|Mockingbird|Moonstar|Morbius|Multiple Man|Mystique|Namorita|Nightcrawler|Northstar|Nova|Omega Red|Polaris|Power Princess|Psylocke|Puck|Pyro|Quasar|Quicksilver|Rage|Rhino|Rogue|Sabretooth|Sasquatch|Scarlet Witch|Sentry|Shadowcat|Shang-Chi|She-Hulk|Silver Sable|Siryn|Snowbird|Speedball|Spidercide|Star-Lord|Sunfire|Taskmaster|Thunderbird|Toad|Ultron|Valkyrie|Venom|Vision|Warpath|Wasp|Winter Soldier|Wolfsbane|Wonder Man|X-Man|Yellowjacket|Zaladane'.split(
     '|',
   );
 
-/** The name of the node in a container: it keeps it for life. */
+/** Returns the node's name, which is stable for a container. */
 function heroOf(containerId: string): string {
   return HEROES[Number.parseInt(containerId.slice(0, 8), 16) % HEROES.length]!;
 }
@@ -345,8 +346,8 @@ function nodeName(context: ProgramContext): string {
 // ---- visualizer
 
 /**
- * `dockersamples/visualizer`. It asks the daemon by its socket. Simplified: a program here cannot; whoever shows the page draws the
- * cluster into the element marked `data-swarm`.
+ * `dockersamples/visualizer`, which queries the daemon through its socket. Simplified: programs cannot do that here, so
+ * the page's viewer draws the cluster into the element marked `data-swarm`.
  */
 export const visualizer = answering(
   'visualizer',

@@ -1,6 +1,7 @@
 /**
- * WordPress: every page asks the database, whose name, user and password come by its environment. A new database wants the installer; what
- * that has written there all replicas share. Source: `docker-library/wordpress: wp-config-docker.php`.
+ * WordPress. Every page queries the database, whose name, user and password come from the environment. A new database
+ * shows the installer, and all replicas share what that writes. Source: `docker-library/wordpress:
+ * wp-config-docker.php`.
  */
 import { seconds } from '../../kernel/time.ts';
 import { sqlAnswerOf, sqlRequest } from './database.ts';
